@@ -40,6 +40,8 @@ export function votingSentences(
     rules.secret ? text("secret") : text(`count.${rules.visibility ?? "PUBLIC_LIVE"}`),
     Number(rules.leastBallots) > 1 && text("least-ballots", { least: Number(rules.leastBallots) }),
     ...ending(rules.ending, scale),
+    rules.paper && text("paper"),
+    rules.delegation?.mostOwners && text("most-proxies", { count: Number(rules.delegation.mostOwners) }),
     // A proposal only mentions delegation if it is forbidden: once its vote is open, it is too late to delegate.
     ...(system === undefined || rules.delegation?.depth === "0" ? others : []),
   ].filter((sentence) => typeof sentence === "string" && sentence !== "") as string[];
@@ -105,7 +107,7 @@ export function quorumSentence(rule: Rules["quorum"], scale: WeightScale = {}): 
   if (rule === undefined || rule.amount === "0") {
     return text("quorum.none");
   }
-  const countsPeople = rule.base === "TURNOUT" || rule.base === "PRESENT_OR_REPRESENTED";
+  const countsPeople = rule.base === "TURNOUT" || rule.base === "PRESENT_OR_REPRESENTED" || rule.base === "PRESENT";
   return text(`quorum.${rule.base}`, { much: countsPeople ? people(rule) : weight(rule, scale) });
 }
 
@@ -135,6 +137,7 @@ function ending(rule: Rules["ending"] = {}, scale: WeightScale): (string | false
     seconds > 0 && text("ending.extension", { time: formatDuration(seconds) }),
     rule.superQuorum && text("ending.super", { much: weight(rule.superQuorum, scale) }),
     rule.early && text("ending.early"),
+    rule.chair && text("ending.chair"),
   ];
 }
 

@@ -18,14 +18,14 @@ import { useStore } from "../../store";
 import { SpaceDescription } from "./description";
 import { InvitationNotice } from "./join/invitation-notice";
 import { JoinPanel } from "./join/join-panel";
-import { MemberActions } from "./member-actions";
+import { MemberActions, NewMeetingLink } from "./member-actions";
 import { SpaceUnavailable } from "./space-unavailable";
 
 const text = messages<typeof import("../../i18n/space.en.json")>("space");
 
 import type { SpaceContext } from "./space-context";
 
-type Tab = "proposals" | "members" | "rules" | "vote" | "log";
+type Tab = "proposals" | "meetings" | "members" | "rules" | "vote" | "log";
 
 interface Props {
   slug: string;
@@ -74,7 +74,9 @@ export function SpaceLayout({ slug, tab, children }: Props) {
       lead={isFirst && context.space.about && <SpaceDescription>{context.space.about}</SpaceDescription>}
       actions={
         context.member
-          ? invite || (isFirst && <MemberActions context={context} reload={changed} />)
+          ? invite ||
+            (tab === "meetings" && <NewMeetingLink {...context} />) ||
+            (isFirst && <MemberActions context={context} reload={changed} />)
           : !offer.invitation && <JoinPanel space={context.space} onChange={changed} />
       }
     >
@@ -104,6 +106,7 @@ function tabs({ space, member }: SpaceContext, current: Tab) {
   const base = `/s/${space.slug}`;
   const all = [
     { href: base, label: text("proposals"), isCurrent: current === "proposals" },
+    { href: `${base}/meetings`, label: text("meetings"), isCurrent: current === "meetings" },
     { href: `${base}/members`, label: text("members"), isCurrent: current === "members" },
   ];
   if (member) {

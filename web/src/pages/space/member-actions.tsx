@@ -7,7 +7,7 @@ import { toast } from "../../components/overlay/toast";
 import { Icon } from "../../components/picture/icon";
 import { describeError } from "../../i18n/errors";
 import { messages } from "../../i18n/messages";
-import { isAtLeast } from "../../rules/roles";
+import { canManage, isAtLeast } from "../../rules/roles";
 import { navigate } from "../../shell/router";
 import type { SpaceContext } from "./space-context";
 
@@ -28,6 +28,7 @@ export function MemberActions({ context, reload }: { context: SpaceContext; relo
       ) : (
         !space.closed && <a href={`/s/${space.slug}/rules`}>{text("write.not")}</a>
       )}
+      <NewMeetingLink {...context} />
       <Menu label={text("more")} button={<Icon name="more" />}>
         <li>
           <a href={`/s/${space.slug}/vote/give`}>{text("give")}</a>
@@ -40,6 +41,14 @@ export function MemberActions({ context, reload }: { context: SpaceContext; relo
       </Menu>
     </>
   );
+}
+
+export function NewMeetingLink({ space, member }: SpaceContext) {
+  return canManage(member?.role) && !space.closed ? (
+    <a class="button" href={`/s/${space.slug}/meetings/new`}>
+      {text("meetings.new")}
+    </a>
+  ) : null;
 }
 
 async function leave(space: Schemas["Space"], reload: () => void): Promise<void> {

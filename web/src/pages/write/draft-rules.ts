@@ -39,7 +39,20 @@ export function withSecrecy({ secret, ...own }: Rules, isSecret: boolean, settin
   const { ending, quorum } = effectiveRules(own, settings);
   const byTurnout = ["CAST", "TURNOUT", "PRESENT_OR_REPRESENTED"].includes(quorum?.base ?? "CAST");
   const extension = byTurnout && ending?.extensionSeconds ? { extensionSeconds: ending.extensionSeconds } : {};
-  return { ...own, secret: "belenios-3.3.0", visibility: "HIDDEN_UNTIL_CLOSE", ...(ending && { ending: extension }) };
+  return {
+    ...own,
+    secret: "belenios-3.3.0",
+    visibility: "HIDDEN_UNTIL_CLOSE",
+    ...(ending && !ending.chair && { ending: extension }),
+  };
+}
+
+/** The draft's own rules with or without "the chair ends it", which replaces every other rule on the end. */
+export function withChair({ ending: _, ...own }: Rules, isOn: boolean, settings: Schemas["SpaceSettings"]): Rules {
+  if (isOn) {
+    return { ...own, ending: { chair: true } };
+  }
+  return effectiveRules(own, settings).ending?.chair ? { ...own, ending: {} } : own;
 }
 
 /** The draft's own rules over the defaults of the space. */
@@ -60,6 +73,7 @@ export function rulesForSystem(system: System, own: Schemas["Rules"], settings: 
     oneMemberOneVote,
     survey,
     visibility,
+    ending: own?.ending?.chair || effectiveRules(null, settings).ending?.chair ? own?.ending : undefined,
     quorum: isGeneral && system !== "optimistic" ? quorum : undefined,
   };
   const set = Object.fromEntries(Object.entries(kept).filter(([, value]) => value !== undefined)) as Rules;

@@ -1,13 +1,13 @@
 // The settings of a draft that have a default.
-import { useContext } from "preact/hooks";
 import type { Schemas } from "../../api/types";
-import { Field, FieldErrors, Select } from "../../components/form/field";
+import { Checkbox } from "../../components/form/checkbox";
+import { Field, Select } from "../../components/form/field";
 import { formatZone } from "../../i18n/dates";
 import { messages } from "../../i18n/messages";
 import type { DraftFieldsProps } from "./draft/draft-values";
 import { zoneOf } from "./draft/draft-values";
 import type { Rules } from "./draft-rules";
-import { canBeSecret } from "./draft-rules";
+import { canBeSecret, withChair } from "./draft-rules";
 import { ELECTION_SWITCHES } from "./vote/option-values";
 import { RuleFields } from "./vote/rule-fields";
 import { isSecret, offersNo, systemOf } from "./vote/vote-values";
@@ -59,6 +59,12 @@ export function MoreFields({ values, settings, change, rules, size, voters }: Pr
             onChange={(inviteesEligible) => setRule({ inviteesEligible })}
           />
         )}
+        <Checkbox
+          name="chairEnds"
+          label={text("chair-ends")}
+          isOn={!!rules.ending?.chair}
+          onChange={(isOn) => change({ rules: withChair(values.rules, isOn, settings) })}
+        />
         {elects &&
           ELECTION_SWITCHES.filter((name) => name !== "second-round" || switches.includes("majority")).map((name) => (
             <Checkbox
@@ -128,30 +134,6 @@ export function MoreFields({ values, settings, change, rules, size, voters }: Pr
           onInput={({ currentTarget }) => change({ labels: currentTarget.value })}
         />
       </div>
-    </>
-  );
-}
-
-interface CheckboxProps {
-  name: string;
-  label: string;
-  hint?: string;
-  isOn: boolean;
-  onChange(isOn: boolean): void;
-}
-
-function Checkbox({ name, label, hint, isOn, onChange }: CheckboxProps) {
-  const error = useContext(FieldErrors).get(name);
-  return (
-    <>
-      {error && <p class="error">{error}</p>}
-      <label class="choice">
-        <input type="checkbox" name={name} checked={isOn} onChange={() => onChange(!isOn)} />
-        <span>
-          {label}
-          {hint && <span class="hint">{hint}</span>}
-        </span>
-      </label>
     </>
   );
 }

@@ -1,3 +1,4 @@
+import "../../chunks/draft";
 import { useState } from "preact/hooks";
 import type { Schemas } from "../../../api/types";
 import { ChoiceGroup, Field, Select, TextArea } from "../../../components/form/field";

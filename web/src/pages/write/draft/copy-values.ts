@@ -3,7 +3,7 @@ import { withDefaultRules } from "../../../count/defaults";
 import { canonicalJson } from "../../../crypto/canonical-json";
 import type { WeightScale } from "../../../i18n/weights";
 import { unitWeight } from "../../../i18n/weights";
-import type { System } from "../draft-rules";
+import type { Rules, System } from "../draft-rules";
 import { effectiveRules } from "../draft-rules";
 import type { DraftValues } from "./draft-values";
 import { emptyValues, valuesOf } from "./draft-values";
@@ -15,7 +15,7 @@ export function copyValues(
   scale: WeightScale,
   isCorrection: boolean,
 ): DraftValues {
-  const all = valuesOf(source, settings);
+  const all = valuesOf(source.meeting ? { ...source, rules: outsideMeeting(source.rules ?? {}) } : source, settings);
   const stands = (_: unknown, i: number) => !source.withdrawn?.includes(i + 1);
   const values = {
     ...all,
@@ -43,6 +43,18 @@ export function copyValues(
   };
   const { start, length, end } = isCorrection ? values : emptyValues(settings);
   return { ...values, rules, start, length, end };
+}
+
+/** A single vote has no paper and no attendance, so it counts those who take part. */
+function outsideMeeting({ paper: _, ending: __, delegation: ___, quorum, approval, ...rest }: Rules): Rules {
+  const byBallots = <T>(base: T) => (base === "PRESENT_WEIGHT" ? "CAST" : base);
+  return {
+    ...rest,
+    ...(quorum && {
+      quorum: { ...quorum, base: quorum.base === "PRESENT" ? "PRESENT_OR_REPRESENTED" : byBallots(quorum.base) },
+    }),
+    ...(approval && { approval: { ...approval, base: byBallots(approval.base) } }),
+  };
 }
 
 /** Converts the weights in rules or actions, if the space has changed its decimals since. */

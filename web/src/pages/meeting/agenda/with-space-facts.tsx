@@ -1,0 +1,26 @@
+import type { ComponentChildren } from "preact";
+import { useGet } from "../../../api/queries";
+import { useRecentSpaceOverview } from "../../../api/space-overview";
+import { Await } from "../../../components/loading/await";
+import { Skeleton } from "../../../components/loading/skeleton";
+import type { SpaceFacts } from "./item-values";
+
+/** Loads the settings and the size of a space, from which the rules of items follow. */
+export function WithSpaceFacts({
+  spaceId,
+  children,
+}: {
+  spaceId: string;
+  children(facts: SpaceFacts): ComponentChildren;
+}) {
+  const overview = useRecentSpaceOverview(spaceId);
+  const size = useGet("/api/v1/spaces/{idOrSlug}/electorate", { path: { idOrSlug: spaceId } });
+  return (
+    <Await
+      of={{ ...overview, data: size.data || size.problem ? overview.data : null }}
+      fallback={<Skeleton rows={3} lines={1} />}
+    >
+      {({ settings }) => children({ settings: settings.settings, size: size.data })}
+    </Await>
+  );
+}

@@ -1,0 +1,57 @@
+import "../../chunks/register";
+import "../../chunks/draft";
+import { api } from "../../../api/client";
+import { useIdempotencyKey } from "../../../api/use-idempotency-key";
+import { useDraft } from "../../../components/form/drafts";
+import { Field } from "../../../components/form/field";
+import { Form } from "../../../components/form/form";
+import { ignoreEnter } from "../../../components/form/ignore-enter";
+import { toast } from "../../../components/overlay/toast";
+import { messages } from "../../../i18n/messages";
+import { TEXT_LIMITS, throwIfInvalid, validateLength } from "../../write/validation";
+import { ItemFields } from "../agenda/item-fields";
+import { itemField, itemRequest, newItem, rethrowAt, type SpaceFacts, validateItem } from "../agenda/item-values";
+import { WithSpaceFacts } from "../agenda/with-space-facts";
+import type { Meeting } from "../core/types";
+
+const text = messages<typeof import("../../../i18n/meeting-officers.en.json")>("meeting-officers");
+const writeText = messages<typeof import("../../../i18n/write.en.json")>("write");
+
+/** The form of an item that was not in the notice. */
+export default function AddItem({
+  meeting: { id, spaceId },
+  onAdded,
+}: {
+  meeting: Meeting;
+  onAdded(meeting: Meeting): void;
+}) {
+  const keyOf = useIdempotencyKey();
+  const [item, setItem, clear] = useDraft(`item/${id}`, newItem(""));
+  const add = async (facts: SpaceFacts) => {
+    throwIfInvalid([validateLength("title", item.title, TEXT_LIMITS.title), ...validateItem(item, "")]);
+    const body = itemRequest(item, facts);
+    const { data } = await api
+      .post("/api/v1/meetings/{id}/items", { path: { id }, body, key: keyOf(body) })
+      .catch(rethrowAt(itemField));
+    clear();
+    toast(text("add-item.done", { number: data.items.length }));
+    onAdded(data);
+  };
+  return (
+    <WithSpaceFacts spaceId={spaceId}>
+      {(facts) => (
+        <Form action={text("add-item")} onSubmit={() => add(facts)} takesFocus>
+          <Field
+            name="title"
+            label={writeText("title")}
+            value={item.title}
+            required
+            onKeyDown={ignoreEnter}
+            onInput={({ currentTarget }) => setItem({ ...item, title: currentTarget.value })}
+          />
+          <ItemFields path="" label={writeText("template")} item={item} onChange={setItem} />
+        </Form>
+      )}
+    </WithSpaceFacts>
+  );
+}

@@ -1,0 +1,119 @@
+import { useState } from "preact/hooks";
+import { api } from "../../../api/client";
+import { ActionButton } from "../../../components/form/action-button";
+import { lazy } from "../../../components/loading/lazy";
+import { Skeleton } from "../../../components/loading/skeleton";
+import { Dialog } from "../../../components/overlay/dialog";
+import { Disclosure } from "../../../components/page/disclosure";
+import { Notice } from "../../../components/page/notice";
+import { Badge } from "../../../components/text/badge";
+import { messages } from "../../../i18n/messages";
+import { formatNumber } from "../../../i18n/numbers";
+import { AttendanceBar } from "../core/attendance-bar";
+import { NotInNotice, OutcomeBadge } from "../core/item-marks";
+import { subjectOf } from "../core/subjects";
+import type { Floor, Meeting } from "../core/types";
+import type { LiveMeeting } from "../core/use-meeting";
+import { type OfficerProps, WithRegister } from "../register/with-register";
+import { AmendmentList } from "./amendment-list";
+import { CalledSubject } from "./called-subject";
+import { isRunning, isUndecided, lastVoteOn, nextItem } from "./order";
+
+const text = messages<typeof import("../../../i18n/meeting-officers.en.json")>("meeting-officers");
+const meetingText = messages<typeof import("../../../i18n/meeting.en.json")>("meeting");
+
+const AddItem = lazy(() => import("./add-item"), ["meeting-plan", "write"], <Skeleton rows={2} />, "at-once");
+
+/** The current item with its buttons, and the agenda. The secretary can call and add items too. */
+export default function ChairConsole({ live }: { live: LiveMeeting }) {
+  const { meeting, floor, offices } = live;
+  if (floor === null || meeting.details.form === "POSTAL" || !["NOTICED", "ENDED"].includes(floor.state)) {
+    return <Notice>{text("chair.idle")}</Notice>;
+  }
+  if (!offices.isChair && !offices.isSecretary) {
+    return <Notice icon="lock">{text("chair.only")}</Notice>;
+  }
+  return <WithRegister live={live}>{(register) => <Controls {...{ live, register, floor }} />}</WithRegister>;
+}
+
+function Controls({ live, register, floor }: OfficerProps & { floor: Floor }) {
+  const { meeting } = live;
+  const { id } = meeting;
+  const [isAdding, setAdding] = useState(false);
+  const subject = subjectOf(meeting, floor.subjectId);
+  const next = nextItem(meeting, subject);
+  const isVoting = floor.votes.some(isRunning);
+  const call = async (subjectId: string) => {
+    live.applyFloor((await api.put("/api/v1/meetings/{id}/floor/item", { path: { id }, body: { subjectId } })).data);
+    scrollTo(0, 0);
+  };
+  const added = (changed: Meeting) => {
+    live.apply(changed);
+    setAdding(false);
+  };
+  const kind = subject?.voting && !floor.vote ? "" : "primary";
+  return (
+    <>
+      <AttendanceBar live={live} />
+      {/* The row keeps its place, so that a second tap on "Next item" never lands on "Open". */}
+      <div class="row">
+        {isVoting ? (
+          <button type="button" class="button" disabled>
+            {text("next-item")}
+          </button>
+        ) : next ? (
+          <ActionButton kind={kind} onPress={() => call(next.id)}>
+            {text(subject?.amendment ? "back-to-item" : "next-item")}
+          </ActionButton>
+        ) : (
+          <a class={`button ${kind}`} href={`/m/${id}/minutes`}>
+            {text("to-minutes")}
+          </a>
+        )}
+        <button type="button" class="button" onClick={() => setAdding(true)}>
+          {text("add-item")}
+        </button>
+      </div>
+      {subject && <CalledSubject key={subject.item.id} {...{ live, register, floor, subject, call }} />}
+      <h2>{meetingText("tab.member")}</h2>
+      <ol class="roll">
+        {meeting.items.map((item, i) => {
+          const vote = lastVoteOn(item.id, floor);
+          const isCurrent = item.id === subject?.item.id;
+          return (
+            <li key={item.id} aria-current={isCurrent ? "step" : undefined}>
+              <div>
+                {formatNumber(i + 1)}. <bdi>{item.text.title}</bdi> {!item.inNotice && <NotInNotice />}{" "}
+                {item.amendments.some(isUndecided) && <Badge tone="info">{meetingText("amendment")}</Badge>}
+                {vote && <OutcomeBadge vote={vote} system={item.voting?.system} />}
+              </div>
+              {!isCurrent && (!isVoting || floor.votes.some((one) => isRunning(one) && one === vote)) && (
+                <ActionButton
+                  kind="small"
+                  ariaLabel={text("for-person", { action: text("call"), name: item.text.title })}
+                  onPress={() => call(item.id)}
+                >
+                  {text("call")}
+                </ActionButton>
+              )}
+            </li>
+          );
+        })}
+      </ol>
+      {meeting.items.map(
+        (item) =>
+          item.id !== subject?.item.id &&
+          item.amendments.some(isUndecided) && (
+            <Disclosure key={item.id} title={meetingText("amendment.of", { number: meeting.items.indexOf(item) + 1 })}>
+              {() => <AmendmentList {...{ live, register, item }} />}
+            </Disclosure>
+          ),
+      )}
+      {isAdding && (
+        <Dialog title={text("add-item")} onClose={() => setAdding(false)}>
+          <AddItem meeting={meeting} onAdded={added} />
+        </Dialog>
+      )}
+    </>
+  );
+}

@@ -1,0 +1,172 @@
+import { useEffect, useMemo, useState } from "preact/hooks";
+import { api } from "../../../api/client";
+import type { Schemas } from "../../../api/types";
+import { Field } from "../../../components/form/field";
+import { FilterSelect } from "../../../components/list/filter-select";
+import { Await } from "../../../components/loading/await";
+import { Skeleton } from "../../../components/loading/skeleton";
+import { usePolling } from "../../../components/loading/use-polling";
+import { toast } from "../../../components/overlay/toast";
+import { Disclosure } from "../../../components/page/disclosure";
+import { Notice } from "../../../components/page/notice";
+import { messages } from "../../../i18n/messages";
+import { toZonedInput } from "../../write/time/time-zone";
+import { AttendanceBar } from "../core/attendance-bar";
+import { serverNow } from "../core/clock";
+import type { LiveMeeting } from "../core/use-meeting";
+import { requireTime } from "../register/officer-input";
+import { ShortList } from "../register/short-list";
+import { useSpaceZone } from "../register/use-space-zone";
+import { type OfficerProps, WithRegister } from "../register/with-register";
+import { DeskRow } from "./desk-row";
+import { GuestButton } from "./guest-button";
+import { JournalLines } from "./journal-lines";
+import { type Desk, type Standing, standingsOf, WHEREABOUTS } from "./standings";
+import { useDesk } from "./use-desk";
+import { WaitingProxies } from "./waiting-proxies";
+
+const text = messages<typeof import("../../../i18n/meeting-officers.en.json")>("meeting-officers");
+
+/** The attendance, the proxies that wait, and the list of members with its search. */
+export default function DeskPanel({ live }: { live: LiveMeeting }) {
+  const loaded = useDesk(live);
+  return (
+    <WithRegister live={live}>
+      {(register, onNewMember) => (
+        <Await of={loaded} fallback={<Skeleton rows={3} lines={1} />}>
+          {(desk) => <LoadedDesk {...{ live, register, desk, onNewMember }} onChange={loaded.apply} />}
+        </Await>
+      )}
+    </WithRegister>
+  );
+}
+
+interface Props extends OfficerProps {
+  desk: Desk;
+  onChange(desk: Desk): void;
+  onNewMember(): void;
+}
+
+function LoadedDesk({ live, register, desk, onChange, onNewMember }: Props) {
+  const { id, state, details } = live.meeting;
+  const { zone, hint } = useSpaceZone(live);
+  const [typed, setTyped] = useState("");
+  const [filter, setFilter] = useState<Standing["where"] | "">("");
+  const [heldAt, setHeldAt] = useState<string | null>(null);
+  const standingOf = useMemo(() => standingsOf(desk), [desk]);
+  const found = useMemo(
+    () => register.search(typed).filter((one) => !filter || standingOf(one.id).where === filter),
+    [register, typed, filter, standingOf],
+  );
+  // Another desk has added a member, or an invitee has accepted.
+  const unknown = [...desk.present, ...desk.proxies.map(({ holderId }) => holderId)]
+    .filter((one) => !register.byId.has(one))
+    .join();
+  useEffect(() => (unknown ? onNewMember() : undefined), [unknown, onNewMember]);
+
+  // An invitee who accepts at the door changes no number of the floor.
+  usePolling(onNewMember, typed !== "" && found.length === 1 && found.some(({ invited }) => invited));
+
+  const isPostal = details.form === "POSTAL";
+  const isOpen = isPostal
+    ? state === "NOTICED" && Date.parse(details.startsAt) > serverNow()
+    : state === "NOTICED" || state === "ENDED";
+  const canWrite = isOpen && live.offices.isOfficer;
+  const isAfterwards = heldAt !== null || state === "ENDED";
+  const shownTime = heldAt ?? toZonedInput(new Date(Math.min(Date.parse(details.startsAt), serverNow())), zone);
+  const showNew = (name?: string) => {
+    setTyped(name ?? typed);
+    onNewMember();
+  };
+  const enter = async (line: Schemas["JournalRequest"]) => {
+    const body = { ...line, ...(isAfterwards && { heldAt: requireTime("heldAt", shownTime, zone) }) };
+    const { data } = await api.post("/api/v1/meetings/{id}/floor/journal", { path: { id }, body });
+    onChange(data);
+    if (isAfterwards) {
+      toast(text(data.journal > desk.journal ? "afterwards.done" : "afterwards.same"));
+    }
+  };
+  return (
+    <>
+      <AttendanceBar live={live} />
+      {!canWrite && <Notice icon="lock">{text(isOpen ? "desk.officers-only" : "desk.closed")}</Notice>}
+      {canWrite && isAfterwards && (
+        <Notice
+          icon="clock"
+          remedy={
+            state !== "ENDED" && (
+              <button type="button" class="button small" onClick={() => setHeldAt(null)}>
+                {text("afterwards.stop")}
+              </button>
+            )
+          }
+        >
+          <Field
+            name="heldAt"
+            hint={hint}
+            label={text("afterwards.time")}
+            type="datetime-local"
+            dir="ltr"
+            value={shownTime}
+            onInput={({ currentTarget }) => setHeldAt(currentTarget.value)}
+          />
+        </Notice>
+      )}
+      {canWrite && <WaitingProxies {...{ live, register, desk, onChange }} />}
+      <div class="desk-search">
+        <Field
+          name="q"
+          label={text("search")}
+          type="search"
+          autocomplete="off"
+          value={typed}
+          onInput={({ currentTarget }) => setTyped(currentTarget.value)}
+          onFocus={({ currentTarget }) => currentTarget.select()}
+        />
+        {!isPostal && (
+          <FilterSelect label={text("attendance")} value={filter} onChange={setFilter}>
+            <option value="">{text("all")}</option>
+            {WHEREABOUTS.map((where) => (
+              <option key={where} value={where}>
+                {text(where)}
+              </option>
+            ))}
+          </FilterSelect>
+        )}
+      </div>
+      {found.length === 0 && <p role="status">{text("not-found")}</p>}
+      <ShortList of={found}>
+        {(person) => (
+          <DeskRow
+            key={person.id}
+            {...{ live, register, person, canWrite, isAfterwards, enter }}
+            onNewMember={showNew}
+            standing={standingOf(person.id)}
+          />
+        )}
+      </ShortList>
+      {canWrite && (
+        <div class="row">
+          {live.offices.isAdmin && <GuestButton live={live} onAdded={showNew} />}
+          {!isPostal && !isAfterwards && (
+            <button
+              type="button"
+              class="button small"
+              onClick={() => {
+                setHeldAt(shownTime);
+                scrollTo(0, 0);
+              }}
+            >
+              {text("afterwards")}
+            </button>
+          )}
+        </div>
+      )}
+      {desk.journal > 0 && (
+        <Disclosure title={text("journal")}>
+          {() => <JournalLines live={live} register={register} size={desk.journal} />}
+        </Disclosure>
+      )}
+    </>
+  );
+}

@@ -1,0 +1,34 @@
+// Reads the times that officers type, and explains why an entry was refused.
+
+import { Problem } from "../../../api/problem";
+import { type DisplayError, describeFieldError } from "../../../i18n/errors";
+import { messages } from "../../../i18n/messages";
+import { fromZonedInput, toInstant } from "../../write/time/time-zone";
+
+const text = messages<typeof import("../../../i18n/meeting-officers.en.json")>("meeting-officers");
+
+/** An error that a form shows at this field. */
+export function fieldProblem(field: string, message: string): Problem {
+  return new Problem("malformed-request", 400, message, [{ field, rule: "", message }]);
+}
+
+/** The instant of a `datetime-local` input. */
+export function requireTime(field: string, typed: string, zone: string): string {
+  if (!/^[1-9]\d{3}-/.test(typed)) {
+    throw fieldProblem(field, text("time.missing"));
+  }
+  return toInstant(fromZonedInput(typed, zone));
+}
+
+/** The `errorText` of buttons outside a form. `subject` names the person or option of a field. */
+export function causeOf({ fields = [] }: DisplayError, subject?: (field: string) => string | undefined): string | null {
+  const causes = fields
+    .slice(0, 3)
+    .map((one) => [subject?.(one.field), describeFieldError(one)].filter(Boolean).join(": "));
+  return causes.join(" ") || null;
+}
+
+/** The index in a field such as `rows[3].choice`; -1 for a field of another list. */
+export function indexIn(list: string, field: string): number {
+  return field.startsWith(`${list}[`) ? Number.parseInt(field.slice(list.length + 1), 10) : -1;
+}

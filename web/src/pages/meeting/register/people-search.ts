@@ -1,0 +1,45 @@
+// Finds people by name in the browser, so that the desk needs no request for each letter.
+
+import { foldName } from "../../../i18n/names";
+
+export interface Named {
+  id: string;
+  name: string;
+  /** Tells people of the same name apart. */
+  handle?: string | null;
+}
+
+function wordsOf(name: string): string[] {
+  return foldName(name)
+    .replaceAll("ß", "ss")
+    .replace(/['’]/g, "")
+    .split(/[^\p{L}\p{N}]+/u)
+    .filter(Boolean);
+}
+
+/** Prepares a search that takes words in any order. People whose words begin with them come first. */
+export function searchIn<T extends Named>(people: readonly T[]): (typed: string) => readonly T[] {
+  // "Mueller" finds Müller, and the other way round.
+  const spelledOut = (name: string) => name.normalize("NFD").replaceAll("\u0308", "e");
+  const index = people.map((person) => ({
+    person,
+    words: ` ${wordsOf(`${person.name} ${spelledOut(person.name)} ${person.handle ?? ""}`).join(" ")}`,
+  }));
+  return (typed) => {
+    const spellings = [wordsOf(typed), wordsOf(spelledOut(typed))];
+    const having = (prefix: string) =>
+      index.filter(({ words }) => spellings.some((all) => all.every((word) => words.includes(prefix + word))));
+    return [...new Set([...having(" "), ...having("")])].map(({ person }) => person);
+  };
+}
+
+/** Adds the handle to names that several people have. */
+export function withDistinctNames<T extends Named>(people: readonly T[]): T[] {
+  const counts = new Map<string, number>();
+  for (const { name } of people) {
+    counts.set(name, (counts.get(name) ?? 0) + 1);
+  }
+  return people.map((one) =>
+    counts.get(one.name) !== 1 && one.handle ? { ...one, name: `${one.name} (@${one.handle})` } : one,
+  );
+}

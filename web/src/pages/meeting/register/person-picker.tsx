@@ -1,0 +1,113 @@
+import { useRef, useState } from "preact/hooks";
+import { Field } from "../../../components/form/field";
+import { ignoreEnter } from "../../../components/form/ignore-enter";
+import { Icon } from "../../../components/picture/icon";
+import { useDescribeError } from "../../../i18n/errors";
+import { messages } from "../../../i18n/messages";
+import type { Named } from "./people-search";
+import type { Register } from "./use-register";
+import { MemberName } from "./with-register";
+
+const text = messages<typeof import("../../../i18n/meeting-officers.en.json")>("meeting-officers");
+
+const MAX_MATCHES = 6;
+
+interface Props {
+  name: string;
+  label: string;
+  register?: Register;
+  find(typed: string): readonly Named[] | Promise<readonly Named[]>;
+  /** The ids of the chosen people. */
+  value: readonly string[];
+  /** Without it, a choice replaces the one before. */
+  multiple?: boolean;
+  onChange(ids: string[]): void;
+}
+
+/** Chooses people by name. A name that was typed but not chosen stops the form, so that it is not lost unseen. */
+export function PersonPicker({ name, label, register, find, value, multiple = false, onChange }: Props) {
+  const describeError = useDescribeError();
+  const [typed, setTyped] = useState("");
+  const [found, setFound] = useState<readonly Named[] | Error | null>(null);
+  const latest = useRef("");
+  const type = async (next: string) => {
+    latest.current = next;
+    setTyped(next);
+    const answer = next.trim() === "" ? null : await Promise.resolve(find(next.trim())).catch((cause: Error) => cause);
+    if (latest.current === next) {
+      setFound(answer);
+    }
+  };
+  const choose = (id: string) => {
+    onChange(multiple ? [...new Set([...value, id])] : [id]);
+    void type("");
+  };
+  return (
+    <div class="stack tight person-picker">
+      <Field
+        name={name}
+        label={label}
+        type="search"
+        autocomplete="off"
+        placeholder={text("search")}
+        pattern="\s*"
+        title={text("choose")}
+        maxLength={100}
+        value={typed}
+        onInput={({ currentTarget }) => type(currentTarget.value)}
+        onKeyDown={ignoreEnter}
+      />
+      <div class="entry-actions" aria-live="polite">
+        {value.map((id) => (
+          <button
+            key={id}
+            type="button"
+            class="button small toggle"
+            aria-pressed
+            onClick={() => onChange(value.filter((one) => one !== id))}
+          >
+            <MemberName id={id} register={register} />
+            <Icon name="close" />
+          </button>
+        ))}
+        {found instanceof Error ? (
+          <p class="error">{describeError(found)}</p>
+        ) : found?.length === 0 ? (
+          <p class="quiet">{text("not-found")}</p>
+        ) : (
+          found?.slice(0, MAX_MATCHES).map((person) => (
+            <button key={`found/${person.id}`} type="button" class="button small" onClick={() => choose(person.id)}>
+              <Icon name="plus" />
+              <bdi>{person.name}</bdi>
+            </button>
+          ))
+        )}
+      </div>
+    </div>
+  );
+}
+
+/** A picker of members for forms that read their `FormData`. It submits each id under `name`. */
+export function MembersField({
+  name,
+  label,
+  register,
+  multiple = false,
+  except,
+  initial = [],
+}: Pick<Props, "name" | "label" | "multiple"> & {
+  register: Register;
+  except?: string;
+  initial?: string[] | undefined;
+}) {
+  const [ids, setIds] = useState(initial);
+  const find = (typed: string) => register.searchMembers(typed).filter(({ id }) => id !== except);
+  return (
+    <>
+      <PersonPicker {...{ name, label, register, multiple, find }} value={ids} onChange={setIds} />
+      {ids.map((id) => (
+        <input key={id} type="hidden" name={name} value={id} />
+      ))}
+    </>
+  );
+}

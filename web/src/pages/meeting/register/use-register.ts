@@ -1,0 +1,72 @@
+// Loads all members and invitees of a meeting's space, for its officers.
+
+import { useCallback, useEffect, useState } from "preact/hooks";
+import { api } from "../../../api/client";
+import { Problem } from "../../../api/problem";
+import type { Schemas } from "../../../api/types";
+import { usePolling } from "../../../components/loading/use-polling";
+import { language } from "../../../i18n/language";
+import type { Loaded } from "../../../loaded";
+import type { Meeting } from "../core/types";
+import type { LiveMeeting } from "../core/use-meeting";
+import { searchIn, withDistinctNames } from "./people-search";
+
+export type RegisterEntry = Schemas["RegisterEntry"];
+
+export interface Register {
+  /** Sorted by name. */
+  people: readonly RegisterEntry[];
+  byId: ReadonlyMap<string, RegisterEntry>;
+  search(typed: string): readonly RegisterEntry[];
+  /** Leaves out invitees. */
+  searchMembers(typed: string): readonly RegisterEntry[];
+}
+
+export async function loadRegister({ id, spaceId }: Pick<Meeting, "id" | "spaceId">): Promise<RegisterEntry[]> {
+  const people: RegisterEntry[] = [];
+  let cursor: string | undefined;
+  do {
+    const { data } = await api.get("/api/v1/spaces/{idOrSlug}/meetings/{meetingId}/register", {
+      path: { idOrSlug: spaceId, meetingId: id },
+      query: { cursor },
+    });
+    people.push(...data.items);
+    cursor = data.nextCursor ?? undefined;
+  } while (cursor);
+  const { compare } = new Intl.Collator(language(), { numeric: true });
+  return people.sort((a, b) => compare(a.name, b.name));
+}
+
+function registerOf(entries: readonly RegisterEntry[]): Register {
+  const people = withDistinctNames(entries);
+  const search = searchIn(people);
+  return {
+    people,
+    byId: new Map(people.map((one) => [one.id, one])),
+    search,
+    searchMembers: (typed) => search(typed).filter(({ invited }) => !invited),
+  };
+}
+
+/** Loads it again when the floor counts other members or weights. */
+export function useRegister({ meeting: { id, spaceId }, floor }: LiveMeeting): Loaded<Register> {
+  const [data, setData] = useState<Register | null>(null);
+  const [problem, setProblem] = useState<Error | null>(null);
+  const [reloads, setReloads] = useState(0);
+  const { members, totalWeight } = floor?.attendance ?? {};
+  // biome-ignore lint/correctness/useExhaustiveDependencies: the last three tell that the register has changed
+  useEffect(() => {
+    let isCurrent = true;
+    setProblem(null);
+    loadRegister({ id, spaceId }).then(
+      (entries) => isCurrent && setData(registerOf(entries)),
+      (cause) => isCurrent && setProblem(cause),
+    );
+    return () => {
+      isCurrent = false;
+    };
+  }, [id, spaceId, members, totalWeight, reloads]);
+  const reload = useCallback(() => setReloads((last) => last + 1), []);
+  usePolling(reload, problem instanceof Problem && problem.isTransient);
+  return { data, problem, reload };
+}

@@ -1,0 +1,35 @@
+// Gives the officers' pages the register, and names people by it.
+
+import type { ComponentChildren } from "preact";
+import { usePerson } from "../../../api/lookups";
+import { Await } from "../../../components/loading/await";
+import { Skeleton } from "../../../components/loading/skeleton";
+import type { LiveMeeting } from "../core/use-meeting";
+import { type Register, useRegister } from "./use-register";
+
+export interface OfficerProps {
+  live: LiveMeeting;
+  register: Register;
+}
+
+export function WithRegister({
+  live,
+  children,
+}: {
+  live: LiveMeeting;
+  children(register: Register, reload: () => void): ComponentChildren;
+}) {
+  const loaded = useRegister(live);
+  return (
+    <Await of={loaded} fallback={<Skeleton rows={3} lines={1} />}>
+      {(register) => <div class="stack officers">{children(register, loaded.reload)}</div>}
+    </Await>
+  );
+}
+
+/** Asks for the name of a person whom the register lacks, such as a former member. */
+export function MemberName({ id, register }: { id: string; register?: Register | undefined }) {
+  const known = register?.byId.get(id)?.name;
+  const asked = usePerson(known === undefined ? id : null);
+  return <bdi>{known ?? asked?.displayName ?? "…"}</bdi>;
+}

@@ -1,0 +1,89 @@
+import { useState } from "preact/hooks";
+import { api } from "../../../api/client";
+import { Field, Select } from "../../../components/form/field";
+import type { FormValues } from "../../../components/form/form";
+import { FormButton } from "../../../components/form/form-button";
+import { messages } from "../../../i18n/messages";
+import { formatNumber } from "../../../i18n/numbers";
+import { lastExcluded, type VoteKind, votesToOpen } from "../chair/order";
+import { type Subject, subjectOf } from "../core/subjects";
+import type { Floor } from "../core/types";
+import { fieldProblem, requireTime } from "../register/officer-input";
+import { MembersField } from "../register/person-picker";
+import { useSpaceZone } from "../register/use-space-zone";
+import type { OfficerProps } from "../register/with-register";
+
+const text = messages<typeof import("../../../i18n/meeting-officers.en.json")>("meeting-officers");
+const meetingText = messages<typeof import("../../../i18n/meeting.en.json")>("meeting");
+
+/** Records a vote that the hall has held on paper alone. Its sheet then appears like any other. */
+export function LateVoteButton({ live, register, floor }: OfficerProps & { floor: Floor }) {
+  const { meeting } = live;
+  const { zone, hint } = useSpaceZone(live);
+  const options = meeting.items
+    .flatMap((item) => [...item.amendments, item])
+    .flatMap(({ id }) => subjectOf(meeting, id) ?? [])
+    .flatMap((subject) => votesToOpen(subject, floor).map((kind) => ({ key: `${subject.id}/${kind}`, subject, kind })))
+    .filter(({ kind }) => kind !== "AGAIN" || live.offices.isChair);
+  const [picked, pick] = useState("");
+  const option = options.find(({ key }) => key === picked);
+  const enter = async ({ heldAt = "" }: FormValues, all: FormData) => {
+    if (!option) {
+      throw fieldProblem("subjectId", text("choose"));
+    }
+    const { subject, kind } = option;
+    const excluded = all.getAll("excluded").flatMap((id) => String(id).trim() || []);
+    const body = {
+      subjectId: subject.id,
+      textHash: subject.text.hash,
+      kind,
+      excluded,
+      heldAt: requireTime("heldAt", heldAt, zone),
+    };
+    live.applyFloor((await api.post("/api/v1/meetings/{id}/floor/votes", { path: { id: meeting.id }, body })).data);
+    pick("");
+  };
+  const labelOf = ({ number, item, amendment }: Subject, kind: VoteKind) => {
+    const mover =
+      amendment &&
+      `${meetingText("amendment")} ${formatNumber(item.amendments.indexOf(amendment) + 1)}, ${register.byId.get(amendment.moverId)?.name ?? "…"}`;
+    return [`${formatNumber(number)}. ${item.text.title}`, mover, kind !== "FIRST" && meetingText(`kind.${kind}`)]
+      .filter(Boolean)
+      .join(" · ");
+  };
+  return options.length === 0 || !["NOTICED", "ENDED"].includes(floor.state) ? null : (
+    <FormButton
+      label={text("afterwards.vote")}
+      title={text("afterwards.vote")}
+      action={text("to-sheet")}
+      onSubmit={enter}
+    >
+      <p>{text("afterwards.hint")}</p>
+      <Select
+        name="subjectId"
+        label={text("sheet.which")}
+        value={option?.key ?? ""}
+        onChange={({ currentTarget }) => pick(currentTarget.value)}
+        required
+      >
+        <option value="" />
+        {options.map(({ key, subject, kind }) => (
+          <option key={key} value={key}>
+            {labelOf(subject, kind)}
+          </option>
+        ))}
+      </Select>
+      <Field name="heldAt" hint={hint} label={text("afterwards.time")} type="datetime-local" dir="ltr" required />
+      {option && (
+        <MembersField
+          key={option.key}
+          name="excluded"
+          label={text("exclude.who")}
+          register={register}
+          initial={lastExcluded(option.subject.item)}
+          multiple
+        />
+      )}
+    </FormButton>
+  );
+}

@@ -1,0 +1,42 @@
+import { BALLOT_KINDS, type BallotSpec } from "../../../ballots/kinds";
+import { choiceName } from "../../../i18n/choice-name";
+import { formatNumber } from "../../../i18n/numbers";
+import type { WeightScale } from "../../../i18n/weights";
+import { proposalOf, subjectOf } from "../core/subjects";
+import type { VoteState } from "../core/types";
+import type { LiveMeeting } from "../core/use-meeting";
+
+/** A vote as its tellers need it. */
+export interface PaperVote extends BallotSpec {
+  id: string;
+  label: string;
+  scale: WeightScale;
+}
+
+/** Null while the copy of the meeting lacks this vote. `amendment` names an amendment to the item with that number. */
+export function paperVoteOf(
+  { meeting, scale }: LiveMeeting,
+  vote: VoteState,
+  amendment: (number: number) => string,
+): PaperVote | null {
+  const isKnown = subjectOf(meeting, vote.amendmentId ?? vote.itemId)?.votes.some(
+    ({ proposalId }) => proposalId === vote.proposalId,
+  );
+  const proposal = isKnown ? proposalOf(meeting, vote) : null;
+  if (proposal === null) {
+    return null;
+  }
+  const { id, title, system, rules, choices } = proposal;
+  const number = meeting.items.findIndex((item) => item.id === vote.itemId) + 1;
+  return {
+    id,
+    label: vote.amendmentId ? amendment(number) : `${formatNumber(number)}. ${title}`,
+    system: system as BallotSpec["system"],
+    rules: rules ?? {},
+    choices: choices.map(choiceName),
+    scale: rules?.oneMemberOneVote ? { weightDecimals: scale.weightDecimals } : scale,
+  };
+}
+
+/** Whether a ballot only ticks options, without points or an order. */
+export const hasTicks = ({ system }: BallotSpec) => ["one", "several", "budget"].includes(BALLOT_KINDS[system]);

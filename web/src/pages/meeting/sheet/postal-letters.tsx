@@ -1,0 +1,101 @@
+import { useRef, useState } from "preact/hooks";
+import { api } from "../../../api/client";
+import { forget, useGet } from "../../../api/queries";
+import { ActionButton } from "../../../components/form/action-button";
+import { useDraft } from "../../../components/form/drafts";
+import { Await } from "../../../components/loading/await";
+import { Skeleton } from "../../../components/loading/skeleton";
+import { toast } from "../../../components/overlay/toast";
+import type { Choice } from "../../../count/model";
+import { messages } from "../../../i18n/messages";
+import { causeOf, indexIn } from "../register/officer-input";
+import { PersonPicker } from "../register/person-picker";
+import type { OfficerProps } from "../register/with-register";
+import { ChoiceInput } from "./choice-input";
+import type { PaperVote } from "./paper-vote";
+
+const text = messages<typeof import("../../../i18n/meeting-officers.en.json")>("meeting-officers");
+
+type Props = OfficerProps & { votes: readonly PaperVote[] };
+
+/** Enters the ballots that came by post: one member at a time, with all items. */
+export function PostalLetters(props: Props) {
+  const { register } = props;
+  const [ids, setIds] = useState<string[]>([]);
+  const root = useRef<HTMLElement>(null);
+  const next = () => {
+    setIds([]);
+    root.current?.querySelector("input")?.focus();
+  };
+  return (
+    <section class="card stack" ref={root}>
+      <PersonPicker
+        name="member"
+        label={text("letter.from")}
+        register={register}
+        find={register.search}
+        value={ids}
+        onChange={setIds}
+      />
+      {ids.map((id) =>
+        register.byId.get(id)?.invited ? (
+          <p key={id}>{text("letter.invitee")}</p>
+        ) : (
+          <Letter key={id} {...props} memberId={id} onSaved={next} />
+        ),
+      )}
+    </section>
+  );
+}
+
+function Letter({ live, register, votes, memberId, onSaved }: Props & { memberId: string; onSaved(): void }) {
+  const path = { id: live.meeting.id, memberId };
+  const stored = useGet("/api/v1/meetings/{id}/floor/letters/{memberId}", { path });
+  const [typed, setTyped, clear] = useDraft<Record<string, Choice | null>>(`letter/${path.id}/${memberId}`, {});
+  const changed = votes.filter(({ id }) => id in typed);
+  const save = async () => {
+    if (changed.length > 0) {
+      const choices = changed.map(({ id }) => ({ proposalId: id, ...(typed[id] != null && { choice: typed[id] }) }));
+      await api.put("/api/v1/meetings/{id}/floor/letters/{memberId}", { path, body: { choices } });
+      forget("/api/v1/meetings/{id}/floor/letters/{memberId}", { path });
+      toast(text("letter.saved", { name: register.byId.get(memberId)?.name ?? "" }));
+    }
+    clear();
+    onSaved();
+  };
+  return (
+    <Await of={stored} fallback={<Skeleton rows={2} lines={1} />}>
+      {({ choices }) => (
+        <>
+          <ul class="roll">
+            {votes.map((vote) => {
+              const row = choices.find(({ proposalId }) => proposalId === vote.id);
+              const value = (vote.id in typed ? typed[vote.id] : (row?.choice as Choice | null)) ?? null;
+              return (
+                <li key={vote.id}>
+                  <fieldset>
+                    <legend>
+                      <bdi>{vote.label}</bdi> {row?.setAside && <span class="quiet small">{text("set-aside")}</span>}
+                    </legend>
+                    <ChoiceInput
+                      vote={vote}
+                      value={value}
+                      onChange={(choice) => setTyped({ ...typed, [vote.id]: choice })}
+                    />
+                  </fieldset>
+                </li>
+              );
+            })}
+          </ul>
+          <ActionButton
+            kind="primary"
+            onPress={save}
+            errorText={(problem) => causeOf(problem, (field) => changed[indexIn("choices", field)]?.label)}
+          >
+            {text("save")}
+          </ActionButton>
+        </>
+      )}
+    </Await>
+  );
+}

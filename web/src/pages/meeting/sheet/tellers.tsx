@@ -1,0 +1,66 @@
+import "../../chunks/ballot";
+import { useState } from "preact/hooks";
+import { Select } from "../../../components/form/field";
+import { Notice } from "../../../components/page/notice";
+import { messages } from "../../../i18n/messages";
+import { isRunning } from "../chair/order";
+import type { VoteState } from "../core/types";
+import type { LiveMeeting } from "../core/use-meeting";
+import { WithRegister } from "../register/with-register";
+import { LateVoteButton } from "./late-vote-button";
+import { paperVoteOf } from "./paper-vote";
+import { PostalLetters } from "./postal-letters";
+import { VoteSheet } from "./vote-sheet";
+
+const text = messages<typeof import("../../../i18n/meeting-officers.en.json")>("meeting-officers");
+const meetingText = messages<typeof import("../../../i18n/meeting.en.json")>("meeting");
+
+/** The sheets that votes wait for, the letters of a postal vote, and votes that are entered afterwards. */
+export default function Tellers({ live }: { live: LiveMeeting }) {
+  const { meeting, floor, offices } = live;
+  const [picked, pick] = useState("");
+  if (floor === null || !meeting.details.paper || !offices.isOfficer) {
+    return <Notice icon="lock">{text(meeting.details.paper ? "desk.officers-only" : "sheet.no-paper")}</Notice>;
+  }
+  const inPhase = (...phases: VoteState["phase"][]) =>
+    floor.votes.flatMap(
+      (vote) =>
+        (phases.includes(vote.phase) && paperVoteOf(live, vote, (number) => meetingText("amendment.of", { number }))) ||
+        [],
+    );
+  const waiting = inPhase("PAPER");
+  const shown = waiting.find(({ id }) => id === picked) ?? waiting[0];
+  const isPostal = meeting.details.form === "POSTAL";
+  const byLetter = isPostal ? inPhase("ACTIVE", "PAPER").filter(({ rules }) => !rules.secret) : [];
+  return (
+    <WithRegister live={live}>
+      {(register) => (
+        <>
+          {byLetter.length > 0 && <PostalLetters live={live} register={register} votes={byLetter} />}
+          {waiting.length > 1 && (
+            <Select
+              name="vote"
+              label={text("sheet.which")}
+              value={shown?.id}
+              onChange={({ currentTarget }) => pick(currentTarget.value)}
+            >
+              {waiting.map(({ id, label }) => (
+                <option key={id} value={id}>
+                  {label}
+                </option>
+              ))}
+            </Select>
+          )}
+          {shown ? (
+            <VoteSheet key={shown.id} live={live} register={register} vote={shown} />
+          ) : (
+            <p class="quiet" role="status">
+              {text(floor.votes.some(isRunning) ? "sheet.after-close" : "sheet.none")}
+            </p>
+          )}
+          {!isPostal && !shown && <LateVoteButton live={live} register={register} floor={floor} />}
+        </>
+      )}
+    </WithRegister>
+  );
+}

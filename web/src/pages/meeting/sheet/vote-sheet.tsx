@@ -1,0 +1,171 @@
+import { useEffect, useState } from "preact/hooks";
+import { account } from "../../../api/account/session";
+import { api } from "../../../api/client";
+import { useGet } from "../../../api/queries";
+import type { Schemas } from "../../../api/types";
+import { ActionButton } from "../../../components/form/action-button";
+import { useDraft } from "../../../components/form/drafts";
+import { Await } from "../../../components/loading/await";
+import { Skeleton } from "../../../components/loading/skeleton";
+import { confirm } from "../../../components/overlay/dialog";
+import { toast } from "../../../components/overlay/toast";
+import { Notice } from "../../../components/page/notice";
+import { formatTime } from "../../../i18n/dates";
+import type { DisplayError } from "../../../i18n/errors";
+import { messages } from "../../../i18n/messages";
+import { causeOf, indexIn } from "../register/officer-input";
+import { MemberName, type OfficerProps } from "../register/with-register";
+import type { PaperVote } from "./paper-vote";
+import { SheetFields } from "./sheet-fields";
+import { SheetSummary } from "./sheet-summary";
+import { type Sheet, type SheetValues, sheetRequest, sheetValuesOf } from "./sheet-values";
+
+const text = messages<typeof import("../../../i18n/meeting-officers.en.json")>("meeting-officers");
+
+type Props = OfficerProps & { vote: PaperVote };
+
+/** The sheet of one vote. Its input is kept under the vote's id, so no event and no reload clears it. */
+export function VoteSheet(props: Props) {
+  const loaded = useGet("/api/v1/meetings/{id}/floor/sheets/{proposalId}", {
+    path: { id: props.live.meeting.id, proposalId: props.vote.id },
+  });
+  const [written, setWritten] = useState<Sheet | null>(null);
+  // The stream does not tell of a hand-over. The pause starts after an answer, so that a slow one is not cut off.
+  useEffect(() => {
+    const timer = loaded.data || loaded.problem ? setTimeout(loaded.reload, 2000) : undefined;
+    return () => clearTimeout(timer);
+  }, [loaded.data, loaded.problem, loaded.reload]);
+  return (
+    <section class="stack">
+      <h2 dir="auto">{props.vote.label}</h2>
+      <Await of={loaded} fallback={<Skeleton rows={3} lines={1} />}>
+        {(sheet) => (
+          <LoadedSheet {...props} sheet={written && isAhead(written, sheet) ? written : sheet} onWritten={setWritten} />
+        )}
+      </Await>
+    </section>
+  );
+}
+
+const STATES: Sheet["state"][] = ["DRAFT", "HANDED_OVER", "CONFIRMED", "WAIVED"];
+
+const isAhead = (one: Sheet, other: Sheet) =>
+  (one.version - other.version || STATES.indexOf(one.state) - STATES.indexOf(other.state)) > 0;
+
+function LoadedSheet({
+  live,
+  register,
+  vote,
+  sheet,
+  onWritten,
+}: Props & { sheet: Sheet; onWritten(sheet: Sheet): void }) {
+  const [typed, setTyped, clear] = useDraft<SheetValues | null>(`sheet/${vote.id}`, null);
+  const [isSending, setSending] = useState(false);
+  const values = typed ?? sheetValuesOf(sheet, vote.scale);
+  const voters = values.isUrn ? values.voters : Object.keys(values.choices);
+  const path = { id: live.meeting.id, proposalId: vote.id };
+  const discard = () => {
+    setTyped(null);
+    clear();
+  };
+  const store = async (body: Schemas["SheetRequest"]) => {
+    setSending(true);
+    const { data } = await api
+      .put("/api/v1/meetings/{id}/floor/sheets/{proposalId}", { path, body })
+      .finally(() => setSending(false));
+    onWritten(data);
+    discard();
+    return data;
+  };
+  const handOver = async () => {
+    const { version } = typed ? await store(sheetRequest(typed, vote.choices.length, vote.scale)) : sheet;
+    onWritten(
+      (await api.post("/api/v1/meetings/{id}/floor/sheets/{proposalId}/handover", { path, body: { version } })).data,
+    );
+  };
+  const confirmSheet = async () => {
+    onWritten(
+      (
+        await api.post("/api/v1/meetings/{id}/floor/sheets/{proposalId}/confirmation", {
+          path,
+          body: { version: sheet.version },
+        })
+      ).data,
+    );
+    toast(text("sheet.confirmed"));
+  };
+  const waive = async () => {
+    if (await confirm({ title: text("waive"), body: <p>{text("waive.hint")}</p>, action: text("waive") })) {
+      if (sheet.rows.length > 0) {
+        await store({ version: values.version, rows: [] });
+      }
+      onWritten((await api.post("/api/v1/meetings/{id}/floor/sheets/{proposalId}/waiver", { path })).data);
+      discard();
+    }
+  };
+  const explain = (problem: DisplayError) =>
+    causeOf(problem, (field) =>
+      field === "urn.blank"
+        ? text("blank")
+        : (vote.choices[indexIn("urn.totals", field)] ?? register.byId.get(voters[indexIn("rows", field)] ?? "")?.name),
+    );
+  const button = (label: string, onClick: () => void) => (
+    <button type="button" class="button" onClick={onClick}>
+      {label}
+    </button>
+  );
+
+  if (!sheet.awaited) {
+    return <Skeleton rows={1} />;
+  }
+  if (typed && typed.version !== sheet.version && !isSending) {
+    const remedy = (
+      <>
+        {button(text("sheet.take-theirs"), discard)}
+        {button(text("sheet.keep-mine"), () => setTyped({ ...typed, version: sheet.version }))}
+      </>
+    );
+    return <Notice remedy={remedy}>{text("sheet.changed")}</Notice>;
+  }
+  if (sheet.state === "HANDED_OVER" && !typed) {
+    const isOwn = sheet.enteredBy === account.value?.id;
+    return (
+      <>
+        <p role="status">
+          {isOwn
+            ? text("sheet.waits")
+            : text.with("sheet.by", { name: <MemberName id={sheet.enteredBy ?? ""} register={register} /> })}
+        </p>
+        <SheetSummary {...{ sheet, vote, register }} />
+        <div class="row">
+          {!isOwn && (
+            <ActionButton key={sheet.version} kind="primary" onPress={confirmSheet} errorText={explain}>
+              {text("confirm")}
+            </ActionButton>
+          )}
+          {button(text("sheet.correct"), () => setTyped(values))}
+        </div>
+      </>
+    );
+  }
+  const leads = live.offices.isChair || live.offices.isSecretary;
+  return (
+    <>
+      <SheetFields {...{ live, register, sheet, vote, values }} onChange={setTyped} />
+      <div class="row">
+        {(voters.length > 0 || sheet.missing.length > 0) && (
+          <ActionButton kind="primary" onPress={handOver} errorText={explain}>
+            {text("hand-over")}
+          </ActionButton>
+        )}
+        {leads && voters.length === 0 && (
+          <ActionButton onPress={waive} errorText={explain}>
+            {text("waive")}
+          </ActionButton>
+        )}
+        {typed && sheet.state === "HANDED_OVER" && button(text("sheet.take-theirs"), discard)}
+      </div>
+      {sheet.dueAt && <p class="quiet small">{text("sheet.due", { date: formatTime(new Date(sheet.dueAt)) })}</p>}
+    </>
+  );
+}
