@@ -31,6 +31,9 @@ export function attendance(
   const ifAny = (name: string, count: string | number = 0) => (Number(count) > 0 ? [[name, formatNumber(count)]] : []);
   const rows = [
     [text("eligible"), people(eligible.voters, eligible.weight)],
+    ...(eligible.present && proposal.meeting?.form !== "POSTAL"
+      ? [[text("present"), people(eligible.present.voters, eligible.present.weight)]]
+      : []),
     [text("cast"), people(cast.ballots, cast.weight)],
     ...ifAny(text("proxy-ballots"), eligible.proxyBallots),
     ...ifAny(text("represented"), represented),

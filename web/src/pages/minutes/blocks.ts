@@ -45,3 +45,25 @@ export function fitted(table: Table): Table {
     );
   });
 }
+
+/** The API's limits for one document. */
+const MAX_TEXTS = 8000;
+const MAX_CHARACTERS = 300_000;
+
+/** Splits blocks into as few documents as the API takes. */
+export function volumes(blocks: readonly Block[]): Block[][] {
+  const all: Block[][] = [[]];
+  let [texts, characters] = [0, 0];
+  for (const block of blocks) {
+    const own = [block.text ?? "", ...(block.rows ?? []).flat()];
+    const { length } = own.join("");
+    if (texts + own.length > MAX_TEXTS || characters + length > MAX_CHARACTERS) {
+      all.push([]);
+      [texts, characters] = [0, 0];
+    }
+    all.at(-1)?.push(block);
+    texts += own.length;
+    characters += length;
+  }
+  return all;
+}

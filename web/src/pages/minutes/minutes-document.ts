@@ -18,6 +18,7 @@ import { votingSentences } from "../../rules/voting-sentences";
 import { timelineOf } from "../proposal/timeline";
 import { attendance } from "./attendance";
 import { type Block, fitted, MAX_ROWS_ON_A_PAGE, paragraphs, tables, together } from "./blocks";
+import { meetingFacts } from "./meeting-facts";
 import type { Participant } from "./participants";
 import { resultTables } from "./result-tables";
 
@@ -31,6 +32,8 @@ export interface DecidedVote {
   trustees?: readonly { name: string; hasOpened: boolean }[];
   /** Null if there are too many to name. */
   participants?: readonly Participant[] | null;
+  /** The names of tellers and excluded members, by id. */
+  names?: ReadonlyMap<string, string>;
 }
 
 /** What the platform does not know. A missing value becomes a line to write on. */
@@ -81,16 +84,20 @@ export function minutesDocument(votes: readonly DecidedVote[], context: MinutesC
           namesOnly || Boolean(vote.proposal.rules?.secret),
         ),
         ...outcome(vote),
-        ...proof(vote, context),
+        ...proof(hashesOf(vote), `/p/${vote.proposal.id}/check`, context),
       ]),
       // The signatures share their page with the last result.
       { type: "PARAGRAPH", text: text("sign.for", { numbers }), keepWithPrevious: true },
-      {
-        type: "SIGNATURES",
-        rows: [[text("sign.date")], [text("sign.chair"), chair], [text("sign.secretary"), secretary]],
-        keepWithPrevious: true,
-      },
+      signatures(chair, secretary),
     ],
+  };
+}
+
+export function signatures(chair: string, secretary: string): Block {
+  return {
+    type: "SIGNATURES",
+    rows: [[text("sign.date")], [text("sign.chair"), chair], [text("sign.secretary"), secretary]],
+    keepWithPrevious: true,
   };
 }
 
@@ -100,8 +107,16 @@ function isSecretAndWeighted({ proposal, result: { result } }: DecidedVote): boo
   );
 }
 
-function question({ proposal }: DecidedVote, { textBlocks }: MinutesContext): Block[] {
-  const { number, title, body, choices, rules } = proposal;
+function question({ proposal }: DecidedVote, context: MinutesContext): Block[] {
+  const { number, title } = proposal;
+  return [{ type: "SECTION", text: text("question", { number, title }) }, ...wording(proposal, context)];
+}
+
+/** A text with its candidates. */
+export function wording(
+  { body, choices, rules }: Pick<Schemas["Proposal"], "body" | "choices" | "rules">,
+  { textBlocks }: MinutesContext,
+): Block[] {
   const isElection = fillsSeats(rules ?? {});
   const { intro, profiles } = isElection ? splitProfiles(body, choices) : { intro: body, profiles: [] };
   const candidates = profiles.flatMap(({ photo, statement }, i) => {
@@ -113,18 +128,17 @@ function question({ proposal }: DecidedVote, { textBlocks }: MinutesContext): Bl
         ])
       : [];
   });
-  return [
-    { type: "SECTION", text: text("question", { number, title }) },
-    ...headed(text("text"), textBlocks(intro)),
-    ...headed(text("candidates"), candidates),
-  ];
+  return [...headed(text("text"), textBlocks(intro)), ...headed(text("candidates"), candidates)];
 }
 
-function headed(heading: string, blocks: readonly Block[]): Block[] {
+export function headed(heading: string, blocks: readonly Block[]): Block[] {
   return blocks.length === 0 ? [] : [{ type: "HEADING", text: heading }, ...blocks];
 }
 
-function outcome({ proposal, result: { result, decidedBy } }: DecidedVote): Block[] {
+export function outcome(
+  { proposal, result: { result, decidedBy } }: DecidedVote,
+  heading = text("result", { number: proposal.number }),
+): Block[] {
   const model = modelOfResult(result, proposal.rules ?? {}, proposal);
   const { headline, why } = summarizeResult(result, decidedBy, model);
   const numbers = resultTables(result, model).flatMap(tables);
@@ -138,12 +152,12 @@ function outcome({ proposal, result: { result, decidedBy } }: DecidedVote): Bloc
     ...paragraphs(headline, "EMPHASIS"),
     ...paragraphs(isTieRepeated ? `${why} ${steps("runoff.follows")}` : why),
   ];
-  const blocks = headed(text("result", { number: proposal.number }), [...numbers, ...together(verdict)]);
+  const blocks = headed(heading, [...numbers, ...together(verdict)]);
   return numbers.flatMap(({ rows }) => rows).length <= MAX_ROWS_ON_A_PAGE ? together(blocks) : blocks;
 }
 
 function thresholdRow({ name, base, measured, needed, comparison, holds, scale }: ThresholdStatus): string[] {
-  const countsPeople = base === "TURNOUT" || base === "PRESENT_OR_REPRESENTED";
+  const countsPeople = base === "TURNOUT" || base === "PRESENT_OR_REPRESENTED" || base === "PRESENT";
   return [
     text(`threshold.${base === "AGAINST" ? "objection" : countsPeople ? "members" : name}`),
     text(holds ? "reached" : "missed", {
@@ -173,7 +187,7 @@ function keyHolders(trustees: NonNullable<DecidedVote["trustees"]>): string[][] 
       ];
 }
 
-function procedure(vote: DecidedVote, { zone, now }: MinutesContext): Block[] {
+export function procedure(vote: DecidedVote, { zone, now }: MinutesContext): Block[] {
   const { proposal, result } = vote;
   const times = timelineOf({ ...proposal, endsAt: result.result.endsAt }, now)
     .filter(({ phase }) => phase === "done")
@@ -190,17 +204,28 @@ function procedure(vote: DecidedVote, { zone, now }: MinutesContext): Block[] {
       { type: "HEADING", text: text("times") },
       {
         type: "FACTS",
-        rows: fitted([...all.map(([name, at]) => [name, formatExact(new Date(at), zone)]), ...secrecy(vote)]),
+        rows: fitted([
+          ...all.map(([name, at]) => [name, formatExact(new Date(at), zone)]),
+          ...meetingFacts(proposal, result, vote.names),
+          ...secrecy(vote),
+        ]),
       },
     ]),
   ];
 }
 
-function proof({ proposal, result }: DecidedVote, { origin, checkpoint, logKey }: MinutesContext): Block[] {
-  const hashes = [
+export function hashesOf({ proposal, result }: DecidedVote): string[][] {
+  return [
     [text("hash.rules"), proposal.rulesHash],
     [text("hash.electorate"), result.result.electorateRoot],
     [text("hash.result"), result.resultHash],
+  ].filter((row): row is string[] => row[1] != null);
+}
+
+/** Hashes, the checkpoint of the log, and a QR code for the page at `path` that checks them. */
+export function proof(own: string[][], path: string, { origin, checkpoint, logKey }: MinutesContext): Block[] {
+  const hashes = [
+    ...own,
     [text("log.origin"), checkpoint.origin],
     [text("log.key"), logKey && formatFingerprint(logKey)],
     [text("log.size"), String(checkpoint.size)],
@@ -209,10 +234,10 @@ function proof({ proposal, result }: DecidedVote, { origin, checkpoint, logKey }
   return [
     { type: "HEADING", text: text("proof"), keepWithPrevious: true },
     { type: "HASHES", rows: hashes.filter((row): row is string[] => row[1] != null), keepWithPrevious: true },
-    { type: "QR_CODE", rows: [[`${origin}/p/${proposal.id}/check`, text("scan")]], keepWithPrevious: true },
+    { type: "QR_CODE", rows: [[origin + path, text("scan")]], keepWithPrevious: true },
   ];
 }
 
-function formatExact(at: Date, timeZone: string): string {
+export function formatExact(at: Date, timeZone: string): string {
   return intlFormatter("DateTimeFormat", { dateStyle: "long", timeStyle: "long", timeZone }).format(at);
 }

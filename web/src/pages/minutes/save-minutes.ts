@@ -7,50 +7,70 @@ import { canHash } from "../../crypto/sha256";
 import { localZone } from "../../i18n/dates";
 import { language } from "../../i18n/language";
 import { loadMessages, messages } from "../../i18n/messages";
-import { type DecidedVote, type Meeting, minutesDocument } from "./minutes-document";
+import { namedIn } from "./meeting-facts";
+import { type DecidedVote, type Meeting, type MinutesContext, minutesDocument } from "./minutes-document";
 import { loadNames, loadParticipants } from "./participants";
 
 const text = messages<typeof import("../../i18n/minutes.en.json")>("minutes");
+
+export const MINUTES_AREAS = ["minutes", "proposal", "result", "rules"];
 
 export async function saveMinutes(
   spaceId: string,
   ids: readonly string[],
   { withNames = true, ...meeting }: Meeting & { withNames?: boolean } = {},
 ): Promise<void> {
-  await loadMessages(["minutes", "proposal", "result", "rules"], language());
-  const { space, settings } = (await api.get("/api/v1/spaces/{idOrSlug}/overview", { path: { idOrSlug: spaceId } }))
-    .data;
+  await loadMessages(MINUTES_AREAS, language());
   const names = new Map<string, string>();
   const votes: DecidedVote[] = [];
   for (const id of ids) {
-    const [proposal, result] = await Promise.all([
-      api.get("/api/v1/proposals/{id}", { path: { id } }),
-      api.get("/api/v1/proposals/{id}/result", { path: { id } }),
-    ]);
-    votes.push({
-      proposal: proposal.data,
-      result: result.data,
-      trustees: proposal.data.rules?.secret ? await trusteesOf(id, names) : [],
-      participants: withNames ? await loadParticipants(id, Number(result.data.result.eligible.voters), names) : [],
-    });
+    votes.push(await loadVote(id, names, withNames));
   }
   votes.sort((one, other) => one.proposal.number - other.proposal.number);
+  const { slug, ...context } = await loadContext(spaceId);
+  const pdf = await api.pdf(minutesDocument(votes, { ...meeting, ...context }));
+  savePdf(pdf, [slug, ...new Set([votes[0]?.proposal.number, votes.at(-1)?.proposal.number])]);
+}
+
+export function savePdf(pdf: Blob, nameParts: readonly unknown[]): void {
+  saveFile(new File([pdf], `${[text("file"), ...nameParts].join("-")}.pdf`, { type: pdf.type }));
+}
+
+export async function loadVote(
+  id: string,
+  names: Map<string, string>,
+  withParticipants: boolean,
+): Promise<DecidedVote> {
+  const [{ data: proposal }, { data: result }] = await Promise.all([
+    api.get("/api/v1/proposals/{id}", { path: { id } }),
+    api.get("/api/v1/proposals/{id}/result", { path: { id } }),
+  ]);
+  await loadNames(namedIn(proposal, result), names);
+  return {
+    proposal,
+    result,
+    names,
+    trustees: proposal.rules?.secret ? await trusteesOf(id, names) : [],
+    participants: withParticipants ? await loadParticipants(id, Number(result.result.eligible.voters), names) : [],
+  };
+}
+
+/** Load it after the votes, so that its checkpoint is not older than they are. */
+export async function loadContext(spaceId: string): Promise<MinutesContext & { slug: string }> {
+  const { space, settings } = (await api.get("/api/v1/spaces/{idOrSlug}/overview", { path: { idOrSlug: spaceId } }))
+    .data;
   const checkpoint = await fetchCheckpoint();
   const { textBlocks } = await import("./text-blocks");
-  const pdf = await api.pdf(
-    minutesDocument(votes, {
-      ...meeting,
-      spaceName: space.name,
-      zone: settings.settings.voting?.timeZone ?? localZone(),
-      origin: location.origin,
-      checkpoint,
-      logKey: canHash() ? await fetchLogKey(checkpoint) : null,
-      now: new Date(),
-      textBlocks,
-    }),
-  );
-  const numbers = new Set([votes[0]?.proposal.number, votes.at(-1)?.proposal.number]);
-  saveFile(new File([pdf], `${[text("file"), space.slug, ...numbers].join("-")}.pdf`, { type: pdf.type }));
+  return {
+    slug: space.slug,
+    spaceName: space.name,
+    zone: settings.settings.voting?.timeZone ?? localZone(),
+    origin: location.origin,
+    checkpoint,
+    logKey: canHash() ? await fetchLogKey(checkpoint) : null,
+    now: new Date(),
+    textBlocks,
+  };
 }
 
 async function trusteesOf(id: string, names: Map<string, string>): Promise<NonNullable<DecidedVote["trustees"]>> {

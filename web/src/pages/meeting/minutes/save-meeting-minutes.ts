@@ -1,0 +1,58 @@
+// Loads the records of a meeting, and saves its minutes as a PDF: as several if one cannot hold them.
+import { api } from "../../../api/client";
+import { language } from "../../../i18n/language";
+import { loadMessages, messages } from "../../../i18n/messages";
+import type { DecidedVote } from "../../minutes/minutes-document";
+import { loadNames } from "../../minutes/participants";
+import { loadContext, loadVote, MINUTES_AREAS, savePdf } from "../../minutes/save-minutes";
+import type { Meeting } from "../core/types";
+import { meetingDocuments } from "./meeting-document";
+
+const shared = messages<typeof import("../../../i18n/minutes.en.json")>("minutes");
+
+export async function saveMeetingMinutes(meeting: Meeting, withWeights: boolean): Promise<void> {
+  const path = { id: meeting.id };
+  const [record, journal, delivery, codes] = await Promise.all([
+    api.get("/api/v1/meetings/{id}/floor/record", { path }).then(({ data }) => data),
+    api.get("/api/v1/meetings/{id}/floor/journal", { path }).then(({ data }) => data.lines),
+    api.get("/api/v1/meetings/{id}/notice-delivery", { path }).then(({ data }) => data),
+    api
+      .get("/api/v1/spaces/{idOrSlug}/meetings/{meetingId}/letter-codes", {
+        path: { idOrSlug: meeting.spaceId, meetingId: meeting.id },
+      })
+      .then(({ data }) => data),
+    loadMessages(MINUTES_AREAS, language()),
+  ]);
+  const names = new Map<string, string>();
+  await loadNames(
+    [
+      ...namedIn(meeting),
+      ...record.attendees.map(({ memberId }) => memberId),
+      ...journal.flatMap(({ memberId, holderId }) => [memberId, holderId ?? memberId]),
+    ],
+    names,
+  );
+  const votes = new Map<string, DecidedVote>();
+  for (const { proposalId } of record.votes.filter(({ resultHash }) => resultHash)) {
+    votes.set(proposalId, await loadVote(proposalId, names, false));
+  }
+  const context = await loadContext(meeting.spaceId);
+  const nameOf = (id: string) => names.get(id) ?? shared("closed-account");
+  const parts = meetingDocuments({ meeting, record, journal, delivery, codes, votes, nameOf, withWeights, context });
+  for (const [i, part] of parts.entries()) {
+    savePdf(await api.pdf(part), [
+      context.slug,
+      meeting.details.startsAt.slice(0, 10),
+      ...(parts.length > 1 ? [i + 1] : []),
+    ]);
+  }
+}
+
+function namedIn({ steps, items }: Meeting): string[] {
+  return [
+    ...steps.flatMap(({ officers }) =>
+      officers ? [officers.chairId, officers.secretaryId, ...officers.tellerIds] : [],
+    ),
+    ...items.flatMap(({ amendments }) => amendments.map(({ moverId }) => moverId)),
+  ];
+}

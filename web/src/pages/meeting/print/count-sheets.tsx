@@ -1,0 +1,54 @@
+// Forms for the counts of the votes still to come. They ask for all that must be entered afterwards.
+import type { ComponentChildren } from "preact";
+import { choiceName } from "../../../i18n/choice-name";
+import { messages } from "../../../i18n/messages";
+import { votingSentences } from "../../../rules/voting-sentences";
+import type { LiveMeeting } from "../core/use-meeting";
+import { ItemTitle } from "./item-title";
+import { SheetHead, WriteLines } from "./sheet-head";
+
+const text = messages<typeof import("../../../i18n/meeting-print.en.json")>("meeting-print");
+
+const SIDES = ["For", "Against", "Abstain"];
+
+export default function CountSheets({ live, zone }: { live: LiveMeeting; zone: string }) {
+  return (
+    <section class="paper">
+      <SheetHead live={live} zone={zone} title={text("counts")} />
+      {live.meeting.items.map(
+        (item, i) =>
+          item.voting &&
+          !item.votes.at(-1)?.outcome && (
+            <CountForm key={item.id} choices={item.text.choices}>
+              <ItemTitle item={item} number={i + 1} />
+              <p class="small">
+                {votingSentences(item.voting.rules ?? {}, item.voting.system, live.scale, { forMinutes: true }).join(
+                  " ",
+                )}
+              </p>
+            </CountForm>
+          ),
+      )}
+      <CountForm choices={SIDES}>
+        <WriteLines labels={[text("counts.other")]} />
+      </CountForm>
+    </section>
+  );
+}
+
+function CountForm({ choices, children }: { choices: readonly string[]; children: ComponentChildren }) {
+  return (
+    <div class="slip">
+      {children}
+      <ul class="boxes wide">
+        {[...choices.map(choiceName), text("counts.blank")].map((choice) => (
+          <li key={choice}>
+            <bdi>{choice}</bdi>
+          </li>
+        ))}
+      </ul>
+      <WriteLines labels={[text("counts.without"), text("counts.excluded")]} />
+      <WriteLines labels={[text("counts.time"), text("counts.first"), text("counts.second")]} />
+    </div>
+  );
+}

@@ -1,0 +1,17 @@
+import { messages } from "../../../i18n/messages";
+import { formatNumber } from "../../../i18n/numbers";
+import type { Item } from "../core/types";
+
+const text = messages<typeof import("../../../i18n/meeting-print.en.json")>("meeting-print");
+
+/** The numbered title of an item on paper. */
+export function ItemTitle({ item, number }: { item: Item; number: number }) {
+  return (
+    <p class="item-title">
+      <strong>
+        {formatNumber(number)}. <bdi>{item.text.title}</bdi>
+      </strong>
+      {!item.inNotice && ` (${text("not-in-notice")})`}
+    </p>
+  );
+}

@@ -1,0 +1,139 @@
+// The printed notice for one person: agenda, code, ballots and proxy form.
+import "../../chunks/ballot";
+import { QUIET_ZONE, toSvgPath } from "../../../components/picture/qr-code";
+import { encodeQr } from "../../../components/picture/qr-encoder";
+import Markdown from "../../../components/text/markdown";
+import { choiceName } from "../../../i18n/choice-name";
+import { formatDate } from "../../../i18n/dates";
+import { messages } from "../../../i18n/messages";
+import { formatList } from "../../../i18n/numbers";
+import { hasOwnOptions } from "../core/subjects";
+import type { Meeting } from "../core/types";
+import type { LiveMeeting } from "../core/use-meeting";
+import { ItemTitle } from "./item-title";
+import { PaperBallots } from "./paper-ballots";
+import type { Person } from "./recipients";
+import { formatInFull, SheetHead, WriteLines } from "./sheet-head";
+
+const text = messages<typeof import("../../../i18n/meeting-print.en.json")>("meeting-print");
+
+interface Props {
+  live: LiveMeeting;
+  zone: string;
+  person: Person;
+  /** Only members who cannot sign in have one. */
+  code: string | undefined;
+}
+
+export function Letter(props: Props) {
+  const { live, zone, person } = props;
+  const { form, paper, proxyLimit, startsAt } = live.meeting.details;
+  const canVote = person.weight !== "0";
+  const takesProxies = proxyLimit !== 0 && (form !== "POSTAL" || Date.parse(startsAt) > Date.now());
+  return (
+    <div class="meeting-letter">
+      <section class="paper">
+        <SheetHead live={live} zone={zone} title={text("notice")} />
+        <Invitation {...props} />
+        <WayIn {...props} />
+        <Agenda meeting={live.meeting} />
+      </section>
+      {canVote && paper && <PaperBallots live={live} zone={zone} person={person} />}
+      {canVote && takesProxies && <ProxyForm {...props} />}
+    </div>
+  );
+}
+
+function Invitation({ live, zone, person }: Props) {
+  const { form, startsAt, endsAt, place, joining } = live.meeting.details;
+  const facts = [
+    ["start", formatInFull(startsAt, zone)],
+    ["end", form === "POSTAL" && formatInFull(endsAt, zone)],
+    [form === "POSTAL" ? "return-to" : "place", place],
+    ["joining", joining],
+  ] as const;
+  return (
+    <>
+      <p class="with-badge">
+        <strong>{text("hello", { name: person.name })}</strong>
+        <span>{formatDate(new Date(), zone)}</span>
+      </p>
+      <p>{text(`form.${form}`)}</p>
+      <dl>
+        {facts.map(
+          ([name, value]) =>
+            value && (
+              <div key={name}>
+                <dt>{text(name)}</dt>
+                <dd>
+                  <bdi>{value}</bdi>
+                </dd>
+              </div>
+            ),
+        )}
+      </dl>
+    </>
+  );
+}
+
+function WayIn({ live, person, code }: Props) {
+  if (person.invited) {
+    return <p>{text("way.invited")}</p>;
+  }
+  const path = code ? "/code" : `/m/${live.meeting.id}`;
+  // Drawn at once, unlike QrCode: the browser prints right after this is shown.
+  const modules = encodeQr(location.origin + path + (code ? `#${code}` : ""));
+  const size = modules.length + 2 * QUIET_ZONE;
+  return (
+    <div class="way-in">
+      <svg class="qr-code" role="img" aria-label={text("qr")} viewBox={`0 0 ${size} ${size}`}>
+        <path d={toSvgPath(modules)} />
+      </svg>
+      <div>
+        <h3>{text("way")}</h3>
+        <p>{text.with(code ? "way.code" : "way.sign-in", { address: <b dir="ltr">{location.host + path}</b> })}</p>
+        {code && (
+          <>
+            <p>
+              <bdi class="letter-code" dir="ltr">
+                {code}
+              </bdi>
+            </p>
+            <p>{text("way.secret")}</p>
+          </>
+        )}
+      </div>
+    </div>
+  );
+}
+
+function Agenda({ meeting }: { meeting: Meeting }) {
+  return (
+    <>
+      <h3>{text("agenda")}</h3>
+      {meeting.items.map((item, i) => (
+        <div key={item.id} class="paper-item">
+          <ItemTitle item={item} number={i + 1} />
+          {item.text.body && <Markdown>{item.text.body}</Markdown>}
+          {hasOwnOptions(item) && <p>{text("options", { names: formatList(item.text.choices.map(choiceName)) })}</p>}
+        </div>
+      ))}
+    </>
+  );
+}
+
+function ProxyForm({ live, zone, person }: Props) {
+  const { proxyLimit, form } = live.meeting.details;
+  return (
+    <section class="paper">
+      <SheetHead live={live} zone={zone} title={text("proxy")} />
+      <p>{text.with("proxy.text", { name: <b dir="auto">{person.name}</b> })}</p>
+      <WriteLines labels={[text("proxy.holder")]} />
+      <WriteLines labels={[text("sign.date"), text("sign")]} />
+      <p>
+        {text(form === "POSTAL" ? "proxy.return.postal" : "proxy.return")}{" "}
+        {proxyLimit !== null && text("proxy.limit", { limit: proxyLimit })}
+      </p>
+    </section>
+  );
+}

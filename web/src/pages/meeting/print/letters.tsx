@@ -1,0 +1,173 @@
+// The page that prints letters for those whom the notice has not reached by mail.
+
+import "../../chunks/register";
+import type { ComponentChildren } from "preact";
+import { useEffect, useState } from "preact/hooks";
+import { api } from "../../../api/client";
+import { useGet } from "../../../api/queries";
+import { ActionButton } from "../../../components/form/action-button";
+import { SearchField } from "../../../components/list/search-field";
+import { Await } from "../../../components/loading/await";
+import { Skeleton } from "../../../components/loading/skeleton";
+import { usePolling } from "../../../components/loading/use-polling";
+import { confirm } from "../../../components/overlay/dialog";
+import { Notice } from "../../../components/page/notice";
+import { formatTime } from "../../../i18n/dates";
+import { messages } from "../../../i18n/messages";
+import { formatList } from "../../../i18n/numbers";
+import type { PageProps } from "../../../shell/router";
+import { MeetingFrame } from "../core/meeting-frame";
+import type { Meeting } from "../core/types";
+import type { LiveMeeting } from "../core/use-meeting";
+import { type Register, useRegister } from "../register/use-register";
+import { MAX_LETTERS, needsLetter, type Person, reasonsOf } from "./recipients";
+import { useSpaceZone } from "./sheet-head";
+
+const text = messages<typeof import("../../../i18n/meeting-print.en.json")>("meeting-print");
+
+const MAX_FOUND = 20;
+
+export default function LettersPage({ params: { id = "" } }: PageProps) {
+  return (
+    <MeetingFrame id={id} page="letters">
+      {(live) => (live.meeting.state === "NOTICED" ? <Letters live={live} /> : <Notice>{text("not-now")}</Notice>)}
+    </MeetingFrame>
+  );
+}
+
+function Letters({ live }: { live: LiveMeeting }) {
+  const register = useRegister(live);
+  const zone = useSpaceZone(live.meeting);
+  // Codes are given out once, and are kept only in this page's memory.
+  const [letters, setLetters] = useState<ComponentChildren>(null);
+  useEffect(() => {
+    if (letters) {
+      window.print();
+    }
+  }, [letters]);
+  const print = async (people: readonly Person[]) => {
+    const { Letter } = await import("./letter");
+    const codes = await issueCodes(live.meeting, people).finally(register.reload);
+    if (codes) {
+      setLetters(
+        people.map((one) => <Letter key={one.id} live={live} zone={zone} person={one} code={codes.get(one.id)} />),
+      );
+    }
+    return codes !== null;
+  };
+  const again = (
+    <button type="button" class="button small" onClick={() => window.print()}>
+      {text("print.again")}
+    </button>
+  );
+  return (
+    <>
+      <div class="stack screen-only">
+        {letters && (
+          <Notice icon="check" remedy={again}>
+            {text("printed")}
+          </Notice>
+        )}
+        <Await of={register} fallback={<Skeleton />}>
+          {(loaded) => <RecipientChoice id={live.meeting.id} register={loaded} onPrint={print} />}
+        </Await>
+      </div>
+      {letters}
+    </>
+  );
+}
+
+/** The codes by member. Null if the officer would rather keep the old ones. */
+async function issueCodes({ id, spaceId }: Meeting, people: readonly Person[]): Promise<Map<string, string> | null> {
+  const earlier = people.filter(({ codeIssuedAt }) => codeIssuedAt !== null).map(({ name }) => name);
+  const reprint = earlier.length > 0;
+  if (
+    reprint &&
+    !(await confirm({
+      title: text("reprint"),
+      body: text("reprint.body", { names: formatList(earlier) }),
+      action: text("reprint.do"),
+      isDangerous: true,
+    }))
+  ) {
+    return null;
+  }
+  const { data } = await api.post("/api/v1/spaces/{idOrSlug}/meetings/{meetingId}/letter-codes", {
+    path: { idOrSlug: spaceId, meetingId: id },
+    body: { memberIds: people.map((one) => one.id), reprint },
+  });
+  return new Map(data.items.map(({ memberId, code }) => [memberId, code]));
+}
+
+interface ChoiceProps {
+  id: string;
+  register: Register;
+  /** Returns whether the letters were made. */
+  onPrint(people: readonly Person[]): Promise<boolean>;
+}
+
+function RecipientChoice({ id, register: { people, search: find }, onPrint }: ChoiceProps) {
+  const { data: delivery, problem, reload } = useGet("/api/v1/meetings/{id}/notice-delivery", { path: { id } });
+  usePolling(reload, !delivery?.complete || delivery.waiting > 0);
+  const [search, setSearch] = useState("");
+  const [withWaiting, setWithWaiting] = useState(false);
+  const [ticks, setTicks] = useState<Record<string, boolean>>({});
+  const reasons = reasonsOf(people, delivery);
+  const isChosen = (one: Person) => ticks[one.id] ?? needsLetter(one, reasons.get(one.id), withWaiting);
+  const chosen = people.filter(isChosen);
+  const shown = search
+    ? find(search).slice(0, MAX_FOUND)
+    : people.filter((one) => isChosen(one) || one.id in ticks || one.codeIssuedAt !== null);
+  const print = async () => {
+    const batch = chosen.slice(0, MAX_LETTERS);
+    if (await onPrint(batch)) {
+      setTicks((old) => ({ ...old, ...Object.fromEntries(batch.map((one) => [one.id, false])) }));
+    }
+  };
+  return (
+    <>
+      <p class="row" role="status">
+        {delivery?.complete
+          ? text("mailed", { sent: delivery.sent, all: delivery.recipients })
+          : text(problem ? "mailed.unknown" : "mailed.soon")}
+        {Boolean(delivery?.waiting) && !withWaiting && (
+          <button type="button" class="button small" onClick={() => setWithWaiting(true)}>
+            {text("waiting", { number: delivery?.waiting ?? 0 })}
+          </button>
+        )}
+      </p>
+      <SearchField label={text("search")} value={search} onSearch={setSearch} />
+      {search && shown.length === 0 && <p>{text("search.none")}</p>}
+      <div class="stack tight">
+        {shown.map((one) => (
+          <label key={one.id} class="choice">
+            <input
+              type="checkbox"
+              checked={isChosen(one)}
+              onChange={() => setTicks({ ...ticks, [one.id]: !isChosen(one) })}
+            />
+            <span>
+              <bdi>{one.name}</bdi>
+              <span class="hint">{hintOf(one, reasons.get(one.id))}</span>
+            </span>
+          </label>
+        ))}
+      </div>
+      {chosen.length > 0 && (
+        <div class="row minutes-bar">
+          <ActionButton kind="primary" onPress={print}>
+            {text("print.letters")}
+          </ActionButton>
+          {chosen.length > MAX_LETTERS && <span>{text("most", { number: MAX_LETTERS, all: chosen.length })}</span>}
+        </div>
+      )}
+    </>
+  );
+}
+
+function hintOf({ codeIssuedAt, codeUsed }: Person, reason: string | undefined): string | undefined {
+  if (codeIssuedAt !== null) {
+    return text(codeUsed ? "code.used" : "code.printed", { time: formatTime(new Date(codeIssuedAt)) });
+  }
+  return reason && (text.find(`reason.${reason}`) ?? text("reason.other"));
+}

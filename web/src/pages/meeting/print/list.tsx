@@ -1,0 +1,102 @@
+// The printed list with which a hall goes on when its network fails.
+import "../../chunks/register";
+import { Await } from "../../../components/loading/await";
+import { lazy } from "../../../components/loading/lazy";
+import { Skeleton } from "../../../components/loading/skeleton";
+import { messages } from "../../../i18n/messages";
+import { formatList } from "../../../i18n/numbers";
+import { formatAmount, formatWeight, type WeightScale } from "../../../i18n/weights";
+import type { PageProps } from "../../../shell/router";
+import { MeetingFrame } from "../core/meeting-frame";
+import type { LiveMeeting } from "../core/use-meeting";
+import { useDesk } from "../desk/use-desk";
+import { useRegister } from "../register/use-register";
+import { type ListRow, listRows } from "./list-rows";
+import { formatInFull, SheetHead, useSpaceZone } from "./sheet-head";
+
+const text = messages<typeof import("../../../i18n/meeting-print.en.json")>("meeting-print");
+
+const CountSheets = lazy(() => import("./count-sheets"), ["rules"], <Skeleton />, "at-once");
+const COLUMNS = ["name", "weight", "proxies", "times", "sign"] as const;
+
+export default function ListPage({ params: { id = "" } }: PageProps) {
+  return (
+    <MeetingFrame id={id} page="list">
+      {(live) => <PrintedList live={live} />}
+    </MeetingFrame>
+  );
+}
+
+function PrintedList({ live }: { live: LiveMeeting }) {
+  const register = useRegister(live);
+  const desk = useDesk(live);
+  const zone = useSpaceZone(live.meeting);
+  const scale = live.space ?? live.scale;
+const failed = register.problem ? register : desk;
+  const data = register.data && desk.data && listRows(register.data.people, desk.data);
+  return (
+    <Await of={{ data, problem: failed.problem, reload: failed.reload }} fallback={<Skeleton />}>
+      {(rows) => (
+        <>
+          <p class="row screen-only">
+            <button type="button" class="button primary" onClick={() => window.print()}>
+              {text("print.list")}
+            </button>
+            {text(live.meeting.details.paper ? "list.why" : "list.no-paper")}
+          </p>
+          <section class="paper">
+            <SheetHead live={live} zone={zone} title={text("list")} />
+            <p>
+              {text("list.sums", {
+                number: rows.filter(({ person }) => person.weight !== "0").length,
+                weight: formatWeight(
+                  rows.reduce((all, { person }) => all + BigInt(person.weight), 0n), scale,
+                ),
+                time: formatInFull(live.floor?.serverTime ?? new Date(), zone),
+              })}
+            </p>
+            <Members rows={rows} scale={scale} />
+          </section>
+          {live.meeting.details.paper && <CountSheets live={live} zone={zone} />}
+        </>
+      )}
+    </Await>
+  );
+}
+
+function Members({ rows, scale }: { rows: readonly ListRow[]; scale: WeightScale }) {
+  return (
+    // biome-ignore lint/a11y/noNoninteractiveTabindex: a narrow screen scrolls it, also by keyboard
+    <section class="paper-table" tabIndex={0} aria-label={text("list")}>
+      <table>
+        <thead>
+          <tr>
+            {COLUMNS.map((name) => (
+              <th key={name} scope="col">
+                {text(name)}
+              </th>
+            ))}
+          </tr>
+        </thead>
+        <tbody>
+          {rows.map(({ person, isPresent, given, holds, total }) => (
+            <tr key={person.id}>
+              <th scope="row">
+                <bdi>{person.name}</bdi>
+              </th>
+              <td>{formatAmount(person.weight, scale)}</td>
+              <td>
+                {given && <p>{text(given.confirmed ? "list.given" : "list.unconfirmed", { name: given.name })}</p>}
+                {holds.length > 0 && (
+                  <p>{text("list.holds", { names: formatList(holds), weight: formatAmount(total, scale) })}</p>
+                )}
+              </td>
+              <td>{isPresent && text("list.present")}</td>
+              <td />
+            </tr>
+          ))}
+        </tbody>
+      </table>
+    </section>
+  );
+}

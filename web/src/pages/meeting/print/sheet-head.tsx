@@ -1,0 +1,48 @@
+// The head of every printed sheet of a meeting.
+import { useRecentSpaceOverview } from "../../../api/space-overview";
+import { formatDate, localZone } from "../../../i18n/dates";
+import { intlFormatter } from "../../../i18n/intl-cache";
+import type { Meeting } from "../core/types";
+import type { LiveMeeting } from "../core/use-meeting";
+
+/** With year and zone, since paper is read elsewhere and later. */
+export function formatInFull(at: string | Date, timeZone: string): string {
+  return intlFormatter("DateTimeFormat", {
+    weekday: "long",
+    day: "numeric",
+    month: "long",
+    year: "numeric",
+    hour: "numeric",
+    minute: "2-digit",
+    timeZoneName: "short",
+    timeZone,
+  }).format(new Date(at));
+}
+
+export function useSpaceZone({ spaceId }: Meeting): string {
+  return useRecentSpaceOverview(spaceId).data?.settings.settings.voting?.timeZone ?? localZone();
+}
+
+export function SheetHead({ live, zone, title }: { live: LiveMeeting; zone: string; title: string }) {
+  const { details } = live.meeting;
+  return (
+    <div class="sheet-head">
+      <p>
+        <bdi>{live.space?.name}</bdi> · <bdi>{details.title}</bdi> ·{" "}
+        {formatDate(new Date(details.form === "POSTAL" ? details.endsAt : details.startsAt), zone)}
+      </p>
+      <h2>{title}</h2>
+    </div>
+  );
+}
+
+/** Lines to write on, each above its label. */
+export function WriteLines({ labels }: { labels: readonly string[] }) {
+  return (
+    <div class="write-lines">
+      {labels.map((label) => (
+        <span key={label}>{label}</span>
+      ))}
+    </div>
+  );
+}

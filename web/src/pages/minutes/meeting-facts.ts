@@ -1,0 +1,59 @@
+// Words how a vote of a meeting was held, and what rests on the word of its tellers.
+import type { Schemas } from "../../api/types";
+import { messages } from "../../i18n/messages";
+import { formatList } from "../../i18n/numbers";
+import { formatAmount, formatWeight } from "../../i18n/weights";
+import type { Table } from "./blocks";
+
+const text = messages<typeof import("../../i18n/minutes.en.json")>("minutes");
+
+/** The people whom `meetingFacts` names. */
+export function namedIn({ meeting }: Schemas["Proposal"], { paper }: Schemas["ResultView"]): string[] {
+  return [...(meeting?.excluded ?? []), ...(paper ? [paper.enteredBy, paper.confirmedBy, ...paper.setAside] : [])];
+}
+
+/** No rows for an ordinary vote. The totals of a ballot box are left out, since those of few voters give choices away. */
+export function meetingFacts(
+  proposal: Schemas["Proposal"],
+  { paper, result: { cast } }: Schemas["ResultView"],
+  names: ReadonlyMap<string, string> = new Map(),
+): Table {
+  const { meeting } = proposal;
+  if (!meeting) {
+    return [];
+  }
+  const listed = (...ids: string[]) => formatList(ids.map((id) => names.get(id) ?? text("closed-account")));
+  const kinds = [
+    meeting.amendmentId && text("amendment"),
+    meeting.kind !== "FIRST" && text(`kind.${meeting.kind}`),
+    !meeting.inNotice && text("not-in-notice"),
+    meeting.heldAt && text("afterwards"),
+  ];
+  const isOnline = paper ? Number(cast.ballots) > paper.ballots : !meeting.heldAt;
+  const rows = [
+    [text("kind"), kinds.filter(Boolean).join(" · ")],
+    [
+      text("way"),
+      formatList([...(isOnline ? [text("way.online")] : []), ...(paper ? [text(`way.${paper.way}`)] : [])]),
+    ],
+    [text("excluded"), listed(...meeting.excluded)],
+    ...(paper
+      ? [
+          [
+            text("paper"),
+            text(paper.urn ? "paper.totals" : "paper.named", {
+              ballots: paper.ballots,
+              weight: formatAmount(paper.weight, proposal),
+              all: formatWeight(cast.weight, proposal),
+            }),
+          ],
+          [
+            text("paper.officers"),
+            text("paper.by", { first: listed(paper.enteredBy), second: listed(paper.confirmedBy) }),
+          ],
+          [text("paper.set-aside"), listed(...paper.setAside)],
+        ]
+      : []),
+  ];
+  return rows.filter(([, value]) => value);
+}

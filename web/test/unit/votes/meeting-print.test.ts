@@ -1,0 +1,139 @@
+// Tests the letters and the printed list of a meeting.
+
+import { beforeAll, expect, it, vi } from "vitest";
+import { setLanguage } from "../../../src/i18n/language";
+import { loadMessages } from "../../../src/i18n/messages";
+import { Letter } from "../../../src/pages/meeting/print/letter";
+import { listRows } from "../../../src/pages/meeting/print/list-rows";
+import { needsLetter, reasonsOf } from "../../../src/pages/meeting/print/recipients";
+import { readQr } from "../qr-reader";
+
+const CODE = "7K2M-9QXD-4TBW-H3RC";
+const person = (name, weight = "1", more = {}) => ({
+  id: name,
+  name,
+  weight,
+  byMail: true,
+  codeIssuedAt: null,
+  ...more,
+});
+const item = (title, choices, voting) => ({ id: title, text: { title, body: "", choices }, voting, inNotice: true });
+const items = [
+  item("Welcome", [], null),
+  item("The fee", ["For", "Against"], { system: "basic", rules: {} }),
+  item("The board", ["X", "Y", "Z"], { system: "approval", rules: { secret: true, method: { mostApprovals: "2" } } }),
+];
+
+/** All elements and texts below a node, in order. */
+function nodesOf(node) {
+  if (Array.isArray(node)) {
+    return node.flatMap(nodesOf);
+  }
+  return typeof node?.type === "function"
+    ? nodesOf(node.type(node.props))
+    : node
+      ? [node, ...nodesOf(node.props?.children)]
+      : [];
+}
+
+function letter(changes = {}, props = {}) {
+  const details = {
+    title: "Spring meeting",
+    form: "HALL",
+    paper: true,
+    proxyLimit: 2,
+    startsAt: "2020-03-04T18:00:00Z",
+    endsAt: "2020-03-20T18:00:00Z",
+    ...changes,
+  };
+  const nodes = nodesOf(
+    Letter({
+      live: { meeting: { id: "m1", details, items }, scale: {} },
+      zone: "UTC",
+      person: person("Finn", "102"),
+      code: CODE,
+      ...props,
+    }),
+  );
+  const [svg, path] = ["svg", "path"].map((name) => nodes.find(({ type }) => type === name).props);
+  return {
+    sheets: nodes
+      .filter(({ type }) => type === "section")
+      .map((sheet) =>
+        nodesOf(sheet)
+          .filter((one) => typeof one === "string")
+          .join(""),
+      ),
+    scanned: readQr(path.d, Number(svg.viewBox.split(" ")[2]) - 8),
+  };
+}
+
+beforeAll(() => {
+  vi.stubGlobal("location", new URL("https://vote.example"));
+  setLanguage("en");
+  return loadMessages(["common", "meeting-print"], "en");
+});
+
+it("has the code as text and QR code, and only on the sheet that the member keeps", () => {
+  const { sheets, scanned } = letter();
+
+  expect(scanned).toBe(`https://vote.example/code#${CODE}`);
+  expect(sheets.map((sheet) => sheet.includes(CODE))).toEqual([true, false, false]);
+  expect(sheets[0]).toMatch(/March 4, 2020.*1\. Welcome2\. The fee3\. The board/);
+  expect(sheets[1]).toMatch(/2\. The feeFinnForAgainst$/);
+  expect(sheets[2]).toMatch(/I, Finn, appoint.*at most 2/);
+});
+
+it("leads an ordinary account to the meeting, where it signs in", () => {
+  expect(letter({}, { code: undefined }).scanned).toBe("https://vote.example/m/m1");
+});
+
+it("has no form that the meeting would not take", () => {
+  expect(letter({ paper: false, proxyLimit: 0 }).sheets).toHaveLength(1);
+  expect(letter({}, { person: person("An outsider", "0") }).sheets).toHaveLength(1);
+});
+
+it("puts neither name nor whole weight on secret postal ballots", () => {
+  const [, named, secret, proxy] = letter({ form: "POSTAL" }).sheets;
+
+  expect(named).not.toContain("The board");
+  expect(secret).not.toContain("Finn");
+  expect(secret.match(/(?<=Votes: )\d+(?=Tick at most 2)/g)).toEqual(["100", "1", "1"]);
+  expect(proxy).toBeUndefined();
+});
+
+it("chooses those whom no mail has reached, but never replaces a code unasked", () => {
+  const people = [
+    person("Ada"),
+    person("Ben"),
+    person("Cem"),
+    person("Finn", "1", { byMail: false }),
+    person("Gus", "1", { byMail: false, codeIssuedAt: "2020" }),
+  ];
+  const unreached = [
+    { id: "Ben", state: "REFUSED" },
+    { id: "Cem", state: "WAITING" },
+  ];
+  const chosen = (delivery, withWaiting) =>
+    people.filter((one) => needsLetter(one, reasonsOf(people, delivery).get(one.id), withWaiting)).map(({ id }) => id);
+
+  expect(chosen(null, false)).toEqual(["Finn"]);
+  expect(chosen({ unreached }, false)).toEqual(["Ben", "Finn"]);
+  expect(chosen({ unreached }, true)).toEqual(["Ben", "Cem", "Finn"]);
+});
+
+it("adds only confirmed proxies to a holder's weight", () => {
+  const proxy = (memberId, confirmed, holderId = "Ada") => ({ memberId, holderId, confirmed });
+  const proxies = [proxy("Gus", true), proxy("Gus", false, "Hana"), proxy("Hana", false), proxy("Gone", true)];
+
+  const [ada, gus, hana] = listRows([person("Ada", "3"), person("Gus", "2"), person("Hana", "2")], {
+    present: ["Ada"],
+    proxies,
+  });
+
+  expect(ada).toMatchObject({ isPresent: true, holds: ["Gus"], total: 5n });
+  expect([gus.given, hana.given]).toEqual([
+    { name: "Ada", confirmed: true },
+    { name: "Ada", confirmed: false },
+  ]);
+});
