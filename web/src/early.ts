@@ -26,6 +26,7 @@ interface PageFiles {
   pages: Record<string, { messages: string[]; files: number[] }>;
 }
 const { messages, files, pages } = JSON.parse(document.getElementById("pages")?.textContent ?? "") as PageFiles;
+globalThis.messageFiles = messages;
 const preferred = [stored("language") ?? "", ...navigator.languages, "en"].map((tag) => tag.slice(0, 2));
 const language = preferred.find((tag) => messages.some((name) => name.startsWith(`common.${tag}-`)));
 const path = Object.keys(pages).find((one) =>

@@ -8,6 +8,8 @@ declare const VERSION: string;
 declare var telemetry: { push(event: import("./telemetry").TelemetryEvent): unknown } | undefined;
 /** The request that `early.ts` has started, until the API client takes it. */
 declare var earlyFetch: { address: string; response: Promise<Response> } | undefined;
+/** The names of the files of all messages, which `early.ts` has read from the document. */
+declare var messageFiles: string[] | undefined;
 
 interface Navigator {
   /** Whether the user has opted out of tracking (https://w3c.github.io/gpc/). */

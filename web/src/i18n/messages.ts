@@ -25,12 +25,19 @@ export interface Translator<Key extends string> {
 
 const loaded = new Map<string, Catalog>();
 
+/** The document names the files of all messages, so the app need not load that list a second time. */
+async function importCatalog(area: string, into: Language): Promise<{ default: Catalog }> {
+  const name = globalThis.messageFiles?.find((one) => one.startsWith(`${area}.${into}-`));
+  const address = name && `/assets/${name}.js`;
+  return address ? import(/* @vite-ignore */ address) : (await import("./catalogs")).catalogOf(area, into);
+}
+
 export async function loadMessages(areas: readonly string[], into: Language): Promise<void> {
   await Promise.all(
     areas
       .filter((area) => !loaded.has(`${area}.${into}`))
       .map(async (area) => {
-        const file: { default: Catalog } = await import(`./${area}.${into}.json`);
+        const file: { default: Catalog } = await importCatalog(area, into);
         loaded.set(`${area}.${into}`, file.default);
       }),
   );
