@@ -6,9 +6,27 @@ import { startApp } from "./shell/start";
 /** The build reads this list by a pattern, so keep the order of `path`, `load` and `messages`. */
 const routes: Route[] = [
   { path: "/", load: () => import("./pages/home/home"), messages: ["home"] },
+  { path: "/code", load: () => import("./pages/mail-links/letter-code"), messages: ["link"] },
   { path: "/forgot-password", load: () => import("./pages/auth/forgot-password"), messages: ["register"] },
   { path: "/imprint", load: () => import("./pages/site/imprint"), messages: ["legal", "not-found"] },
   { path: "/link", load: () => import("./pages/mail-links/mail-link"), messages: ["account", "link", "sign-in"] },
+  { path: "/m/:id", load: () => import("./pages/meeting/member/member"), messages: ["link", "meeting"] },
+  { path: "/m/:id/chair", load: () => import("./pages/meeting/chair/chair"), messages: ["meeting"] },
+  { path: "/m/:id/desk", load: () => import("./pages/meeting/desk/desk"), messages: ["meeting"] },
+  { path: "/m/:id/edit", load: () => import("./pages/meeting/plan/edit-meeting"), messages: ["meeting"] },
+  {
+    path: "/m/:id/letters",
+    load: () => import("./pages/meeting/print/letters"),
+    messages: ["meeting", "meeting-print"],
+  },
+  { path: "/m/:id/list", load: () => import("./pages/meeting/print/list"), messages: ["meeting", "meeting-print"] },
+  {
+    path: "/m/:id/minutes",
+    load: () => import("./pages/meeting/minutes/minutes"),
+    messages: ["meeting", "meeting-minutes"],
+  },
+  { path: "/m/:id/screen", load: () => import("./pages/meeting/screen/screen"), messages: ["meeting"] },
+  { path: "/m/:id/sheet", load: () => import("./pages/meeting/sheet/sheet"), messages: ["meeting"] },
   { path: "/me", load: () => import("./pages/account/activity/my-votes"), messages: ["account", "me"] },
   {
     path: "/me/delegations",
@@ -82,6 +100,12 @@ const routes: Route[] = [
     path: "/s/:slug/log",
     load: () => import("./pages/space/log/log"),
     messages: ["roles", "rules", "space", "space-log"],
+  },
+  { path: "/s/:slug/meetings", load: () => import("./pages/meeting/plan/meetings"), messages: ["roles", "space"] },
+  {
+    path: "/s/:slug/meetings/new",
+    load: () => import("./pages/meeting/plan/new-meeting"),
+    messages: ["account", "meeting-plan"],
   },
   {
     path: "/s/:slug/members",

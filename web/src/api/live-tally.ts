@@ -3,7 +3,7 @@ import { useEffect, useState } from "preact/hooks";
 import { useStore } from "../store";
 import { account } from "./account/session";
 import { fetchRaw } from "./http/fetch-raw";
-import { readServerEvents } from "./http/server-sent-events";
+import { isStreamUnsupported, openStream, pause, untilVisible } from "./http/stream";
 import { Problem } from "./problem";
 import type { Schemas } from "./types";
 
@@ -91,40 +91,14 @@ interface WatchState {
   isOver: boolean;
 }
 
-/** Older platforms and some proxies have no streams. If the vote itself is missing, polling reports that. */
-function isStreamUnsupported({ status }: Problem): boolean {
-  return status === 404 || status === 405 || status === 406 || status === 501;
-}
-
 async function stream(id: string, state: WatchState, emit: (tally: Tally) => void, signal: AbortSignal): Promise<void> {
-  const controller = new AbortController();
-  const end = () => controller.abort();
-  const hide = () => document.hidden && end();
-  signal.addEventListener("abort", end);
-  document.addEventListener("visibilitychange", hide);
-  let timer = setTimeout(end, IDLE_TIMEOUT);
-  const resetIdleTimer = () => {
-    clearTimeout(timer);
-    timer = setTimeout(end, IDLE_TIMEOUT);
-  };
-  try {
-    const headers = { Accept: "text/event-stream", ...(state.lastEvent && { "Last-Event-ID": state.lastEvent }) };
-    const response = await fetchRaw(`/api/v1/proposals/${encodeURIComponent(id)}/stream`, headers, controller.signal);
-    if (response.body === null || !response.headers.get("Content-Type")?.startsWith("text/event-stream")) {
-      throw new Problem("not-found", 404, "There is no stream here");
+  const address = `/api/v1/proposals/${encodeURIComponent(id)}/stream`;
+  for await (const event of openStream(address, { signal, lastEvent: state.lastEvent, idleTimeout: IDLE_TIMEOUT })) {
+    state.lastEvent = event.id;
+    emit(JSON.parse(event.data));
+    if (state.isOver) {
+      return;
     }
-    for await (const event of readServerEvents(response.body, resetIdleTimer)) {
-      state.lastEvent = event.id;
-      emit(JSON.parse(event.data));
-      if (state.isOver) {
-        return;
-      }
-    }
-  } finally {
-    clearTimeout(timer);
-    end();
-    signal.removeEventListener("abort", end);
-    document.removeEventListener("visibilitychange", hide);
   }
 }
 
@@ -138,29 +112,4 @@ async function poll(id: string, state: WatchState, emit: (tally: Tally) => void,
     state.etag = etag;
     emit(await response.json());
   }
-}
-
-function untilVisible(signal: AbortSignal): Promise<void> {
-  return new Promise((done) => {
-    const check = () => {
-      if (!document.hidden || signal.aborted) {
-        document.removeEventListener("visibilitychange", check);
-        done();
-      }
-    };
-    document.addEventListener("visibilitychange", check);
-    signal.addEventListener("abort", check);
-    check();
-  });
-}
-
-function pause(wait: number, signal: AbortSignal): Promise<void> {
-  return new Promise((done) => {
-    // Jitter, so that clients do not all reconnect at once after a restart.
-    const timer = setTimeout(done, wait * (0.8 + 0.4 * Math.random()));
-    signal.addEventListener("abort", () => {
-      clearTimeout(timer);
-      done();
-    });
-  });
 }

@@ -1,6 +1,6 @@
 // Candidates are presented in the text of their election, each under a heading with their name. So photos and
 // statements are frozen, logged and protected like the rest of the text.
-import { noneOption, optionNumbers, type Rules } from "../count/model";
+import { isElection, noneOption, optionNumbers, type Rules } from "../count/model";
 
 export interface Profile {
   /** The key of a picture. */
@@ -68,4 +68,19 @@ export function orderOf(rules: Rules, names: readonly string[]): number[] {
   };
   const all = optionNumbers(names.length);
   return rules.method?.shuffled ? all.sort((one, other) => lotOf(one) - lotOf(other)) : all;
+}
+
+/** The text of a proposal without its candidates. */
+export function introOf({
+  body,
+  choices,
+  system,
+  rules,
+}: {
+  body: string;
+  choices: readonly string[];
+  system: string;
+  rules: Rules | null;
+}): string {
+  return isElection(rules?.system ?? system, rules ?? {}) ? splitProfiles(body, choices).intro : body;
 }

@@ -1,7 +1,7 @@
 import type { ComponentChildren } from "preact";
 import { Icon } from "../components/picture/icon";
 import type { Choice } from "../count/model";
-import { isElection, isEncrypted } from "../count/model";
+import { isElection, isEncrypted, isPaper } from "../count/model";
 import { messages } from "../i18n/messages";
 import { formatNumber, formatShare } from "../i18n/numbers";
 import { BALLOT_KINDS, type BallotSpec, totalPoints } from "./kinds";
@@ -17,11 +17,11 @@ export function ChoiceSummary({
   rules = {},
   withdrawn = [],
 }: Omit<BallotSpec, "rules"> & { rules?: BallotSpec["rules"]; choice: Choice }) {
-  if (isEncrypted(choice)) {
+  if (isEncrypted(choice) || isPaper(choice)) {
     return (
       <p class="row">
         <Icon name="lock" />
-        <strong>{text("secret")}</strong>
+        <strong>{text(isPaper(choice) ? "in-urn" : "secret")}</strong>
       </p>
     );
   }

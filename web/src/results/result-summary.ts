@@ -87,10 +87,8 @@ function whyOf(result: ResultDocument, decidedBy: Schemas["DecidedBy"], model: T
     return seatsOf(result, model);
   }
   switch (decidedBy) {
-    case "QUORUM": {
-      const { base } = result.quorum;
-      return text(`why.${base === "TURNOUT" || base === "PRESENT_OR_REPRESENTED" ? base : "QUORUM"}`, bar("quorum"));
-    }
+    case "QUORUM":
+      return text.find(`why.${result.quorum.base}`, bar("quorum")) ?? text("why.QUORUM", bar("quorum"));
     case "OBJECTION":
     case "NO_OBJECTION":
       return text(`why.${decidedBy}`, bar("quorum"));

@@ -21,12 +21,15 @@ interface Props {
   rules: Rules;
   decidedBy: Schemas["DecidedBy"];
   scale?: WeightScale;
+  /** The ballots that the tellers of a meeting have entered. */
+  paper?: Schemas["PaperCount"] | null;
 }
 
-export function ResultView({ result, rules, decidedBy, scale = {} }: Props) {
+export function ResultView({ result, rules, decidedBy, scale = {}, paper }: Props) {
   const model = modelOfResult(result, rules, scale);
   const { headline, why } = summarizeResult(result, decidedBy, model);
   const represented = BigInt(result.eligible.represented ?? 0);
+  const { present } = result.eligible;
   const hasTable = !result.pairs && !result.sealed;
   const unit = unitWeight(scale);
   const isOneEach =
@@ -52,7 +55,11 @@ export function ResultView({ result, rules, decidedBy, scale = {} }: Props) {
           votes: formatAmount(model.cast, scale),
           all: formatWeight(result.eligible.weight, scale),
         })}
-        {represented > 0n && ` ${text("represented", { number: represented })}`}
+        {present &&
+          ` ${text("present", { people: BigInt(present.voters), weight: formatWeight(present.weight, scale) })}`}
+        {paper &&
+          ` ${text(`paper.${paper.way}`, { people: paper.ballots, weight: formatWeight(paper.weight, scale) })}`}
+        {represented > 0n && !present && ` ${text("represented", { number: represented })}`}
       </p>
       {(hasTable || model.thresholds.some(isAsked)) && (
         <Disclosure title={text("numbers")}>

@@ -10,10 +10,13 @@ const text = messages<typeof import("../i18n/result.en.json")>("result");
 
 const ABSTAIN = 3;
 
-function baseOf({ system, rules, scores, cast, blank, eligible }: TallyViewModel) {
+function baseOf({ system, rules, scores, cast, blank, eligible, present }: TallyViewModel) {
   const base = system === "optimistic" && !rules.quorum?.amount ? "ELIGIBLE" : rules.approval?.base;
   if (base === "ELIGIBLE" && eligible !== null) {
     return { name: base, whole: Ratio.of(eligible) } as const;
+  }
+  if (base === "PRESENT_WEIGHT" && present !== undefined) {
+    return { name: base, whole: Ratio.parse(present) } as const;
   }
   if (system === "basic" && (base ?? "FOR_AGAINST") === "FOR_AGAINST") {
     const sides = scores.filter(({ choice }) => choice !== ABSTAIN);

@@ -54,6 +54,13 @@ function measureOf({ name, base }: ThresholdStatus) {
   return name === "veto"
     ? "VETO"
     : name === "quorum"
-      ? (base as "CAST" | "TURNOUT" | "PRESENT_OR_REPRESENTED" | "AGAINST" | "FOR_ABSTAIN")
+      ? (base as
+          | "CAST"
+          | "TURNOUT"
+          | "PRESENT"
+          | "PRESENT_WEIGHT"
+          | "PRESENT_OR_REPRESENTED"
+          | "AGAINST"
+          | "FOR_ABSTAIN")
       : "FOR";
 }

@@ -17,6 +17,8 @@ export interface TallyViewModel {
   blank: bigint;
   /** The weight of all voters, if it is known. */
   eligible: bigint | null;
+  /** The weight that was present or represented at a meeting. */
+  present?: string | undefined;
   /** The decimals and unit of weights. */
   scale: WeightScale;
   /** The decimals and unit of scores. */
@@ -60,6 +62,7 @@ export function modelOfResult(result: ResultDocument, rules: Rules, scale: Weigh
     cast: BigInt(result.cast.weight),
     blank: BigInt(result.election?.blank ?? 0),
     eligible: BigInt(result.eligible.weight),
+    present: result.eligible.present?.weight,
     scale,
     scoreScale: scoreScaleOf(result.system, rules, scale),
     thresholds: NAMES.flatMap((name) => {
@@ -124,7 +127,7 @@ function thresholdOf(
   const scale = BigInt(denominator) * exact.denominator;
   // Whole votes are compared: at least 66.7 is at least 67, and more than 66.7 is more than 66.
   const needed = (BigInt(right) + (comparison === "GE" ? scale - 1n : 0n)) / scale;
-  const countsPeople = base === "TURNOUT" || base === "PRESENT_OR_REPRESENTED";
+  const countsPeople = base === "TURNOUT" || base === "PRESENT_OR_REPRESENTED" || base === "PRESENT";
   const boundary = Ratio.of(BigInt(right), scale);
   return { name, base, measured: exact, needed, boundary, comparison, holds, scale: countsPeople ? {} : weights };
 }

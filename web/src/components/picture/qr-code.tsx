@@ -2,7 +2,7 @@
 import { useEffect, useState } from "preact/hooks";
 
 /** The margin that scanners need, in modules. */
-const QUIET_ZONE = 4;
+export const QUIET_ZONE = 4;
 
 /** The encoder is loaded on first use. */
 export function QrCode({ value, label }: { value: string; label: string }) {

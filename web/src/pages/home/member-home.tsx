@@ -9,6 +9,7 @@ import { VoteCard } from "../../connected/vote-card";
 import { messages } from "../../i18n/messages";
 
 const text = messages<typeof import("../../i18n/home.en.json")>("home");
+const MyMeetings = lazy(() => import("./my-meetings"), ["meeting"], null, "at-once");
 const IneligibleVotes = lazy(() => import("./ineligible-votes"), ["eligibility"], null);
 
 /** The start page for members: votes that wait for them, open votes they have cast, and recent results. */
@@ -16,6 +17,7 @@ export function MemberHome() {
   const overview = useGet("/api/v1/users/me/vote-overview");
   const { data } = overview;
   const pending = usePages({ ...overview, data: data?.pending ?? null }, "/api/v1/users/me/pending-votes");
+  const meetings = useGet("/api/v1/meetings", { query: { mine: true } }).data?.items;
   const ineligibleVotes = data?.ineligible;
 
   const summaryOf = (id: string) => data?.summaries.find(({ proposalId }) => proposalId === id) ?? null;
@@ -23,8 +25,9 @@ export function MemberHome() {
     <Page title={text("title")}>
       <div class="columns">
         <div>
+          {meetings?.[0] && <MyMeetings meetings={meetings} />}
           {pending.data?.length === 0 ? (
-            <NothingPending />
+            !meetings?.[0] && <NothingPending />
           ) : (
             <Section title={text("pending")}>
               <PagedList of={pending} keyOf={(vote) => vote.proposalId} lines={3} empty={null}>

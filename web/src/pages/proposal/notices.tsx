@@ -68,6 +68,7 @@ function failureOf(reason: string | null | undefined) {
     ["too many voters", "too-large"],
     ["still members", "trustees-left"],
     ["restored", "restored"],
+    ["paper", "no-sheet"],
   ] as const;
   return `failed.${kinds.find(([words]) => reason?.includes(words))?.[1] ?? "not-opened"}` as const;
 }

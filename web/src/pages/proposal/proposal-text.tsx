@@ -1,16 +1,10 @@
 import { useLayoutEffect, useRef, useState } from "preact/hooks";
 import type { Schemas } from "../../api/types";
-import { splitProfiles } from "../../ballots/candidates";
+import { introOf } from "../../ballots/candidates";
 import Markdown from "../../components/text/markdown";
-import { isElection } from "../../count/model";
 import { messages } from "../../i18n/messages";
 
 const text = messages<typeof import("../../i18n/proposal.en.json")>("proposal");
-
-/** The text of a proposal without its candidates. */
-export function introOf({ body, choices, system, rules }: Schemas["Proposal"]): string {
-  return isElection(rules?.system ?? system, rules ?? {}) ? splitProfiles(body, choices).intro : body;
-}
 
 /** While voting is open the text is clipped, so that the ballot is in view. */
 export function ProposalText({ proposal }: { proposal: Schemas["Proposal"] }) {

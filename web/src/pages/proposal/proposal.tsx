@@ -1,10 +1,11 @@
 import type { ComponentChildren } from "preact";
-import { useEffect, useState } from "preact/hooks";
+import { useEffect, useMemo, useState } from "preact/hooks";
 import { account } from "../../api/account/session";
 import type { Problem } from "../../api/problem";
 import { useGet } from "../../api/queries";
 import { useRecentSpaceOverview } from "../../api/space-overview";
 import type { Schemas } from "../../api/types";
+import { introOf } from "../../ballots/candidates";
 import { Await } from "../../components/loading/await";
 import { lazy } from "../../components/loading/lazy";
 import { Page } from "../../components/page/page";
@@ -16,7 +17,7 @@ import type { PageProps } from "../../shell/router";
 import { ProposalByline } from "./byline";
 import { ProposalNotices } from "./notices";
 import { useProposalContext } from "./proposal-context";
-import { introOf, ProposalText } from "./proposal-text";
+import { ProposalText } from "./proposal-text";
 import { ReservedSpace, useHasScrolledPast } from "./reserved-space";
 import { ProposalSidebar } from "./sidebar";
 import { isVotingOver, millisUntilStateChange } from "./timeline";
@@ -27,6 +28,8 @@ const text = messages<typeof import("../../i18n/proposal.en.json")>("proposal");
 
 const ActionsSection = lazy(() => import("./actions/actions-section"), ["actions", "roles"], <ReservedSpace />);
 const SignaturesSection = lazy(() => import("./signatures"), ["roles"], <ReservedSpace />);
+const MeetingLine = lazy(() => import("./chaired/meeting-line"), ["meeting"], null, "at-once");
+const EndButtons = lazy(() => import("./chaired/end-buttons"), ["meeting"], null, "at-once");
 const TurnoutLink = lazy(() => import("./turnout/turnout-link"), ["turnout"], null);
 const VersionHistory = lazy(
   () => import("./versions/version-history"),
@@ -41,7 +44,7 @@ const LONG_TITLE = 80;
 /** The page of one proposal: its text, vote, actions, timeline and discussion. */
 export default function ProposalPage({ params: { id = "" } }: PageProps) {
   const loaded = useGet("/api/v1/proposals/{id}", { path: { id } });
-  const proposal = loaded.data;
+  const [proposal, moveEnd] = useMovedEnd(loaded.data);
   const overview = useRecentSpaceOverview(proposal?.spaceId ?? null);
   useReloadOnStateChange(proposal, loaded.reload);
   const mustSignIn = account.value === null && (loaded.problem as Problem | null)?.code === "not-found";
@@ -54,8 +57,8 @@ export default function ProposalPage({ params: { id = "" } }: PageProps) {
         {mustSignIn ? (
           <SignInToVote />
         ) : (
-          <Await of={loaded} fallback={<ReservedSpace />}>
-            {(data) => <ProposalContent proposal={data} overview={overview} reload={loaded.reload} />}
+          <Await of={{ ...loaded, data: proposal }} fallback={<ReservedSpace />}>
+            {(data) => <ProposalContent proposal={data} overview={overview} reload={loaded.reload} moveEnd={moveEnd} />}
           </Await>
         )}
       </Page>
@@ -83,14 +86,16 @@ interface ContentProps {
   proposal: Schemas["Proposal"];
   overview: Loaded<Schemas["SpaceOverview"]>;
   reload(): void;
+  moveEnd(endsAt: string): void;
 }
 
-function ProposalContent({ proposal: loaded, overview, reload }: ContentProps) {
+function ProposalContent({ proposal: loaded, overview, reload, moveEnd }: ContentProps) {
   // The proposal learns of a withdrawal a moment after the admin who has entered it.
   const [withdrawn, setWithdrawn] = useState<number[]>([]);
   const proposal = withdrawn.length > (loaded.withdrawn?.length ?? 0) ? { ...loaded, withdrawn } : loaded;
   const context = useProposalContext(proposal, overview);
   const space = overview.data?.space ?? null;
+  const isChaired = proposal.state === "ACTIVE" && proposal.rules?.ending?.chair && !proposal.meeting;
   const isDraft = proposal.state === "DRAFT";
   // A link to a comment moves the focus there, which must not wait for the vote.
   const isLinked = location.hash !== "" && !isLinkToVote();
@@ -105,6 +110,7 @@ function ProposalContent({ proposal: loaded, overview, reload }: ContentProps) {
 
       <ProposalGrid>
         <div class="proposal-main">
+          {proposal.meeting && <MeetingLine part={proposal.meeting} />}
           <ProposalNotices proposal={proposal} canPropose={context.canPropose} />
           {isVotingOver(proposal) && vote}
           <ProposalText proposal={proposal} />
@@ -112,6 +118,9 @@ function ProposalContent({ proposal: loaded, overview, reload }: ContentProps) {
             <SignaturesSection proposal={proposal} context={context} onChange={reload} />
           )}
           {!isVotingOver(proposal) && vote}
+          {isChaired && canManage(context.role) && (
+            <EndButtons proposal={proposal} zone={context.zone} onMoved={moveEnd} />
+          )}
           {canManage(context.role) && <TurnoutLink proposal={proposal} />}
           {proposal.actions.length > 0 && <ActionsSection proposal={proposal} context={context} onChange={reload} />}
         </div>
@@ -128,6 +137,16 @@ function ProposalContent({ proposal: loaded, overview, reload }: ContentProps) {
 /** Content below a `ReservedSpace` stays hidden, unless the user has scrolled past it. */
 function ProposalGrid({ children }: { children: ComponentChildren }) {
   return <div class={useHasScrolledPast() ? "proposal past" : "proposal"}>{children}</div>;
+}
+
+/** The proposal learns of a new end a moment after the admin who has moved it. */
+function useMovedEnd(loaded: Schemas["Proposal"] | null) {
+  const [moved, setMoved] = useState<{ from: string | undefined; to: string }>();
+  const proposal = useMemo(
+    () => (loaded && loaded.endsAt === moved?.from ? { ...loaded, endsAt: moved.to } : loaded),
+    [loaded, moved],
+  );
+  return [proposal, (to: string) => setMoved({ from: loaded?.endsAt, to })] as const;
 }
 
 /** Reloads the proposal when its vote opens or closes while the page is open. */

@@ -48,7 +48,9 @@ export function ProposalSidebar({ proposal, context, onChange, onWithdrawn }: Pr
             ))}
           </ol>
           {scheduledEndsAt && (
-            <p class="quiet small">{text(scheduledEndsAt < endsAt ? "moved.later" : "moved.earlier")}</p>
+            <p class="quiet small">
+              {text(rules?.ending?.chair ? "moved.chair" : scheduledEndsAt < endsAt ? "moved.later" : "moved.earlier")}
+            </p>
           )}
           {state !== "DRAFT" && <VoteRules system={rules?.system ?? system} rules={rules ?? {}} scale={proposal} />}
         </div>

@@ -1,3 +1,4 @@
+import "../../chunks/ballot";
 import { useGet } from "../../../api/queries";
 import { Await } from "../../../components/loading/await";
 import { Skeleton } from "../../../components/loading/skeleton";

@@ -6,6 +6,14 @@ import type { BallotSpec } from "../../../ballots/kinds";
 import type { VotingSystem } from "../../../count/model";
 import { isElection } from "../../../count/model";
 import { choiceName } from "../../../i18n/choice-name";
+import type { WeightScale } from "../../../i18n/weights";
+
+/** The part of a proposal that its ballot needs. A meeting's agenda has it before the vote is published. */
+export type BallotProposal = WeightScale &
+  Pick<
+    Schemas["Proposal"],
+    "id" | "number" | "title" | "body" | "choices" | "system" | "rules" | "endsAt" | "withdrawn"
+  >;
 
 /** Whether the tally and the ballots are hidden now. The API answers 423 for them. */
 export function isSealed({ state, rules }: Schemas["Proposal"]): boolean {
@@ -14,15 +22,14 @@ export function isSealed({ state, rules }: Schemas["Proposal"]): boolean {
   );
 }
 
-export function ballotSpecOf({
-  system: drafted,
-  rules,
-  choices,
-  body,
-  withdrawn = [],
-}: Schemas["Proposal"]): BallotSpec {
+export function ballotSpecOf({ system: drafted, rules, choices, body, withdrawn = [] }: BallotProposal): BallotSpec {
   // Only the rules are in the log, and a choice is encrypted and counted by them.
   const system = rules?.system ?? drafted;
   const profiles = isElection(system, rules ?? {}) ? splitProfiles(body, choices).profiles : [];
   return { system: system as VotingSystem, rules: rules ?? {}, choices: choices.map(choiceName), profiles, withdrawn };
+}
+
+/** Only the ballots of a tellers' sheet are stored after the end. */
+export function isOnPaper({ rules, endsAt }: BallotProposal, { castAt }: { castAt: string }): boolean {
+  return !!rules?.paper && Date.parse(castAt) >= Date.parse(endsAt);
 }

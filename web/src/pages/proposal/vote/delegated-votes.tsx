@@ -1,3 +1,4 @@
+import "../../chunks/ballot";
 import { useGet } from "../../../api/queries";
 import type { Schemas } from "../../../api/types";
 import { ChoiceSummary } from "../../../ballots/choice-summary";

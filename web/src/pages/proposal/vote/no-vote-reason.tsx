@@ -1,4 +1,5 @@
 // Explains why the user cannot vote on a running proposal.
+import { account } from "../../../api/account/session";
 import { useMembership } from "../../../api/membership";
 import type { Schemas } from "../../../api/types";
 import { messages } from "../../../i18n/messages";
@@ -13,7 +14,8 @@ interface Props {
 
 export default function NoVoteReason({ proposal, hasEntry = false }: Props) {
   const { member, isKnown } = useMembership(proposal.spaceId);
-  const reason = hasEntry ? "NO_WEIGHT_LEFT" : isKnown && reasonOf(proposal, member);
+  const isExcluded = proposal.meeting?.excluded.includes(account.value?.id ?? "");
+  const reason = isExcluded ? "EXCLUDED" : hasEntry ? "NO_WEIGHT_LEFT" : isKnown && reasonOf(proposal, member);
   return (
     <span>
       {text("no-vote")} {reason && text(reason)}

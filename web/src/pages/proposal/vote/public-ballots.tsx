@@ -1,3 +1,4 @@
+import "../../chunks/ballot";
 import { useList } from "../../../api/queries";
 import type { Schemas } from "../../../api/types";
 import { ChoiceSummary } from "../../../ballots/choice-summary";
@@ -6,7 +7,7 @@ import { PeopleTable, PersonRow } from "../../../components/list/people-table";
 import { PersonById } from "../../../connected/person";
 import { messages } from "../../../i18n/messages";
 import { formatWeight } from "../../../i18n/weights";
-import { ballotSpecOf } from "./ballot-spec";
+import { ballotSpecOf, isOnPaper } from "./ballot-spec";
 
 const text = messages<typeof import("../../../i18n/vote.en.json")>("vote");
 
@@ -22,10 +23,11 @@ export default function PublicBallots({ proposal }: { proposal: Schemas["Proposa
       empty={<p class="quiet">{text("standing.nothing")}</p>}
       frame={(rows) => <PeopleTable columns={columns}>{rows}</PeopleTable>}
     >
-      {({ voterId, choice, weight, reason }) => {
+      {({ voterId, choice, weight, reason, castAt }) => {
         const ballot = (
           <div class="public-ballot">
             <ChoiceSummary {...spec} choice={choice} />
+            {isOnPaper(proposal, { castAt }) && <p class="quiet small">{text("on-paper")}</p>}
             {reason && <blockquote dir="auto">{reason}</blockquote>}
           </div>
         );

@@ -15,13 +15,13 @@ import { Time, useNow } from "../../../components/text/time";
 import { isEncrypted } from "../../../count/model";
 import { canonicalJson } from "../../../crypto/canonical-json";
 import { messages } from "../../../i18n/messages";
-import { ballotSpecOf } from "./ballot-spec";
+import { type BallotProposal, ballotSpecOf, isOnPaper } from "./ballot-spec";
 import { useVoter } from "./voter-context";
 
 const text = messages<typeof import("../../../i18n/vote.en.json")>("vote");
 
 interface Props {
-  proposal: Schemas["Proposal"];
+  proposal: BallotProposal;
   ballot: Pick<Schemas["MyBallot"], "choice" | "reason" | "receipt">;
   /** Whether it was stored just now: then the focus goes here. */
   isNew?: boolean;
@@ -67,6 +67,7 @@ export function StoredBallot({ proposal, ballot, isNew = false, onChange, childr
         {reason && <blockquote dir="auto">{reason}</blockquote>}
         <p class="quiet small">
           <Time at={receipt.castAt} />
+          {isOnPaper(proposal, receipt) && ` · ${text("on-paper")}`}
           {receipt.revision > 1 && ` · ${text("revision", { revision: receipt.revision })}`}
         </p>
       </div>
@@ -116,7 +117,7 @@ function KeyFingerprint({ id }: { id: string }) {
 }
 
 /** Whether the rules no longer allow another vote. */
-function useIsFinal({ rules, endsAt }: Schemas["Proposal"]): boolean {
+function useIsFinal({ rules, endsAt }: BallotProposal): boolean {
   const last = new Date(new Date(endsAt).getTime() - Number(rules?.finalMinutes ?? 0) * 60_000);
   const now = useNow(last.toISOString());
   return rules?.changeOfVote === "NONE" || (rules?.changeOfVote === "UNTIL_LAST" && now >= last);

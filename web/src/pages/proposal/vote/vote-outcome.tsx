@@ -1,4 +1,5 @@
 // Shown after a vote has closed: the certified result, the user's own ballot, and the public ballots.
+import "../../chunks/ballot";
 import { useEffect } from "preact/hooks";
 import { account } from "../../../api/account/session";
 import { useGet } from "../../../api/queries";
@@ -44,7 +45,7 @@ export default function VoteOutcome({ proposal }: { proposal: Schemas["Proposal"
       <Section title={text("result")} more={<a href={`/p/${id}/check`}>{text("check")}</a>}>
         <div class="card">
           {data ? (
-            <ResultView result={data.result} rules={rules ?? {}} decidedBy={data.decidedBy} scale={proposal} />
+            <ResultView {...data} rules={rules ?? {}} scale={proposal} />
           ) : isCounting && rules?.secret ? (
             <div class="stack">
               <SecretOpening proposal={proposal} />
@@ -53,7 +54,7 @@ export default function VoteOutcome({ proposal }: { proposal: Schemas["Proposal"
           ) : isCounting ? (
             <p class="row" role="status">
               <Icon name="clock" />
-              {text("counting")}
+              {text(rules?.paper ? "counting.paper" : "counting")}
             </p>
           ) : (
             result.problem && <ErrorNotice problem={result.problem} reload={reload} />

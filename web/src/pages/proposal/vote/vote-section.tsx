@@ -1,3 +1,4 @@
+import "../../chunks/ballot";
 import { useState } from "preact/hooks";
 import { account } from "../../../api/account/session";
 import { useLiveTally } from "../../../api/live-tally";

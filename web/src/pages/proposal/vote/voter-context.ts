@@ -24,6 +24,9 @@ export const useVoter = (): Voter => useContext(VoterContext);
 
 /** Names one voter's ballot in the browser's storage. Drafts are kept by account, which the holder of a link does not have. */
 export function useBallotStorageKey(proposalId: string): string {
-  const { id, hasOnlyLink } = useVoter();
+  return ballotStorageKey(proposalId, useVoter());
+}
+
+export function ballotStorageKey(proposalId: string, { id, hasOnlyLink }: Omit<Voter, "space">): string {
   return hasOnlyLink ? `${proposalId}/${id}` : proposalId;
 }

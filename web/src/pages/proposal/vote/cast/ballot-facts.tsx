@@ -1,16 +1,17 @@
 // Tells the voter, before casting, their weight, who will see the ballot, and whether it can be changed.
-import type { Schemas } from "../../../../api/types";
+
 import { Icon } from "../../../../components/picture/icon";
 import { messages } from "../../../../i18n/messages";
 import { formatWeight, unitWeight } from "../../../../i18n/weights";
 import { useStore } from "../../../../store";
+import type { BallotProposal } from "../ballot-spec";
 import { useVoter } from "../voter-context";
-import { checkedKey } from "./checked-key";
+import { checkedKeys } from "./checked-key";
 
 const text = messages<typeof import("../../../../i18n/vote.en.json")>("vote");
 
 interface Props {
-  proposal: Schemas["Proposal"];
+  proposal: BallotProposal;
   /** Left out where the page has said it already. */
   weight?: string | undefined;
 }
@@ -18,8 +19,7 @@ interface Props {
 export function BallotFacts({ proposal, weight }: Props) {
   const { rules } = proposal;
   const { space } = useVoter();
-  const key = useStore(checkedKey);
-  const secret = key?.id === proposal.id ? key : null;
+  const secret = useStore(checkedKeys)[proposal.id];
   const holders = secret?.holders && { needed: secret.holders.needed, all: secret.holders.all };
   const change = rules?.changeOfVote ?? "UNTIL_CLOSE";
   const when = rules?.visibility ?? "PUBLIC_LIVE";

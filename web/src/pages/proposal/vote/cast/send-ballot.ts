@@ -22,6 +22,10 @@ export function readPendingBallot(name: string): PendingBallot | null {
   return readDraft<PendingBallot>(draftKey(name));
 }
 
+export function keepPendingBallot(name: string, sent: PendingBallot): void {
+  writeDraft(draftKey(name), sent);
+}
+
 export function newPendingBallot(choice: Schemas["Choice"], reason: string): PendingBallot {
   return { key: newIdempotencyKey(), choice, reason: reason.trim() || null };
 }
@@ -32,13 +36,14 @@ export async function sendBallot(
   sent: PendingBallot,
   name = proposalId,
   voterId: string | null = null,
+  signal?: AbortSignal,
 ): Promise<Schemas["Receipt"]> {
-  writeDraft(draftKey(name), sent);
+  keepPendingBallot(name, sent);
   try {
     const { choice, reason, key, encrypted } = sent;
     const body = encrypted === undefined ? { choice, reason } : { encrypted };
     const path = { id: proposalId };
-    const { data } = await api.put("/api/v1/proposals/{id}/ballot", { path, body, key });
+    const { data } = await api.put("/api/v1/proposals/{id}/ballot", { path, body, key, ...(signal && { signal }) });
     if (!(await isReceiptOf(data, proposalId, voterId, sent))) {
       throw new Error("The answer is not the receipt of this ballot");
     }

@@ -1,13 +1,13 @@
 import { useEffect, useState } from "preact/hooks";
 import { api } from "../../../../api/client";
-import type { Schemas } from "../../../../api/types";
 import type { Choice } from "../../../../count/model";
-import { checkedKey } from "./checked-key";
+import type { BallotProposal } from "../ballot-spec";
+import { checkedKeys } from "./checked-key";
 import { newPendingBallot, type PendingBallot } from "./send-ballot";
 
 type Encrypt = (choice: Choice) => Promise<PendingBallot>;
 
-async function prepare({ id, title, body, rules, choices, endsAt }: Schemas["Proposal"]) {
+async function prepare({ id, title, body, rules, choices, endsAt }: BallotProposal) {
   const [{ prepareVote }, { data }] = await Promise.all([
     import("../secret/voter"),
     api.get("/api/v1/proposals/{id}/ballot/credential", { path: { id } }),
@@ -24,19 +24,20 @@ interface Encryption {
 }
 
 /** Encrypts the choice of a secret vote. The code and the credential load, and the key is checked, while the voter reads. */
-export function useEncryption(proposal: Schemas["Proposal"]): Encryption {
+export function useEncryption(proposal: BallotProposal): Encryption {
   const { id, title, body, rules, choices, endsAt } = proposal;
-  const shown = JSON.stringify([id, title, body, rules, choices, endsAt]);
+  // A chair may set any end, so closing the vote must not start the check again.
+  const shown = JSON.stringify([id, title, body, rules, choices, rules?.ending?.chair || endsAt]);
   const [checked, setChecked] = useState<{ shown: string; encrypt: Encrypt | null } | null>(null);
   const check = async (isWanted = () => true) => {
-    checkedKey.set(null);
+    checkedKeys.set({ ...checkedKeys.value, [id]: null });
     const prepared = await prepare(proposal);
     const encrypt: Encrypt = async (choice) => {
       const { encrypted, hash } = await prepared.encrypt(choice);
       return { ...newPendingBallot({ encrypted: hash }, ""), encrypted };
     };
     if (isWanted()) {
-      checkedKey.set({ id, holders: prepared.holders });
+      checkedKeys.set({ ...checkedKeys.value, [id]: { holders: prepared.holders } });
       setChecked({ shown, encrypt });
     }
   };

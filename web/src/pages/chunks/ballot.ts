@@ -1,0 +1,5 @@
+// Keeps the modules that show and send a ballot in one file: see "The build" in web/README.md.
+import "../../ballots/candidate-row";
+import "../../ballots/choice-summary";
+import "../proposal/vote/cast/send-ballot";
+import "../proposal/vote/stored-ballot";

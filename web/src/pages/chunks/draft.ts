@@ -1,0 +1,5 @@
+// Keeps the modules that hold and check the values of a draft in one file: see "The build" in web/README.md.
+import "../write/draft/draft-values";
+import "../write/time/duration";
+import "../write/validation";
+import "../write/vote/vote-values";

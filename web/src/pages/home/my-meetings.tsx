@@ -1,0 +1,39 @@
+import { useSpaceName } from "../../api/lookups";
+import type { Schemas } from "../../api/types";
+import { Section } from "../../components/page/page";
+import { Time } from "../../components/text/time";
+import { messages } from "../../i18n/messages";
+
+const text = messages<typeof import("../../i18n/meeting.en.json")>("meeting");
+
+type Meeting = Schemas["MeetingSummary"];
+
+/** The meetings to which the user is called. One card stands for all votes of a meeting. */
+export default function MyMeetings({ meetings }: { meetings: readonly Meeting[] }) {
+  return (
+    <Section title={text("meetings")}>
+      <ul class="cards">
+        {meetings.map((meeting) => (
+          <MeetingCard key={meeting.id} {...meeting} />
+        ))}
+      </ul>
+    </Section>
+  );
+}
+
+function MeetingCard({ id, spaceId, title, form, startsAt, endsAt, place }: Meeting) {
+  return (
+    <li class="card vote-card">
+      <p class="above" dir="auto">
+        {useSpaceName(spaceId) ?? "\u00a0"}
+      </p>
+      <h3 dir="auto">
+        <a href={`/m/${id}`}>{title}</a>
+      </h3>
+      <p class="facts">
+        <span>{form === "POSTAL" ? text.with("until", { time: <Time at={endsAt} /> }) : <Time at={startsAt} />}</span>
+        {place && <bdi>{place}</bdi>}
+      </p>
+    </li>
+  );
+}

@@ -1,0 +1,62 @@
+import "../../chunks/ballot";
+import { useRef } from "preact/hooks";
+import type { KeyRefusedError } from "../../../audit/election-key";
+import { BallotFields } from "../../../ballots/ballot-fields";
+import { ChoiceSummary } from "../../../ballots/choice-summary";
+import { lazy } from "../../../components/loading/lazy";
+import { useDescribeError } from "../../../i18n/errors";
+import { messages } from "../../../i18n/messages";
+import { StoredBallot } from "../../proposal/vote/stored-ballot";
+import type { Ballot } from "./use-ballot";
+
+const text = messages<typeof import("../../../i18n/meeting.en.json")>("meeting");
+const voteText = messages<typeof import("../../../i18n/vote.en.json")>("vote");
+
+const KeyRefusal = lazy(() => import("../../proposal/vote/secret/key-refusal"), ["check", "secret"], null);
+
+/** One ballot in its present state: its fields, on its way, or stored with its receipt. */
+export function BallotBody({ ballot, takesFocus = false }: { ballot: Ballot; takesFocus?: boolean }) {
+  const { proposal, spec, pending, stored, failure } = ballot;
+  const describeError = useDescribeError();
+  const wasSent = useRef(false);
+  if (pending) {
+    wasSent.current = true;
+    return (
+      <div class="ballot-paper">
+        <ChoiceSummary {...spec} choice={pending.choice} />
+        <p>{text(ballot.isDelayed ? "ballot.delayed" : "ballot.sending")}</p>
+      </div>
+    );
+  }
+  if (!ballot.isEditable) {
+    return stored ? (
+      <StoredBallot
+        proposal={proposal}
+        ballot={stored}
+        isNew={takesFocus && wasSent.current}
+        onChange={ballot.change}
+      />
+    ) : (
+      <p>{text("no-vote")}</p>
+    );
+  }
+  return (
+    <fieldset class="stack tight" disabled={ballot.isEncrypting}>
+      <BallotFields {...spec} value={ballot.choice} onChange={ballot.choose} error={ballot.error} />
+      {failure && (
+        <div role="alert">
+          {failure.name === "KeyRefusedError" ? (
+            <KeyRefusal error={failure as KeyRefusedError} />
+          ) : (
+            <p class="error">{describeError(failure)}</p>
+          )}
+        </div>
+      )}
+      {stored && (
+        <button type="button" class="button small" onClick={ballot.keep}>
+          {voteText("keep")}
+        </button>
+      )}
+    </fieldset>
+  );
+}

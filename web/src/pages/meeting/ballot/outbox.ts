@@ -1,0 +1,164 @@
+// A member's ballots in one meeting. The outbox outlives the forms, so a ballot is retried, and its fate is shown,
+// also after the chair has moved on.
+import { api } from "../../../api/client";
+import { pause } from "../../../api/http/stream";
+import { withTimeout } from "../../../api/http/timeout";
+import { Problem } from "../../../api/problem";
+import type { Schemas } from "../../../api/types";
+import { removeDraft } from "../../../components/form/drafts";
+import { Store } from "../../../store";
+import {
+  clearPendingBallot,
+  isOutcomeUnknown,
+  isReceiptOf,
+  keepPendingBallot,
+  matchesStoredBallot,
+  type PendingBallot,
+  readPendingBallot,
+  sendBallot,
+} from "../../proposal/vote/cast/send-ballot";
+import { ballotStorageKey } from "../../proposal/vote/voter-context";
+
+const ANSWER_TIMEOUT = 10_000;
+const RETRY_DELAY = 2000;
+
+export interface BallotState {
+  stored?: Pick<Schemas["MyBallot"], "choice" | "reason" | "receipt"> | null;
+  /** Sent, and not answered yet. */
+  pending?: PendingBallot | null;
+  /** Whether an attempt to send it has failed. */
+  isDelayed?: boolean;
+  /** Why the last ballot was not counted. */
+  refusal?: Problem | null;
+  hasNoVote?: boolean;
+}
+
+export class Outbox {
+  /** By the id of the vote. */
+  readonly ballots = new Store<Readonly<Record<string, BallotState>>>({});
+  private readonly stopped = new AbortController();
+  /** The server limits the concurrent ballots of one account, so they are sent in turn. */
+  private queue: Promise<unknown> = Promise.resolve();
+
+  constructor(private readonly voter: { id: string; hasOnlyLink: boolean }) {}
+
+  /** Pending ballots stay in the browser's storage for the next visit. */
+  stop(): void {
+    this.stopped.abort();
+  }
+
+  /** Sends the ballot under its one key until the server answers. */
+  async cast(id: string, pending: PendingBallot): Promise<void> {
+    if (this.stateOf(id).pending) {
+      return;
+    }
+    keepPendingBallot(this.nameOf(id), pending);
+    this.update(id, { pending, refusal: null, isDelayed: !navigator.onLine });
+    await this.deliver(id, pending);
+  }
+
+  /** Whether an earlier visit has left a ballot without an answer. */
+  hasUnanswered(id: string): boolean {
+    return readPendingBallot(this.nameOf(id)) !== null;
+  }
+
+  /** Reads the stored ballot, and settles one that an earlier visit has left. */
+  async load(id: string): Promise<void> {
+    if (this.stateOf(id).pending) {
+      return;
+    }
+    const left = readPendingBallot(this.nameOf(id));
+    this.update(id, { pending: left, isDelayed: left !== null });
+    const stored = await this.readStored(id);
+    if (left === null || this.stopped.signal.aborted) {
+      return;
+    }
+    if (stored === null) {
+      await this.deliver(id, left);
+    } else {
+      // Another ballot may be a later one from another device, which an old attempt must not replace.
+      this.settle(id, (await this.isStored(id, left, stored)) ? null : new Problem("no-answer", 0, "not stored"));
+    }
+  }
+
+  dismiss(id: string): void {
+    this.update(id, { refusal: null });
+  }
+
+  private async deliver(id: string, ballot: PendingBallot): Promise<void> {
+    const send = (signal: AbortSignal) => sendBallot(id, ballot, this.nameOf(id), this.voter.id, signal);
+    try {
+      const receipt = await this.withRetries(id, () => this.inTurn(() => this.limited(send)));
+      this.update(id, { stored: { choice: receipt.choice, reason: null, receipt } });
+      this.settle(id, null);
+    } catch (refusal) {
+      // An earlier attempt may have arrived before the vote closed or the member left.
+      const stored = await this.readStored(id);
+      if (!this.stopped.signal.aborted) {
+        this.settle(id, stored && (await this.isStored(id, ballot, stored)) ? null : (refusal as Problem));
+      }
+    }
+  }
+
+  private async readStored(id: string): Promise<Schemas["MyBallot"] | null> {
+    const read = (signal: AbortSignal) => api.get("/api/v1/proposals/{id}/ballot/status", { path: { id }, signal });
+    const status = await this.withRetries(id, () => this.limited(read)).catch(() => null);
+    const { voter, ballot = null } = status?.data ?? {};
+    // A slow answer must not hide a ballot that was cast meanwhile.
+    if ((ballot?.receipt.revision ?? 0) >= (this.stateOf(id).stored?.receipt.revision ?? 0)) {
+      this.update(id, { stored: ballot, hasNoVote: voter === null || voter?.weight === "0" });
+    }
+    return ballot;
+  }
+
+  private async isStored(id: string, sent: PendingBallot, stored: Schemas["MyBallot"]): Promise<boolean> {
+    return matchesStoredBallot(sent, stored) && isReceiptOf(stored.receipt, id, this.voter.id, sent).catch(() => false);
+  }
+
+  private settle(id: string, refusal: Problem | null): void {
+    clearPendingBallot(this.nameOf(id));
+    if (refusal === null) {
+      removeDraft(`ballot/${this.nameOf(id)}`);
+    }
+    this.update(id, { pending: null, isDelayed: false, refusal });
+  }
+
+  private async withRetries<T>(id: string, request: () => Promise<T>): Promise<T> {
+    const { signal } = this.stopped;
+    for (;;) {
+      try {
+        return await request();
+      } catch (cause) {
+        if (signal.aborted || !isOutcomeUnknown(cause as Problem)) {
+          throw cause;
+        }
+        this.update(id, { isDelayed: !!this.stateOf(id).pending });
+        await pause(Math.max(((cause as Problem).retryAfter ?? 0) * 1000, RETRY_DELAY), signal);
+      }
+    }
+  }
+
+  /** After `stop`, a request could go out in the name of the next user of the browser. */
+  private limited<T>(request: (signal: AbortSignal) => Promise<T>): Promise<T> {
+    const { signal } = this.stopped;
+    return signal.aborted ? Promise.reject(new Error("stopped")) : withTimeout(ANSWER_TIMEOUT, signal, request);
+  }
+
+  private inTurn<T>(work: () => Promise<T>): Promise<T> {
+    const result = this.queue.then(work, work);
+    this.queue = result;
+    return result;
+  }
+
+  private nameOf(id: string): string {
+    return ballotStorageKey(id, this.voter);
+  }
+
+  private stateOf(id: string): BallotState {
+    return this.ballots.value[id] ?? {};
+  }
+
+  private update(id: string, change: BallotState): void {
+    this.ballots.set({ ...this.ballots.value, [id]: { ...this.stateOf(id), ...change } });
+  }
+}

@@ -1,0 +1,133 @@
+// All ballots of a postal vote on one page: choose, review, send. Each is an ordinary ballot with its own receipt.
+import "../../chunks/subject";
+import { useCallback, useEffect, useLayoutEffect, useRef, useState } from "preact/hooks";
+import { useGet } from "../../../api/queries";
+import { introOf } from "../../../ballots/candidates";
+import { ChoiceSummary } from "../../../ballots/choice-summary";
+import { ignoreEnter } from "../../../components/form/ignore-enter";
+import { fillsSeats } from "../../../count/model";
+import { messages } from "../../../i18n/messages";
+import { formatNumber } from "../../../i18n/numbers";
+import { useStore } from "../../../store";
+import type { BallotProposal } from "../../proposal/vote/ballot-spec";
+import { BallotFacts } from "../../proposal/vote/cast/ballot-facts";
+import { ItemText } from "../core/item-text";
+import { BallotBody } from "./ballot-body";
+import type { Outbox } from "./outbox";
+import { type Ballot, useBallot } from "./use-ballot";
+
+const text = messages<typeof import("../../../i18n/meeting.en.json")>("meeting");
+const voteText = messages<typeof import("../../../i18n/vote.en.json")>("vote");
+
+export default function PostalBallots({ proposals, outbox }: { proposals: BallotProposal[]; outbox: Outbox }) {
+  const ballots = useRef(new Map<string, Ballot>()).current;
+  const [, setChanges] = useState(0);
+  const redraw = useCallback(() => setChanges((count) => count + 1), []);
+  const [isReview, setReview] = useState(false);
+  const [isEmpty, setEmpty] = useState(false);
+  const form = useRef<HTMLFormElement>(null);
+  const states = useStore(outbox.ballots);
+  const counted = proposals.filter(({ id }) => states[id]?.stored && !states[id].pending).length;
+  const editable = () => proposals.flatMap(({ id }) => ballots.get(id) ?? []).filter((one) => one.isEditable);
+  const chosen = () => editable().filter(({ choice }) => choice !== null);
+  const isBusy = isReview && chosen().some((one) => one.isChecking || one.isEncrypting);
+
+  const go = (toReview: boolean) => {
+    setReview(toReview);
+    form.current?.querySelector("h2")?.focus();
+  };
+  const submit = async (event: Event) => {
+    event.preventDefault();
+    const [invalid] = chosen().filter((one) => !one.validate());
+    setEmpty(chosen().length === 0);
+    if (invalid) {
+      form.current?.querySelector<HTMLElement>(`[data-vote="${invalid.proposal.id}"] .ballot`)?.focus();
+    } else if (isReview) {
+      await Promise.all(chosen().map((one) => one.send()));
+      go(false);
+    } else if (chosen().length > 0) {
+      go(true);
+    }
+  };
+  // Facts that all ballots share are said once.
+  const [first] = proposals;
+  const sharesFacts = proposals.every(
+    ({ rules }) => !rules?.secret && rules?.changeOfVote === first?.rules?.changeOfVote,
+  );
+  return (
+    <form
+      ref={form}
+      class="vote stack postal"
+      onSubmit={submit}
+      onKeyDown={ignoreEnter}
+      onInput={() => setEmpty(false)}
+      noValidate
+    >
+      <h2 tabIndex={-1} aria-live="polite">
+        {isReview
+          ? voteText("review")
+          : counted > 0
+            ? text("postal.counted", { counted, all: proposals.length })
+            : voteText("title")}
+      </h2>
+      {proposals.map((proposal) => (
+        <PostalItem key={proposal.id} {...{ proposal, outbox, ballots, redraw, isReview }} hasFacts={!sharesFacts} />
+      ))}
+      {isReview && sharesFacts && first && <BallotFacts proposal={first} />}
+      {isEmpty && (
+        <p class="error" role="alert">
+          {text("postal.empty")}
+        </p>
+      )}
+      {editable().length > 0 && (
+        <div class="row">
+          <button type="submit" class="button primary" disabled={isBusy} aria-busy={isBusy}>
+            {text(isReview ? "postal.send" : "postal.review")}
+          </button>
+          {isReview && (
+            <button type="button" class="button" onClick={() => go(false)}>
+              {voteText("back")}
+            </button>
+          )}
+        </div>
+      )}
+    </form>
+  );
+}
+
+interface ItemProps {
+  proposal: BallotProposal;
+  outbox: Outbox;
+  /** Each item enters its ballot here for the page's one button, and calls `redraw` if that button may change. */
+  ballots: Map<string, Ballot>;
+  redraw(): void;
+  isReview: boolean;
+  hasFacts: boolean;
+}
+
+function PostalItem({ proposal, outbox, ballots, redraw, isReview, hasFacts }: ItemProps) {
+  const { id, number, title, rules } = proposal;
+  // The agenda does not know of candidates who withdraw during the vote.
+  const withdrawn = useGet(fillsSeats(rules ?? {}) ? "/api/v1/proposals/{id}" : null, { path: { id } }).data?.withdrawn;
+  const ballot = useBallot({ ...proposal, withdrawn: withdrawn ?? [] }, outbox);
+  const { isEditable, isChecking, isEncrypting, choice } = ballot;
+  useLayoutEffect(() => void ballots.set(id, ballot));
+  // biome-ignore lint/correctness/useExhaustiveDependencies: the button depends on these
+  useEffect(redraw, [isEditable, isChecking, isEncrypting]);
+  return isReview && !isEditable ? null : (
+    <section class="card my-vote" data-vote={id} aria-labelledby={`title-${id}`}>
+      <h3 id={`title-${id}`} dir="auto">
+        {formatNumber(number)}. {title}
+      </h3>
+      {!isReview && <ItemText of={{ body: introOf(proposal) }} />}
+      {!isReview ? (
+        <BallotBody ballot={ballot} />
+      ) : choice === null ? (
+        <p class="quiet">{text("postal.skipped")}</p>
+      ) : (
+        <ChoiceSummary {...ballot.spec} choice={choice} />
+      )}
+      {isReview && hasFacts && choice !== null && <BallotFacts proposal={proposal} />}
+    </section>
+  );
+}

@@ -1,0 +1,25 @@
+// The server's clock. It ends a vote, so countdowns must not follow that of a phone.
+import { useEffect, useState } from "preact/hooks";
+
+let offset = 0;
+
+/** A delayed event understates the offset, so the largest one of a connection counts. */
+export function syncClock(serverTime: string, isNewConnection: boolean): void {
+  const seen = Date.parse(serverTime) - Date.now();
+  offset = isNewConnection ? seen : Math.max(offset, seen);
+}
+
+export const serverNow = (): number => Date.now() + offset;
+
+export function secondsLeft(endsAt: string): number {
+  return Math.max(0, Math.round((Date.parse(endsAt) - serverNow()) / 1000));
+}
+
+export function useSecondsLeft(endsAt: string): number {
+  const [, redraw] = useState(0);
+  useEffect(() => {
+    const timer = setInterval(() => redraw(secondsLeft(endsAt)), 250);
+    return () => clearInterval(timer);
+  }, [endsAt]);
+  return secondsLeft(endsAt);
+}

@@ -1,0 +1,58 @@
+// The heading and text of an item or amendment, as phones and the projector show them.
+import { Badge } from "../../../components/text/badge";
+import { messages } from "../../../i18n/messages";
+import { NotInNotice } from "./item-marks";
+import { ItemText } from "./item-text";
+import { MarkedChanges } from "./marked-changes";
+import { baseTextOf, hasOwnOptions, type Subject } from "./subjects";
+import type { FloorVote } from "./types";
+
+const text = messages<typeof import("../../../i18n/meeting.en.json")>("meeting");
+
+/** The number and title of the subject that the chair has called, and the kind of its vote. */
+export function SubjectHeading({
+  subject: { item, number, amendment },
+  vote,
+}: {
+  subject: Subject;
+  vote: FloorVote | null;
+}) {
+  return (
+    <div class="subject-heading">
+      <p class="above row">
+        {text(amendment ? "amendment.of" : "item", { number })}
+        {vote && vote.kind !== "FIRST" && <Badge tone="info">{text(`kind.${vote.kind}`)}</Badge>}
+        {!item.inNotice && <NotInNotice />}
+        {vote?.heldAt && <Badge tone="accent">{text("afterwards")}</Badge>}
+      </p>
+      <h2 dir="auto">{item.text.title}</h2>
+    </div>
+  );
+}
+
+interface TextProps {
+  subject: Pick<Subject, "item" | "amendment">;
+  /** The wording of a vote, since a second round has fewer options than its item. */
+  wording?: { body: string; choices: readonly string[] } | null;
+}
+
+export function SubjectText({ subject: { item, amendment }, wording }: TextProps) {
+  if (amendment) {
+    return <MarkedChanges before={baseTextOf(item, amendment)} after={amendment.text} />;
+  }
+  const shown = wording ?? item.text;
+  return (
+    <>
+      <ItemText of={shown} />
+      {hasOwnOptions(item) && (
+        <ul class="points">
+          {shown.choices.map((choice) => (
+            <li key={choice}>
+              <bdi>{choice}</bdi>
+            </li>
+          ))}
+        </ul>
+      )}
+    </>
+  );
+}

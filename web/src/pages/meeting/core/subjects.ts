@@ -1,0 +1,70 @@
+// Finds the texts and rules to which the ids and hashes of the floor refer.
+
+import type { Schemas } from "../../../api/types";
+import type { BallotProposal } from "../../proposal/vote/ballot-spec";
+import type { Amendment, Floor, FloorVote, Item, Meeting, VoteState } from "./types";
+
+/** An item, or one of its amendments. */
+export interface Subject extends Pick<Item, "id" | "text" | "voting" | "votes"> {
+  item: Item;
+  /** The item's position on the agenda, from 1. */
+  number: number;
+  amendment: Amendment | null;
+}
+
+export function subjectOf({ items }: Meeting, id: string | null | undefined): Subject | null {
+  for (const [i, item] of items.entries()) {
+    const amendment = item.amendments.find((one) => one.id === id) ?? null;
+    if (item.id === id || amendment) {
+      const { id: found, text, voting, votes } = amendment ?? item;
+      return { id: found, text, voting, votes, item, number: i + 1, amendment };
+    }
+  }
+  return null;
+}
+
+/** The text that an amendment was written against. */
+export function baseTextOf(item: Item, { baseHash }: Amendment): Schemas["MeetingText"] {
+  return [item.original, ...item.amendments.map(({ text }) => text)].find((one) => one?.hash === baseHash) ?? item.text;
+}
+
+/** False for headings, and for motions that take a yes or no. */
+export function hasOwnOptions({ voting }: Item): boolean {
+  return voting !== null && voting.system !== "basic" && voting.system !== "optimistic";
+}
+
+const SIDES = ["For", "Against", "Abstain"];
+
+/** The text and rules of a subject's last vote. Null if this copy of the meeting is too old to tell. */
+function motionOf({ text, voting, votes }: Subject, vote: VoteState | FloorVote): Schemas["MeetingMotion"] | null {
+  const isSecondRound = "kind" in vote && vote.kind === "SECOND_ROUND";
+  const motion = isSecondRound
+    ? votes.findLast(({ kind }) => kind !== "SECOND_ROUND")?.secondRound
+    : voting && { text, voting };
+  return !motion || ("textHash" in vote && vote.textHash !== motion.text.hash) ? null : motion;
+}
+
+/** All that a ballot needs, from the agenda alone. Null unless the text is the one that the chair has opened. */
+export function proposalOf(meeting: Meeting, vote: VoteState | FloorVote): BallotProposal | null {
+  const subject = subjectOf(meeting, vote.amendmentId ?? vote.itemId);
+  const motion = subject && motionOf(subject, vote);
+  return (
+    motion && {
+      id: vote.proposalId,
+      number: subject.number,
+      title: motion.text.title,
+      body: motion.text.body,
+      choices: subject.amendment ? SIDES : motion.text.choices,
+      system: motion.voting.system,
+      rules: motion.voting.rules,
+      endsAt: "endsAt" in vote ? vote.endsAt : meeting.details.endsAt,
+      weightDecimals: meeting.weightDecimals,
+      weightUnit: meeting.weightUnit,
+    }
+  );
+}
+
+/** Whether a phone must load the meeting again to show this floor. */
+export function lacksTexts(meeting: Meeting, { textVersion, vote }: Floor): boolean {
+  return textVersion > meeting.textVersion || (vote !== null && proposalOf(meeting, vote) === null);
+}

@@ -1,0 +1,52 @@
+import { api } from "../../../api/client";
+import { ActionButton } from "../../../components/form/action-button";
+import { messages } from "../../../i18n/messages";
+import { AmendmentButton } from "../core/amendment-button";
+import { MarkedChanges } from "../core/marked-changes";
+import { baseTextOf } from "../core/subjects";
+import type { Amendment, Item } from "../core/types";
+import type { LiveMeeting } from "../core/use-meeting";
+import type { Seat } from "./seat";
+
+const text = messages<typeof import("../../../i18n/meeting.en.json")>("meeting");
+
+const UNDECIDED: Amendment["state"][] = ["PROPOSED", "ADMITTED", "OUTDATED"];
+
+/** The amendments of an item, also those that clash with an adopted one, and the button for another. */
+export function Amendments({ live, item, seat }: { live: LiveMeeting; item: Item; seat: Seat | null }) {
+  const { meeting, floor } = live;
+  const hasVote = (subjectId: string) => floor?.votes.some((one) => (one.amendmentId ?? one.itemId) === subjectId);
+  const mayAmend =
+    seat !== null &&
+    item.voting !== null &&
+    floor?.state === "NOTICED" &&
+    meeting.details.form !== "POSTAL" &&
+    !hasVote(item.id);
+  const withdraw = async (amendmentId: string) => {
+    const path = { id: meeting.id, amendmentId };
+    live.apply((await api.delete("/api/v1/meetings/{id}/amendments/{amendmentId}", { path })).data);
+  };
+  return (
+    <>
+      {item.amendments.map(
+        (one) =>
+          one.state !== "WITHDRAWN" && (
+            <div key={one.id} class="ballot-paper">
+              <p class="quiet small">{text(`amendment.${one.state === "VOTING" ? "ADMITTED" : one.state}`)}</p>
+              <MarkedChanges before={baseTextOf(item, one)} after={one.text} />
+              {one.reason && <blockquote dir="auto">{one.reason}</blockquote>}
+              {mayAmend && one.moverId === seat.id && UNDECIDED.includes(one.state) && !hasVote(one.id) && (
+                <div class="row">
+                  <AmendmentButton live={live} item={item} amendment={one} />
+                  <ActionButton kind="small" onPress={() => withdraw(one.id)}>
+                    {text("withdraw")}
+                  </ActionButton>
+                </div>
+              )}
+            </div>
+          ),
+      )}
+      {mayAmend && <AmendmentButton live={live} item={item} />}
+    </>
+  );
+}

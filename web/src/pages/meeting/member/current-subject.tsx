@@ -1,0 +1,89 @@
+import { useEffect, useRef, useState } from "preact/hooks";
+import { introOf } from "../../../ballots/candidates";
+import { lazy } from "../../../components/loading/lazy";
+import { Skeleton } from "../../../components/loading/skeleton";
+import { Disclosure } from "../../../components/page/disclosure";
+import { messages } from "../../../i18n/messages";
+import type { BallotProposal } from "../../proposal/vote/ballot-spec";
+import { useVoter } from "../../proposal/vote/voter-context";
+import { OutcomeBadge } from "../core/item-marks";
+import { ItemText } from "../core/item-text";
+import { SubjectHeading, SubjectText } from "../core/subject-view";
+import { proposalOf, subjectOf } from "../core/subjects";
+import type { Floor, FloorVote } from "../core/types";
+import type { LiveMeeting } from "../core/use-meeting";
+import { VoteProgress } from "../core/vote-progress";
+import { VoteResult } from "../core/vote-result";
+import { Amendments } from "./amendments";
+import { obstacleOf, type Seat } from "./seat";
+
+const text = messages<typeof import("../../../i18n/meeting.en.json")>("meeting");
+
+const HallBallot = lazy(() => import("../ballot/hall-ballot"), ["ballot", "vote"], null, "at-once");
+
+/** A text with more characters is folded during its vote, to keep the ballot in view. */
+const LONG_TEXT = 240;
+/** Phones spread their requests for a result over this many milliseconds for each member, up to the maximum. */
+const [SPREAD, MAX_SPREAD] = [8, 10_000];
+
+/** Follows the chair: the subject that is called, its ballot, and its result. */
+export function CurrentSubject({ live, floor, seat }: { live: LiveMeeting; floor: Floor; seat: Seat | null }) {
+  const { vote } = floor;
+  const { id, hasOnlyLink } = useVoter();
+  const subject = subjectOf(live.meeting, floor.subjectId);
+  const proposal = vote && proposalOf(live.meeting, vote);
+  const openId = vote?.phase === "ACTIVE" ? vote.proposalId : null;
+  const obstacle = seat && vote && openId && obstacleOf(seat, vote);
+  const ballot = seat && openId && !obstacle ? proposal : null;
+  const section = useRef<HTMLElement>(null);
+  const ballotId = ballot?.id;
+  useEffect(() => {
+    if (ballotId) {
+      section.current?.scrollIntoView({ block: "nearest" });
+      section.current?.focus({ preventScroll: true });
+    }
+  }, [ballotId]);
+  return (
+    <section ref={section} class="vote stack current-subject" tabIndex={-1} hidden={subject === null}>
+      {subject && <SubjectHeading subject={subject} vote={vote} />}
+      {vote && !proposal ? (
+        <Skeleton rows={1} />
+      ) : proposal && !subject?.amendment ? (
+        <FoldedText key={proposal.id} body={introOf(proposal)} />
+      ) : (
+        subject && <SubjectText subject={subject} />
+      )}
+      {vote && <VoteProgress vote={vote} />}
+      {obstacle && obstacle !== "absent" && <p>{text(obstacle)}</p>}
+      {seat && <HallBallot proposal={ballot} outbox={seat.outbox} />}
+      {vote?.phase === "TALLYING" && proposal?.rules?.secret && id !== null && !hasOnlyLink && (
+        <a href={`/p/${vote.proposalId}`}>{text("trustees")}</a>
+      )}
+      {vote?.phase === "CLOSED" && proposal && (
+        <SpreadResult key={`result ${proposal.id}`} vote={vote} proposal={proposal} />
+      )}
+      {subject && !subject.amendment && !vote && (
+        <Amendments key={subject.id} live={live} item={subject.item} seat={seat} />
+      )}
+    </section>
+  );
+}
+
+function FoldedText({ body }: { body: string }) {
+  const whole = <ItemText of={{ body }} />;
+  return body.length > LONG_TEXT ? <Disclosure title={text("read")}>{() => whole}</Disclosure> : whole;
+}
+
+/** The stream has the outcome at once. The numbers need a request. */
+function SpreadResult({ vote, proposal }: { vote: FloorVote; proposal: BallotProposal }) {
+  const [isDue, setDue] = useState(false);
+  useEffect(() => {
+    const timer = setTimeout(() => setDue(true), Math.random() * Math.min(vote.of * SPREAD, MAX_SPREAD));
+    return () => clearTimeout(timer);
+  }, [vote.of]);
+  return (
+    <div class="card">
+      {isDue ? <VoteResult id={proposal.id} known={proposal} /> : <OutcomeBadge vote={vote} system={proposal.system} />}
+    </div>
+  );
+}

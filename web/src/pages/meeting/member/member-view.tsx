@@ -1,0 +1,79 @@
+import "../../chunks/ballot";
+import { useContext, useEffect } from "preact/hooks";
+import { account } from "../../../api/account/session";
+import type { Schemas } from "../../../api/types";
+import { FileAccessContext } from "../../../components/file/file-access";
+import { lazy } from "../../../components/loading/lazy";
+import { Skeleton } from "../../../components/loading/skeleton";
+import { SignInLink } from "../../../components/page/sign-in-link";
+import { signedUrlOf } from "../../../files/signed-urls";
+import { messages } from "../../../i18n/messages";
+import { VoterContext } from "../../proposal/vote/voter-context";
+import { OutboxNotice } from "../ballot/outbox-notice";
+import { preloadCode } from "../core/preload";
+import { proposalOf } from "../core/subjects";
+import type { Floor } from "../core/types";
+import type { LiveMeeting } from "../core/use-meeting";
+import { Agenda } from "./agenda";
+import { CurrentSubject } from "./current-subject";
+import { MeetingFacts } from "./meeting-facts";
+import { Presence } from "./presence";
+import { Proxies } from "./proxies";
+import { useSeat } from "./seat";
+
+const text = messages<typeof import("../../../i18n/meeting.en.json")>("meeting");
+
+const PostalBallots = lazy(
+  () => import("../ballot/postal-ballots"),
+  ["ballot", "vote"],
+  <Skeleton rows={3} />,
+  "at-once",
+);
+
+const SIGNED = { addressOf: signedUrlOf };
+const OPEN = {};
+
+interface Props {
+  live: LiveMeeting;
+  floor: Floor;
+  link: Schemas["MeetingAccess"] | null;
+}
+
+/** The content of the member's page: what needs the member now comes first, and the agenda last. */
+export default function MemberView({ live, floor, link }: Props) {
+  const { meeting } = live;
+  const person = link?.voter ?? account.value;
+  const voter = { id: person?.id ?? null, space: link?.space ?? live.space, hasOnlyLink: link !== null };
+  const seat = useSeat(floor, link?.readOnly ? null : voter.id, voter.hasOnlyLink);
+  const files = useContext(FileAccessContext);
+  useEffect(() => preloadCode(meeting), [meeting]);
+
+  const isPostal = meeting.details.form === "POSTAL";
+  const isOn = floor.state === "NOTICED";
+  const isCalled = isOn && floor.subjectId !== null;
+  const open = floor.votes.filter(({ phase }) => isPostal && seat && phase === "ACTIVE");
+  const onBallot = open.flatMap((vote) => proposalOf(meeting, vote) ?? []);
+  const facts = <MeetingFacts live={live} state={floor.state} />;
+  return (
+    <VoterContext.Provider value={voter}>
+      <FileAccessContext.Provider value={link === null ? files : link.space.visibility === "PRIVATE" ? SIGNED : OPEN}>
+        <div class="stack member-view">
+          {seat && <OutboxNotice live={live} outbox={seat.outbox} />}
+          {!isCalled && facts}
+          {isOn && person === null && (
+            <p class="row">
+              <SignInLink />
+              <a href="/code">{text("code")}</a>
+            </p>
+          )}
+          {isOn && seat && <Presence live={live} seat={seat} name={person?.displayName ?? ""} />}
+          {isOn && !isPostal && <CurrentSubject live={live} floor={floor} seat={seat} />}
+          {isOn && seat && <Proxies live={live} seat={seat} />}
+          {seat && onBallot.length > 0 && <PostalBallots proposals={onBallot} outbox={seat.outbox} />}
+          <Agenda live={live} floor={floor} seat={seat} without={open.map(({ itemId }) => itemId)} />
+          {isCalled && facts}
+        </div>
+      </FileAccessContext.Provider>
+    </VoterContext.Provider>
+  );
+}

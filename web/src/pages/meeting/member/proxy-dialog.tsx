@@ -1,0 +1,45 @@
+import { useState } from "preact/hooks";
+import { api } from "../../../api/client";
+import { useGet } from "../../../api/queries";
+import { ActionButton } from "../../../components/form/action-button";
+import { SearchField } from "../../../components/list/search-field";
+import { usePreviousWhileLoading } from "../../../components/loading/await";
+import { ErrorNotice } from "../../../components/loading/error-notice";
+import { Dialog } from "../../../components/overlay/dialog";
+import { messages } from "../../../i18n/messages";
+import type { Meeting } from "../core/types";
+import type { Seat } from "./seat";
+
+const text = messages<typeof import("../../../i18n/meeting.en.json")>("meeting");
+
+/** Finds a member by name, and gives them the proxy for this meeting. */
+export function ProxyDialog({ meeting, seat, onClose }: { meeting: Meeting; seat: Seat; onClose(): void }) {
+  const [q, setQ] = useState("");
+  const found = usePreviousWhileLoading(
+    useGet(q ? "/api/v1/spaces/{idOrSlug}/members" : null, {
+      path: { idOrSlug: meeting.spaceId },
+      query: { q, limit: 10 },
+    }),
+  );
+  const others = found.data?.items.filter(({ userId }) => userId !== seat.id);
+  const give = async (holderId: string) => {
+    seat.apply(await api.put("/api/v1/meetings/{id}/floor/me/proxy", { path: { id: meeting.id }, body: { holderId } }));
+    onClose();
+  };
+  return (
+    <Dialog title={text("proxy.give")} onClose={onClose}>
+      <div class="stack">
+        {seat.present && <p>{text("proxy.leaves")}</p>}
+        <SearchField label={text("proxy.who")} value={q} onSearch={setQ} />
+        {found.problem && <ErrorNotice problem={found.problem} reload={found.reload} />}
+        {others?.length === 0 && <p role="status">{text("proxy.none")}</p>}
+        {others?.map(({ userId, displayName, handle }) => (
+          <ActionButton key={userId} onPress={() => give(userId)}>
+            <bdi>{displayName}</bdi>
+            {others.some((one) => one.displayName === displayName && one.userId !== userId) && <bdi>@{handle}</bdi>}
+          </ActionButton>
+        ))}
+      </div>
+    </Dialog>
+  );
+}
