@@ -16,6 +16,7 @@ const FOR_DEVELOPERS = ["/parts"];
 const DRAFT = { id: idOf("draft"), spaceId: idOf("harbour"), authorId: idOf("ada"), title: "Lend the canoes" };
 const EXAMPLES = [
   ["/write/:id", `/write/${DRAFT.id}`],
+  ["/m/:id", `/m/${idOf("meeting")}`],
   [":id", idOf("Plant forty trees along the windward road")],
   [":slug", "harbour"],
   [":handle", "mei"],

@@ -58,7 +58,7 @@ export class Phone {
     return this.page.getByText(text).first().waitFor();
   }
 
-  private async tapOn(target: Locator) {
+  async tapOn(target: Locator) {
     this.taps++;
     await target.tap();
   }

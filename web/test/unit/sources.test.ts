@@ -15,12 +15,17 @@ function find(from: string, name: string): string {
   return [`${file}.tsx`, `${file}.ts`].find((one) => existsSync(source + one)) ?? "";
 }
 
+const imports: Record<string, string[]> = {};
+
 /** A file and all that it cannot run without. */
 function needed(file: string, known = new Set<string>()): Set<string> {
   if (file !== "" && !known.has(file)) {
     known.add(file);
-    for (const name of all(read(file), /^(?:import|export) (?!type)[^;]*?from "(\.[^"]+)"/gm)) {
-      needed(find(file, name), known);
+    imports[file] ??= all(read(file), /^(?:import|export) (?!type)[^;]*?from "(\.[^"]+)"/gm).map((name) =>
+      find(file, name),
+    );
+    for (const imported of imports[file]) {
+      needed(imported, known);
     }
   }
   return known;

@@ -19,6 +19,7 @@ const TREES = proposal("Plant forty trees along the windward road");
 const WORKSHOP = proposal("Lend the small workshop to the sailing school");
 const MINUTES = proposal("Publish the minutes of all meetings");
 const COMMENT = `${QUAY}/comments/${idOf(`${QUAY_ID}/first`)}`;
+const MEETING = `/meetings/${idOf("meeting")}`;
 const HOOKS = `/spaces/${HARBOUR_ID}/webhooks`;
 const HOOK = `${HOOKS}/${idOf("https://chat.example.org/hooks/harbour")}`;
 const hook = { body: { url: "https://example.org/hook", events: ["proposal.started.v1"] } };
@@ -40,6 +41,13 @@ const zoe = { email: "zoe@example.org", handle: "zoe", displayName: "Zoë", pass
 
 /** `{id}` in a path is the id in the last answer that had one. `headers: "etag"` sends the last ETag back. */
 export const CALLS = {
+  meetings: [
+    [`GET /meetings?spaceId=${HARBOUR_ID}`, 200],
+    [`GET ${MEETING}`, 200],
+    ...["", "/stream", "/me", "/desk", `/sheets/${QUAY_ID}`].map((part) => [`GET ${MEETING}/floor${part}`, 200]),
+    [`GET ${MEETING}/notice-delivery`, 200],
+    [`GET ${HARBOUR}${MEETING}/register`, 200],
+  ],
   "links in mails": [
     ["GET /links/nonsense", 404],
     ["GET /links/ACCEPT_INVITATION--zoe", 200],

@@ -53,6 +53,15 @@ describe("stopping a proposal", () => {
     expect(ways("ACTIVE", "MEMBER", "ada")).toEqual([]);
   });
 
+  it("is not for a moderator in a hall, nor for the chair as the author of a meeting's vote", () => {
+    const inMeeting = (form, state, role) =>
+      allowedStopActions(proposal({ state, meeting: { form } }), { id: "ada", role, vetoRoles: [] });
+
+    expect(inMeeting("HALL", "ACTIVE", "ADMIN")).toEqual([]);
+    expect(inMeeting("HALL", "HELD", "ADMIN")).toEqual(["cancel"]);
+    expect(inMeeting("POSTAL", "PENDING", "MEMBER")).toEqual([]);
+  });
+
   it("is for moderators until it is decided, and for vetoes until it is carried out", () => {
     expect(ways("ACTIVE", "MODERATOR")).toEqual(["cancel"]);
     expect(ways("QUEUED", "OWNER")).toEqual([]);
