@@ -85,6 +85,20 @@ public final class FakeInvitations {
         };
     }
 
+    /** The invitations that are not accepted, as entries of the register. */
+    Stream<FakeSpace.Entry> open() {
+        return weights.entrySet().stream()
+                .filter(one -> !acceptedBy.containsKey(one.getKey()))
+                .map(one ->
+                        new FakeSpace.Entry(
+                                one.getKey().toString(),
+                                "An invitee",
+                                one.getValue().toString(),
+                                true,
+                                false,
+                                true));
+    }
+
     private String invitees() {
         return "[" + String.join(",", invitees) + "]";
     }

@@ -24,6 +24,7 @@ public final class FakeLinks {
     FakeLinks(FakeService service) {
         service.on("POST /internal/v1/links", this::states);
         service.on("POST /internal/v1/ballot-links", this::ballotPaths);
+        service.on("POST /internal/v1/meeting-links", this::meetingPaths);
         service.on("POST /internal/v1/invitation-mails", this::report);
     }
 
@@ -97,6 +98,16 @@ public final class FakeLinks {
         paths.keySet().removeAll(withoutLink);
         int status = linkStatuses.getOrDefault(proposalId, 404);
         return status == 200 ? Map.of("paths", paths) : FakeService.problem(status, "refused");
+    }
+
+    private Object meetingPaths(FakeRequest request) throws IOException {
+        String page = "/m/" + request.json().path("meetingId").asText();
+        return Map.of(
+                "paths",
+                request.texts("accountIds")
+                        .distinct()
+                        .filter(id -> !withoutLink.contains(id))
+                        .collect(Collectors.toMap(id -> id, id -> page + "#token-" + id)));
     }
 
     private Object report(FakeRequest request) throws IOException {

@@ -36,6 +36,8 @@ public final class FakeUserService extends FakeService {
         onSpace("", (space, _) -> space.json());
         onSpace("/members/*", FakeUserService::member);
         onSpace("/electorate", FakeUserService::electorate);
+        onSpace("/register", FakeSpace::register);
+        on("POST /internal/v1/spaces/*/register/meetings/*", _ -> new Reply(204, ""));
         onSpace("/delegations", (space, _) -> space.delegations());
         onSpace(
                 "/invitees/?([a-z]+|)",

@@ -35,14 +35,18 @@ public final class PersonColumns {
     private static final Set<String> NAMES_OF_OTHER_IDS =
             Set.of(
                     "id",
+                    "amendment_id",
                     "comment_id",
                     "corrected_to",
                     "delivery_id",
                     "event_id",
                     "execution_id",
+                    "home_space_id",
+                    "item_id",
                     "lease_owner",
                     "link_id",
                     "mail_id",
+                    "meeting_id",
                     "nonce",
                     "parent_id",
                     "proposal_id",

@@ -20,7 +20,7 @@ public enum AccessScope {
      * platform may do.
      */
     MANAGE,
-    /** The holder of a link from a mail, who reads one proposal and votes on it. */
+    /** The holder of a personal link, who takes part in one vote or one meeting. */
     BALLOT,
     /** The person. */
     ALL;
@@ -30,10 +30,10 @@ public enum AccessScope {
             Pattern.compile("/api/v1/proposals/[^/]+/ballot(/.*)?");
     // Sessions, the password, the address, the tokens of programs, all data as one archive; and the
     // whole platform: a token that was made for one space must not get power over all when its
-    // owner is appointed.
+    // owner is appointed. The codes of letters would let a program vote for members.
     private static final Pattern FOR_PEOPLE =
             Pattern.compile(
-                    "/api/v1/(auth|users/me/(data|email|identities|tokens)|operator)(/.*)?");
+                    "/api/v1/(auth|users/me/(data|email|identities|tokens)|operator|spaces/[^/]+/meetings/[^/]+/letter-codes)(/.*)?");
     // What these tell is enough to sign webhooks, or to let people into a space.
     private static final Pattern SECRETS =
             Pattern.compile("/api/v1/(proposals/webhook-key|spaces/[^/]+/invitations)(/.*)?");

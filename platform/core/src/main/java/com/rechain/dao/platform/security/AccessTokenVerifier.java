@@ -10,6 +10,7 @@ import java.time.DateTimeException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Set;
 import java.util.UUID;
 import java.util.function.Predicate;
 import org.jose4j.jwa.AlgorithmConstraints;
@@ -52,6 +53,12 @@ public final class AccessTokenVerifier {
     public static final Duration LEEWAY = Duration.ofSeconds(30);
 
     private static final int MAX_LENGTH = 4096;
+    private static final Set<String> LINK_SCOPES =
+            Set.of(
+                    BallotGrant.SCOPE,
+                    BallotGrant.RESULT_SCOPE,
+                    MeetingGrant.SCOPE,
+                    MeetingGrant.RESULT_SCOPE);
 
     private final VerificationKeys keys;
     private final Clock clock;
@@ -147,11 +154,21 @@ public final class AccessTokenVerifier {
                 uuid(text(claims, SESSION_CLAIM)),
                 Instant.ofEpochMilli(claims.getExpirationTime().getValueInMillis()),
                 scope,
-                scope == AccessScope.BALLOT
-                        ? new BallotGrant(
-                                uuid(text(claims, BallotGrant.PROPOSAL_CLAIM)),
-                                BallotGrant.RESULT_SCOPE.equals(text(claims, SCOPE_CLAIM)))
-                        : null);
+                scope == AccessScope.BALLOT ? grant(claims) : null);
+    }
+
+    private static LinkGrant grant(JwtClaims claims) throws MalformedClaimException {
+        String scope = text(claims, SCOPE_CLAIM);
+        if (scope.equals(BallotGrant.SCOPE) || scope.equals(BallotGrant.RESULT_SCOPE)) {
+            return new BallotGrant(
+                    uuid(text(claims, BallotGrant.PROPOSAL_CLAIM)),
+                    scope.equals(BallotGrant.RESULT_SCOPE));
+        }
+        return new MeetingGrant(
+                uuid(text(claims, MeetingGrant.SPACE_CLAIM)),
+                uuid(text(claims, MeetingGrant.MEETING_CLAIM)),
+                Boolean.TRUE.equals(claims.getClaimValue(MeetingGrant.LETTER_CLAIM)),
+                scope.equals(MeetingGrant.RESULT_SCOPE));
     }
 
     private static AccessScope scope(JwtClaims claims) throws MalformedClaimException {
@@ -159,7 +176,7 @@ public final class AccessTokenVerifier {
             return AccessScope.ALL;
         }
         String scope = claims.getStringClaimValue(SCOPE_CLAIM);
-        if (BallotGrant.SCOPE.equals(scope) || BallotGrant.RESULT_SCOPE.equals(scope)) {
+        if (scope != null && LINK_SCOPES.contains(scope)) {
             return AccessScope.BALLOT;
         }
         return AccessScope.ofProgram(scope)

@@ -1,5 +1,6 @@
 package com.rechain.dao.platform.security;
 
+import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
 
@@ -11,7 +12,7 @@ import java.util.UUID;
  * @param resultOnly whether the vote is over. Mails with results get forwarded, so their link shows
  *     no ballot
  */
-public record BallotGrant(UUID proposalId, boolean resultOnly) {
+public record BallotGrant(UUID proposalId, boolean resultOnly) implements LinkGrant {
     /** The value of the claim {@code scope}. */
     public static final String SCOPE = "ballot";
 
@@ -24,7 +25,7 @@ public record BallotGrant(UUID proposalId, boolean resultOnly) {
     /**
      * Signs the addresses of the files in the text. It needs their keys, which no one can guess.
      */
-    private static final String FILES = "POST /api/v1/uploads/addresses";
+    static final String FILES = "POST /api/v1/uploads/addresses";
 
     private static final Set<String> ROUTES =
             Set.of(
@@ -49,7 +50,17 @@ public record BallotGrant(UUID proposalId, boolean resultOnly) {
         this(proposalId, false);
     }
 
-    boolean covers(UUID voterId, String method, String requestPath) {
+    @Override
+    public Map<String, Object> claims() {
+        return Map.of(
+                AccessTokenVerifier.SCOPE_CLAIM,
+                resultOnly ? RESULT_SCOPE : SCOPE,
+                PROPOSAL_CLAIM,
+                proposalId.toString());
+    }
+
+    @Override
+    public boolean covers(UUID voterId, String method, String requestPath) {
         String path = AccessScope.asRouted(requestPath);
         String proposal = "/api/v1/proposals/" + proposalId;
         if (!path.startsWith(proposal)) {

@@ -16,7 +16,7 @@ public record VerifiedToken(
         UUID sessionId,
         Instant expiresAt,
         AccessScope scope,
-        @Nullable BallotGrant grant) {
+        @Nullable LinkGrant grant) {
     /** The token of a person. */
     public VerifiedToken(UUID userId, String handle, UUID sessionId, Instant expiresAt) {
         this(userId, handle, sessionId, expiresAt, AccessScope.ALL, null);

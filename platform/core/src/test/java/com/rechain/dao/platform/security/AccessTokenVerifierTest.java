@@ -84,6 +84,9 @@ class AccessTokenVerifierTest {
                 Arguments.of(
                         "for a ballot without a proposal",
                         valid().claim("aud", "rechain-dao-api-programs").claim("scope", "ballot")),
+                Arguments.of(
+                        "for a meeting without its id",
+                        valid().claim("aud", "rechain-dao-api-programs").claim("scope", "meeting")),
                 Arguments.of("without an audience", valid().claim("aud", null)),
                 Arguments.of("for an empty list", valid().claim("aud", List.of())),
                 Arguments.of("an id token", valid().header("typ", "JWT")),

@@ -83,6 +83,28 @@ public interface ElectorateApi {
             @QueryParam("after") @Nullable UUID after,
             @QueryParam("limit") int limit);
 
+    /**
+     * All members as they are now, 1,000 a page, sorted by id. The last page has the invitees too.
+     */
+    @GET
+    @Path("/register")
+    RegisterPage register(
+            @PathParam("spaceId") UUID spaceId, @QueryParam("after") @Nullable UUID after);
+
+    /** Filters 1 to 1,000 accounts to the present members. */
+    @POST
+    @Path("/register")
+    @Consumes(MediaType.APPLICATION_JSON)
+    List<RegisterEntry> registered(@PathParam("spaceId") UUID spaceId, IdsRequest request);
+
+    /**
+     * Keeps the open invitations valid until a meeting is over, since its notice has their links.
+     */
+    @POST
+    @Path("/register/meetings/{meetingId}")
+    void keepInvitations(
+            @PathParam("spaceId") UUID spaceId, @PathParam("meetingId") UUID meetingId);
+
     /** Maps an error response to the exception of its status. */
     @ClientExceptionMapper
     static RuntimeException refusal(Response response) {
@@ -147,4 +169,28 @@ public interface ElectorateApi {
     /** A current member with a role, or a former member. */
     @JsonIgnoreProperties(ignoreUnknown = true)
     record RosterMember(UUID userId, String role, boolean active) {}
+
+    /** One page of members and invitees. {@code next} is null on the last page. */
+    @JsonIgnoreProperties(ignoreUnknown = true)
+    record RegisterPage(
+            List<RegisterEntry> items,
+            @Nullable UUID next,
+            int weightDecimals,
+            @Nullable String weightUnit) {}
+
+    /**
+     * A member or an invitee.
+     *
+     * @param id for an invitee, the id of the invitation
+     * @param signsIn false for invitees, and for members without an address of their own
+     * @param byMail whether mails reach the person
+     */
+    @JsonIgnoreProperties(ignoreUnknown = true)
+    record RegisterEntry(
+            UUID id,
+            String name,
+            String weight,
+            boolean invited,
+            boolean signsIn,
+            boolean byMail) {}
 }

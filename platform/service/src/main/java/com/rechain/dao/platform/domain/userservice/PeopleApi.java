@@ -60,6 +60,12 @@ public interface PeopleApi {
     @Consumes(MediaType.APPLICATION_JSON)
     BallotLinksResponse ballotLinks(BallotLinksRequest request);
 
+    /** The personal links to a meeting. People who have to sign in are left out. */
+    @POST
+    @Path("/internal/v1/meeting-links")
+    @Consumes(MediaType.APPLICATION_JSON)
+    BallotLinksResponse meetingLinks(MeetingLinksRequest request);
+
     /** Reports what has become of mails with invitations. */
     @POST
     @Path("/internal/v1/invitation-mails")
@@ -121,6 +127,9 @@ public interface PeopleApi {
 
     /** Up to 1,000 people who are asked to vote. */
     record BallotLinksRequest(UUID spaceId, UUID proposalId, List<UUID> accountIds) {}
+
+    /** Up to 1,000 people who get a mail about a meeting. */
+    record MeetingLinksRequest(UUID spaceId, UUID meetingId, List<UUID> accountIds) {}
 
     /** The paths of personal links, by account. They are secrets: never store or log them. */
     @JsonIgnoreProperties(ignoreUnknown = true)

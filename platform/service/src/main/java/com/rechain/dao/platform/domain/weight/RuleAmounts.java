@@ -24,7 +24,8 @@ public final class RuleAmounts {
                     "/delegation/cap/amount",
                     "/defaultOption/quorum/amount",
                     ROOTS + "/numerator");
-    private static final Set<String> COUNTS_PEOPLE = Set.of("TURNOUT", "PRESENT_OR_REPRESENTED");
+    private static final Set<String> COUNTS_PEOPLE =
+            Set.of("TURNOUT", "PRESENT_OR_REPRESENTED", "PRESENT");
     private static final Pattern ABOVE_ZERO = Pattern.compile("[1-9][0-9]{0,37}");
 
     /** The root of ten in millionths, rounded down, so that a quorum does not rise. */

@@ -17,10 +17,15 @@ import io.quarkus.security.runtime.QuarkusSecurityIdentity;
 import io.quarkus.vertx.http.runtime.security.ChallengeData;
 import io.quarkus.vertx.http.runtime.security.HttpAuthenticationMechanism;
 import io.smallrye.mutiny.Uni;
+import io.vertx.core.Context;
+import io.vertx.core.Future;
 import io.vertx.ext.web.RoutingContext;
 import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.enterprise.inject.Instance;
 import java.time.Clock;
 import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import org.jboss.logging.Logger;
 
 /**
@@ -38,8 +43,13 @@ public class BearerTokenMechanism implements HttpAuthenticationMechanism {
     private static final int REMEMBERED_TOKENS = 20_000;
 
     private final AccessTokenVerifier verifier;
+    private final ScopeCheck scopes;
 
-    BearerTokenMechanism(VerificationKeys keys, Clock clock, EndedSessions ended) {
+    BearerTokenMechanism(
+            VerificationKeys keys, Clock clock, EndedSessions ended, Instance<MeetingVotes> votes) {
+        scopes =
+                new ScopeCheck(
+                        id -> votes.isResolvable() ? votes.get().meetingOf(id) : Optional.empty());
         verifier = new AccessTokenVerifier(keys, clock, REMEMBERED_TOKENS, ended::contains);
     }
 
@@ -54,11 +64,7 @@ public class BearerTokenMechanism implements HttpAuthenticationMechanism {
             return anonymous(context, TokenFlaw.NOT_A_BEARER);
         }
         return switch (verifier.verify(authorization.substring(SCHEME.length()).strip())) {
-            case Accepted(VerifiedToken token) ->
-                    token.covers(context.request().method().name(), context.normalizedPath())
-                            ? Uni.createFrom().item(identity(Caller.of(token)))
-                            : Uni.createFrom()
-                                    .failure(new AuthenticationFailedException(beyondScope()));
+            case Accepted(VerifiedToken token) -> withinScope(token, context);
             case Refused(TokenFlaw flaw, String reason) -> {
                 LOG.debugf("Refused an access token: %s", reason);
                 yield anonymous(context, flaw);
@@ -70,6 +76,24 @@ public class BearerTokenMechanism implements HttpAuthenticationMechanism {
     @Override
     public Uni<ChallengeData> getChallenge(RoutingContext context) {
         return Uni.createFrom().item(new ChallengeData(401, "WWW-Authenticate", "Bearer"));
+    }
+
+    private Uni<SecurityIdentity> withinScope(VerifiedToken token, RoutingContext context) {
+        CompletableFuture<Boolean> covered =
+                scopes.covers(token, context.request().method().name(), context.normalizedPath());
+        if (covered.isDone() && !covered.isCompletedExceptionally()) {
+            return identityIf(covered.join(), token);
+        }
+        Context ofRequest = context.vertx().getOrCreateContext();
+        return Uni.createFrom()
+                .completionStage(Future.fromCompletionStage(covered, ofRequest).toCompletionStage())
+                .flatMap(isCovered -> identityIf(isCovered, token));
+    }
+
+    private static Uni<SecurityIdentity> identityIf(boolean isCovered, VerifiedToken token) {
+        return isCovered
+                ? Uni.createFrom().item(identity(Caller.of(token)))
+                : Uni.createFrom().failure(new AuthenticationFailedException(beyondScope()));
     }
 
     private static SecurityIdentity identity(Caller caller) {
