@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.rechain.dao.platform.id.Ids;
 import com.rechain.dao.test.backing.SkippedInContainers;
 import com.rechain.dao.test.contract.PrivateSpaceRule;
+import com.rechain.dao.test.fake.FakeProposalService;
 import com.rechain.dao.user.support.FreshReads;
 import com.rechain.dao.user.support.Person;
 import com.rechain.dao.user.support.SpaceSettings;
@@ -20,8 +21,12 @@ import org.junit.jupiter.api.Test;
 @SkippedInContainers
 class FormerMemberIT {
     private static final String SPACE = "/api/v1/spaces/{idOrSlug}";
+    private static final String MEETING = SPACE + "/meetings/{meetingId}";
+    private static final String ADDRESSLESS = SPACE + "/addressless-members";
     private static final String DELEGATION =
             "{\"scope\":{\"kind\":\"SPACE\"},\"delegates\":[{\"delegateId\":\"{userId}\",\"basisPoints\":5000}]}";
+
+    FakeProposalService proposals;
 
     @Test
     void everyOperationSaysHowItTreatsPrivateSpaces() throws JsonProcessingException {
@@ -43,10 +48,19 @@ class FormerMemberIT {
                         () -> by(former),
                         () -> by(member),
                         Map.of(
-                                "idOrSlug", space,
-                                "userId", owner.id(),
-                                "delegateId", owner.id(),
-                                "invitationId", Ids.next()));
+                                "idOrSlug",
+                                space,
+                                "userId",
+                                owner.id(),
+                                "delegateId",
+                                owner.id(),
+                                "meetingId",
+                                proposals
+                                        .meetings()
+                                        .notice(space, "HALL", owner.id(), owner.id())
+                                        .id(),
+                                "invitationId",
+                                Ids.next()));
         former.asks()
                 .contentType("text/csv")
                 .body("handle\n" + former.handle() + "\n")
@@ -78,6 +92,16 @@ class FormerMemberIT {
                         "GET " + SPACE + "/delegations",
                         "POST " + SPACE + "/join")
                 .hidesWith("{\"about\":\"Ours\"}", "PATCH " + SPACE)
+                .hides(
+                        "GET " + MEETING + "/register",
+                        "GET " + MEETING + "/letter-codes",
+                        "GET " + ADDRESSLESS + "/{userId}",
+                        "DELETE " + ADDRESSLESS + "/{userId}")
+                .hidesWith("{\"memberIds\":[\"{userId}\"]}", "POST " + MEETING + "/letter-codes")
+                .hidesWith(
+                        "{\"invitationId\":\"{invitationId}\"}", "POST " + MEETING + "/admissions")
+                .hidesWith("{\"name\":\"Finn\"}", "POST " + ADDRESSLESS)
+                .hidesWith("{\"name\":\"Finn\"}", "PUT " + ADDRESSLESS + "/{userId}")
                 .hidesWith(settings, "PUT " + SPACE + "/settings")
                 .hidesWith("{\"role\":\"MEMBER\"}", "PUT " + SPACE + "/members/{userId}")
                 .hidesWith(
@@ -141,6 +165,8 @@ class FormerMemberIT {
                         "POST /api/v1/auth/password",
                         // BallotLinkIT tries it with a former member.
                         "POST /api/v1/ballot-links",
+                        "POST /api/v1/meeting-links",
+                        "POST /api/v1/letter-codes",
                         "POST /api/v1/auth/forgot-password",
                         "POST /api/v1/auth/logout-everywhere",
                         "POST /api/v1/auth/token",

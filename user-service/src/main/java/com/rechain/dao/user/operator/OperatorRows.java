@@ -34,12 +34,13 @@ class OperatorRows {
         this.primary = primary;
     }
 
-    /** The account with this id, if it is active. */
+    /** The account with this id, if it is active and can sign in. */
     Optional<OperatorAccount> find(UUID accountId) {
         return primary.call(c ->
                 Sql.of(SELECT)
                         .where("a.id = ?", accountId)
                         .where("a.status = 'ACTIVE'")
+                        .where("a.home_space_id IS NULL")
                         .first(c, OperatorRows::account));
     }
 

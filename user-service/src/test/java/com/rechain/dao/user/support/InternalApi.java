@@ -147,7 +147,7 @@ public record InternalApi(String secret) {
         return Map.of("proposalId", proposal.toString(), "action", action);
     }
 
-    private RequestSpecification request() {
+    public RequestSpecification request() {
         return given().header("Dao-Internal-Secret", secret);
     }
 }

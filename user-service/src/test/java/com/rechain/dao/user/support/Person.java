@@ -100,6 +100,13 @@ public record Person(
         return UUID.fromString(text(space, "id"));
     }
 
+    /** Adds a member without an address, and returns their id. */
+    public UUID adds(UUID space, Map<String, ?> member) {
+        Response added = sends(member).post("/api/v1/spaces/{id}/addressless-members", space);
+        added.then().statusCode(201);
+        return UUID.fromString(text(added, "userId"));
+    }
+
     public Response joins(UUID space) {
         return asks().post("/api/v1/spaces/{id}/join", space);
     }

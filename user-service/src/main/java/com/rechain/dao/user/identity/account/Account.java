@@ -52,6 +52,12 @@ public class Account {
     @Column(name = "avatar")
     private @Nullable String avatar;
 
+    @Column(name = "home_space_id")
+    private @Nullable UUID homeSpaceId;
+
+    @Column(name = "shared_address")
+    private @Nullable String sharedAddress;
+
     @Enumerated(EnumType.STRING)
     @Column(name = "status")
     private AccountStatus status;
@@ -91,6 +97,30 @@ public class Account {
         Account account = register(id, registered, now);
         account.emailKey = NO_ADDRESS_KEY + id;
         return account;
+    }
+
+    /** An account that cannot sign in. The admins of one space keep it for a member. */
+    static Account addressless(
+            UUID id,
+            NewAccount registered,
+            UUID spaceId,
+            @Nullable String sharedAddress,
+            Instant now) {
+        Account account = registerClaimant(id, registered, now);
+        account.homeSpaceId = spaceId;
+        account.sharedAddress = sharedAddress;
+        return account;
+    }
+
+    boolean isAddressless() {
+        return homeSpaceId != null;
+    }
+
+    /** Corrects an {@link #addressless} account. */
+    void correct(String name, @Nullable String address, Instant now) {
+        displayName = name;
+        sharedAddress = address;
+        updatedAt = now;
     }
 
     /** Gives the account an address that its holder has proved to read. */
@@ -147,6 +177,7 @@ public class Account {
         locale = null;
         timeZone = null;
         avatar = null;
+        sharedAddress = null;
         status = AccountStatus.DELETED;
         updatedAt = now;
     }

@@ -55,7 +55,7 @@ public class AccountService {
     @Transactional(TxType.MANDATORY)
     public AccountView register(NewAccount registered) {
         Instant now = clock.instant();
-        return register(Account.register(Ids.next(), registered, now), now);
+        return announceNew(Account.register(Ids.next(), registered, now), now);
     }
 
     /**
@@ -65,7 +65,7 @@ public class AccountService {
     @Transactional(TxType.MANDATORY)
     public AccountView registerClaimant(NewAccount registered) {
         Instant now = clock.instant();
-        return register(Account.registerClaimant(Ids.next(), registered, now), now);
+        return announceNew(Account.registerClaimant(Ids.next(), registered, now), now);
     }
 
     /**
@@ -79,10 +79,10 @@ public class AccountService {
         UUID id = Ids.next();
         EmailAddress none = EmailAddress.parse(id + AddressOwnership.NO_MAILBOX).orElseThrow();
         NewAccount registered = new NewAccount(handle, none, displayName, locale);
-        return register(Account.registerClaimant(id, registered, now), now);
+        return announceNew(Account.registerClaimant(id, registered, now), now);
     }
 
-    private AccountView register(Account account, Instant now) {
+    AccountView announceNew(Account account, Instant now) {
         accounts.persistAndFlush(account);
         AccountView view = account.view();
         append(
@@ -137,6 +137,12 @@ public class AccountService {
     @Transactional
     public Optional<AccountView> find(UUID id) {
         return accounts.findByIdOptional(id).map(Account::view);
+    }
+
+    /** Whether the account stands for a member without an address, and so cannot sign in. */
+    @Transactional
+    public boolean isAddressless(UUID id) {
+        return accounts.findByIdOptional(id).filter(Account::isAddressless).isPresent();
     }
 
     /** The account with this id if it is active, read from the primary. */
@@ -244,6 +250,10 @@ public class AccountService {
         accounts.flush();
         append(account.view(), new AccountEvent.Restored(id, now));
         return Optional.of(account.view());
+    }
+
+    void announceUpdate(AccountView view) {
+        append(view, updated(view));
     }
 
     private static AccountEvent updated(AccountView view) {

@@ -6,7 +6,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * How to reach a person.
  *
- * @param address null unless the person has confirmed it
+ * @param address the confirmed one, or the shared one of a member without their own; else null
  */
 public record ContactView(
         UUID id,

@@ -17,7 +17,7 @@ import java.util.UUID;
 @ApplicationScoped
 public class Contacts {
     private static final String ACTIVE =
-            "SELECT id, IF(email_verified_at IS NULL, NULL, email) AS address, locale, time_zone, display_name, handle"
+            "SELECT id, IF(email_verified_at IS NULL, shared_address, email) AS address, locale, time_zone, display_name, handle"
                     + " FROM account WHERE status = 'ACTIVE' AND id IN ";
 
     private final Primary primary;
@@ -36,7 +36,7 @@ public class Contacts {
         return primary.call(c -> select.list(c, Contacts::read));
     }
 
-    /** The address that an active account has confirmed. */
+    /** The address that an active account has confirmed, or shares. */
     public Optional<String> address(UUID accountId) {
         return of(List.of(accountId)).stream().findFirst().map(ContactView::address);
     }

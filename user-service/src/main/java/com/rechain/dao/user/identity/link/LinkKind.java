@@ -8,6 +8,9 @@ public enum LinkKind {
     UNDO_ADDRESS_CHANGE,
     ACCEPT_INVITATION,
     SIGN_IN,
-    /** Stands behind all links to ballots that one member of one space gets. */
+    /**
+     * Stands behind all links to ballots that one member of one space gets. Without an address, it
+     * stands behind the code of one letter.
+     */
     BALLOT
 }

@@ -4,7 +4,7 @@ import com.rechain.dao.platform.id.Ids;
 import com.rechain.dao.platform.problem.PlatformProblem;
 import com.rechain.dao.platform.problem.ProblemException;
 import com.rechain.dao.platform.security.AccessTokenVerifier;
-import com.rechain.dao.platform.security.BallotGrant;
+import com.rechain.dao.platform.security.LinkGrant;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.time.Clock;
 import java.time.Duration;
@@ -73,12 +73,10 @@ public class AccessTokens {
      * @throws ProblemException {@code unavailable} while there is no key to sign with
      */
     public String issueForBallot(
-            UUID userId, String handle, UUID linkId, BallotGrant grant, Instant expiresAt) {
+            UUID userId, String handle, UUID linkId, LinkGrant grant, Instant expiresAt) {
         JwtClaims claims = claims(userId, handle, linkId);
         claims.setAudience(PROGRAM_AUDIENCE);
-        claims.setStringClaim(
-                SCOPE_CLAIM, grant.resultOnly() ? BallotGrant.RESULT_SCOPE : BallotGrant.SCOPE);
-        claims.setStringClaim(BallotGrant.PROPOSAL_CLAIM, grant.proposalId().toString());
+        grant.claims().forEach(claims::setClaim);
         claims.setExpirationTime(NumericDate.fromSeconds(expiresAt.getEpochSecond()));
         return sign(claims);
     }

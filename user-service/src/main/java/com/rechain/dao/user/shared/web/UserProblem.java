@@ -27,6 +27,8 @@ public enum UserProblem implements ProblemType {
     JOINING_BY_INVITATION(409, "Joining the space needs an invitation"),
     ALREADY_INVITED(409, "The person has another invitation to the space"),
     ALREADY_MEMBER(409, "The person is a member of the space"),
+    MEMBER_WITHOUT_ADDRESS(409, "A member without an address can have no other role or space"),
+    LETTER_CODE_EXISTS(409, "A member has a letter with a code already"),
     USER_BANNED(409, "The person is banned from the space"),
     INVITATION_CLOSED(409, "The invitation cannot be accepted any more"),
     SETTINGS_BY_PROPOSAL_ONLY(409, "Only a proposal can change the settings of the space"),

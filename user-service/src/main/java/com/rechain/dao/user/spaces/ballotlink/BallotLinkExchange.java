@@ -1,13 +1,7 @@
 package com.rechain.dao.user.spaces.ballotlink;
 
 import com.rechain.dao.platform.security.BallotGrant;
-import com.rechain.dao.user.identity.link.LinkTokens;
-import com.rechain.dao.user.identity.secondfactor.FactorChanges;
 import com.rechain.dao.user.identity.token.AccessTokens;
-import com.rechain.dao.user.spaces.ballotlink.BallotLinkRows.Holder;
-import com.rechain.dao.user.spaces.space.SpaceService;
-import com.rechain.dao.user.spaces.space.lookup.SpaceKey;
-import com.rechain.dao.user.spaces.space.lookup.SpaceView;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.time.Clock;
 import java.time.Duration;
@@ -20,50 +14,27 @@ import java.util.UUID;
 /** Exchanges ballot links for access tokens. It writes nothing, and checks everything each time. */
 @ApplicationScoped
 class BallotLinkExchange {
-    private static final Duration RESULT_SHOWN = Duration.ofDays(90);
-
-    private final BallotLinkRows rows;
-    private final LinkTokens links;
-    private final SpaceService spaces;
-    private final FactorChanges factors;
+    private final LinkHolders holders;
     private final VoteClient votes;
     private final AccessTokens tokens;
     private final Clock clock;
 
-    BallotLinkExchange(
-            BallotLinkRows rows,
-            LinkTokens links,
-            SpaceService spaces,
-            FactorChanges factors,
-            VoteClient votes,
-            AccessTokens tokens,
-            Clock clock) {
-        this.rows = rows;
-        this.links = links;
-        this.spaces = spaces;
-        this.factors = factors;
+    BallotLinkExchange(LinkHolders holders, VoteClient votes, AccessTokens tokens, Clock clock) {
+        this.holders = holders;
         this.votes = votes;
         this.tokens = tokens;
         this.clock = clock;
     }
 
     ExchangeOutcome exchange(UUID proposalId, String token, boolean orResult) {
-        UUID linkId = links.read(token, proposalId).orElse(null);
-        if (linkId == null) {
-            return new ExchangeOutcome.Unknown();
-        }
-        Holder holder = rows.holder(linkId, clock.instant()).orElse(null);
-        if (holder == null) {
-            return new ExchangeOutcome.Revoked();
-        }
-        SpaceView space = spaces.find(new SpaceKey.ById(holder.spaceId())).orElseThrow();
-        if (!space.ballotLinks() || factors.of(holder.id()).areAsked()) {
-            return new ExchangeOutcome.SignInNeeded();
-        }
-        return votes.end(proposalId)
-                .flatMap(end -> access(proposalId, end, orResult))
-                .map(access -> grant(linkId, holder, space, access))
-                .orElseGet(ExchangeOutcome.VoteOver::new);
+        return switch (holders.check(proposalId, token)) {
+            case ExchangeOutcome.Refusal refusal -> refusal;
+            case LinkHolders.Valid link ->
+                    votes.end(proposalId)
+                            .flatMap(end -> access(proposalId, end, orResult))
+                            .map(access -> grant(link, access))
+                            .orElseGet(ExchangeOutcome.VoteOver::new);
+        };
     }
 
     private record Access(BallotGrant grant, Instant until) {}
@@ -73,24 +44,27 @@ class BallotLinkExchange {
         if (!end.isFinal() && now.isBefore(end.at())) {
             return Optional.of(new Access(new BallotGrant(proposalId), end.at()));
         }
-        Instant until = end.at().plus(RESULT_SHOWN);
+        Instant until = end.at().plus(LinkHolders.RESULT_SHOWN);
         return orResult && now.isBefore(until)
                 ? Optional.of(new Access(new BallotGrant(proposalId, true), until))
                 : Optional.empty();
     }
 
-    private ExchangeOutcome grant(UUID linkId, Holder holder, SpaceView space, Access access) {
+    private ExchangeOutcome grant(LinkHolders.Valid link, Access access) {
         Instant now = clock.instant();
         Instant expiresAt = Collections.min(List.of(access.until(), now.plus(tokens.lifetime())));
         return new ExchangeOutcome.Granted(
                 new BallotAccessView(
                         tokens.issueForBallot(
-                                holder.id(), holder.handle(), linkId, access.grant(), expiresAt),
+                                link.holder().id(),
+                                link.holder().handle(),
+                                link.linkId(),
+                                access.grant(),
+                                expiresAt),
                         "Bearer",
                         Duration.between(now, expiresAt).toSeconds(),
-                        new BallotAccessView.Voter(
-                                holder.id(), holder.displayName(), holder.locale()),
-                        new BallotAccessView.VoterSpace(space.name(), space.visibility()),
+                        link.voter(),
+                        link.voterSpace(),
                         access.grant().resultOnly()));
     }
 }

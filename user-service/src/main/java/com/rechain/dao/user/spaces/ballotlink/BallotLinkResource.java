@@ -1,16 +1,6 @@
 package com.rechain.dao.user.spaces.ballotlink;
 
-import com.rechain.dao.platform.http.problem.ProblemResponses;
 import com.rechain.dao.platform.openapi.Problems;
-import com.rechain.dao.platform.problem.PlatformProblem;
-import com.rechain.dao.user.identity.link.LinkState;
-import com.rechain.dao.user.shared.web.NoStoreResponses;
-import com.rechain.dao.user.shared.web.UserProblem;
-import com.rechain.dao.user.spaces.ballotlink.ExchangeOutcome.Granted;
-import com.rechain.dao.user.spaces.ballotlink.ExchangeOutcome.Revoked;
-import com.rechain.dao.user.spaces.ballotlink.ExchangeOutcome.SignInNeeded;
-import com.rechain.dao.user.spaces.ballotlink.ExchangeOutcome.Unknown;
-import com.rechain.dao.user.spaces.ballotlink.ExchangeOutcome.VoteOver;
 import io.smallrye.common.annotation.RunOnVirtualThread;
 import jakarta.validation.Valid;
 import jakarta.validation.constraints.NotNull;
@@ -72,19 +62,10 @@ public class BallotLinkResource {
     @Problems("not-found")
     @Problems("link-closed, with state: EXPIRED if the vote is over, else REVOKED")
     public Response open(@NotNull @Valid BallotLinkRequest request) {
-        return switch (links.exchange(
-                request.proposalId(), request.token(), Boolean.TRUE.equals(request.orResult()))) {
-            case Granted(BallotAccessView access) -> NoStoreResponses.ok(access);
-            case Unknown() ->
-                    ProblemResponses.of(PlatformProblem.NOT_FOUND.with("There is no such link."));
-            case Revoked() -> closed(LinkState.REVOKED, "The link has ended. Sign in to vote.");
-            case VoteOver() -> closed(LinkState.EXPIRED, "The vote is over.");
-            case SignInNeeded() ->
-                    ProblemResponses.of(UserProblem.FULL_SIGN_IN_REQUIRED.with("Sign in to vote."));
-        };
-    }
-
-    private static Response closed(LinkState state, String detail) {
-        return ProblemResponses.of(UserProblem.LINK_CLOSED.with(detail).and("state", state.name()));
+        return ExchangeResponses.of(
+                links.exchange(
+                        request.proposalId(),
+                        request.token(),
+                        Boolean.TRUE.equals(request.orResult())));
     }
 }

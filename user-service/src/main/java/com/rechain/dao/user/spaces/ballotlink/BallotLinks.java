@@ -17,11 +17,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 
-/** Makes the personal links for the mails about a vote. */
+/** Makes the personal links for the mails about a vote or a meeting. */
 @ApplicationScoped
-class BallotLinks {
+public class BallotLinks {
     /** Longer than any vote. A row with less time left gets a successor. */
     private static final Duration NEEDED = Duration.ofDays(400);
+
+    /** How long the row behind a link lasts. */
+    public static final Duration LIFETIME = NEEDED.multipliedBy(2);
 
     private final BallotLinkRows rows;
     private final LinkTokens tokens;
@@ -35,30 +38,32 @@ class BallotLinks {
         this.clock = clock;
     }
 
-    /** The path of each account's link. Accounts that have to sign in are left out. */
+    /**
+     * The path of each account's link to the page of a proposal or meeting. Accounts that have to
+     * sign in are left out.
+     */
     @Transactional
-    Map<UUID, String> paths(UUID spaceId, UUID proposalId, List<UUID> accountIds) {
+    public Map<UUID, String> paths(
+            UUID spaceId, UUID subjectId, String page, List<UUID> accountIds) {
         boolean isAllowed =
                 spaces.find(new SpaceKey.ById(spaceId)).filter(SpaceView::ballotLinks).isPresent();
-        if (!isAllowed || accountIds.isEmpty()) {
+        if (accountIds.isEmpty()) {
             return Map.of();
         }
         Instant now = clock.instant();
         Map<UUID, String> paths = new HashMap<>();
         List<Recipient> added = new ArrayList<>();
-        for (Recipient one : rows.recipients(spaceId, accountIds, now.plus(NEEDED))) {
+        for (Recipient one : rows.recipients(spaceId, accountIds, now.plus(NEEDED), isAllowed)) {
             UUID linkId = one.linkId();
             if (linkId == null) {
                 linkId = Ids.next();
                 added.add(new Recipient(one.accountId(), one.address(), linkId));
             }
             // Browsers keep what is behind the # to themselves, so no log has it.
-            paths.put(
-                    one.accountId(),
-                    "/p/" + proposalId + "/ballot#" + tokens.of(linkId, proposalId));
+            paths.put(one.accountId(), page + "#" + tokens.of(linkId, subjectId));
         }
         if (!added.isEmpty()) {
-            rows.insert(spaceId, added, now, now.plus(NEEDED.multipliedBy(2)));
+            rows.insert(spaceId, added, now, now.plus(LIFETIME));
         }
         return paths;
     }

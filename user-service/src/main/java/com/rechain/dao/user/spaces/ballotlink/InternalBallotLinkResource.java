@@ -49,6 +49,9 @@ public class InternalBallotLinkResource {
         return NoStoreResponses.ok(
                 new LinksView(
                         links.paths(
-                                request.spaceId(), request.proposalId(), request.accountIds())));
+                                request.spaceId(),
+                                request.proposalId(),
+                                "/p/" + request.proposalId() + "/ballot",
+                                request.accountIds())));
     }
 }

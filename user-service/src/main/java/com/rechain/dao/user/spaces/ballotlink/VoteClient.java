@@ -1,10 +1,13 @@
 package com.rechain.dao.user.spaces.ballotlink;
 
+import com.rechain.dao.platform.domain.meeting.Meeting;
+import com.rechain.dao.platform.domain.proposalservice.MeetingsApi;
 import com.rechain.dao.platform.domain.proposalservice.ProposalServiceApi;
 import com.rechain.dao.platform.domain.proposalservice.ProposalServiceApi.VoteResponse;
 import com.rechain.dao.platform.problem.PlatformProblem;
 import com.rechain.dao.platform.problem.ProblemException;
 import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.ws.rs.NotFoundException;
 import jakarta.ws.rs.ProcessingException;
 import jakarta.ws.rs.WebApplicationException;
 import java.time.Duration;
@@ -19,14 +22,16 @@ import org.eclipse.microprofile.faulttolerance.exceptions.TimeoutException;
 import org.eclipse.microprofile.rest.client.inject.RestClient;
 import org.jboss.logging.Logger;
 
-/** Asks proposal-service about votes. */
+/** Asks proposal-service about votes and meetings. */
 @ApplicationScoped
 public class VoteClient {
     private static final Logger LOG = Logger.getLogger(VoteClient.class);
 
     private final ProposalServiceApi proposals;
+    private final MeetingsApi meetings;
 
-    VoteClient(@RestClient ProposalServiceApi proposals) {
+    VoteClient(@RestClient ProposalServiceApi proposals, @RestClient MeetingsApi meetings) {
+        this.meetings = meetings;
         this.proposals = proposals;
     }
 
@@ -60,6 +65,28 @@ public class VoteClient {
      */
     public Optional<Long> waitingWithAmounts(UUID spaceId) {
         return first(() -> proposals.waitingWithAmounts(spaceId).numbers());
+    }
+
+    /** The same for the title of a meeting. */
+    public Optional<String> meetingWithAmounts(UUID spaceId) {
+        return first(() -> proposals.meetingsWithAmounts(spaceId));
+    }
+
+    /**
+     * A meeting of the space, also a draft.
+     *
+     * @throws ProblemException {@code unavailable} if proposal-service does not answer
+     */
+    public Optional<Meeting> meeting(UUID spaceId, UUID meetingId) {
+        return first(() -> find(meetingId)).filter(meeting -> meeting.spaceId().equals(spaceId));
+    }
+
+    private List<Meeting> find(UUID meetingId) {
+        try {
+            return List.of(meetings.meeting(meetingId));
+        } catch (NotFoundException _) {
+            return List.of();
+        }
     }
 
     private <T> Optional<T> first(Supplier<List<T>> request) {

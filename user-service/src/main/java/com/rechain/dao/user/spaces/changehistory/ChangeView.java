@@ -21,7 +21,11 @@ record ChangeView(
                         description =
                                 "A weight, a role, a version of the settings, a visibility, a way to join, or the id of an invitation whose address was corrected. Null if the person joined by this change")
                 @Nullable String before,
-        @Schema(examples = "5") String after,
+        @Schema(
+                        examples = "5",
+                        description =
+                                "For ADDRESSLESS: ADDED, FROM_INVITATION, RENAMED, READDRESSED or ERASED. For LETTER_CODE: PRINTED or REPRINTED")
+                String after,
         @Schema(description = "The decimals that weights had then") int weightDecimals,
         @Nullable String weightUnit,
         @Schema(description = "For RULES: the settings of both versions") @Nullable Rules rules) {

@@ -10,5 +10,9 @@ public enum ChangeKind {
     VISIBILITY,
     JOINING,
     /** An invitation was replaced by one to another address. The values are their ids. */
-    INVITATION
+    INVITATION,
+    /** A member without an address: ADDED, FROM_INVITATION, RENAMED, READDRESSED or ERASED. */
+    ADDRESSLESS,
+    /** The code of a member's letter: PRINTED or REPRINTED. */
+    LETTER_CODE
 }

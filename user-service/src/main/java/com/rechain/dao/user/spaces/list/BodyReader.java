@@ -15,6 +15,7 @@ import java.time.LocalDate;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.IntStream;
 
@@ -26,6 +27,7 @@ final class BodyReader {
     private final ColumnMeanings meanings;
     private final WeightScale ofSpace;
     private final Meaning by;
+    private final boolean namesStandAlone;
     private final Map<String, Optional<PersonCell>> people = new HashMap<>();
 
     BodyReader(
@@ -40,19 +42,28 @@ final class BodyReader {
         this.meanings = meanings;
         this.ofSpace = ofSpace;
         by = meanings.person().orElseThrow();
+        namesStandAlone =
+                list.readsAddressless()
+                        && meanings.index(Meaning.WEIGHT) < 0
+                        && table.body().stream()
+                                        .filter(this::namesPerson)
+                                        .mapToLong(row -> row.filled().count())
+                                        .min()
+                                        .orElse(0)
+                                <= 2;
     }
 
     void read(LocalDate today) {
-        RowSelection selection = new RowSelection(list, this::namesPerson);
+        RowSelection selection = new RowSelection(list, this::namesPerson, this::isPerson);
         List<Row> original = selection.byPosition(table, meanings);
         int width = width(original.stream().filter(this::namesPerson).toList());
         List<Row> body =
                 ListCell.apply(
                         list.options().corrections(), original, Math.min(width, columns.size()));
         selection.byContent(table, body, columns, meanings, today);
-        List<Row> named =
-                body.stream().filter(selection::isUsed).filter(this::namesPerson).toList();
-        WeightCells weights = new WeightCells(meanings.index(Meaning.WEIGHT), named, ofSpace);
+        List<Row> used = body.stream().filter(selection::isUsed).filter(this::isPerson).toList();
+        List<Row> named = used.stream().filter(this::namesPerson).toList();
+        WeightCells weights = new WeightCells(meanings.index(Meaning.WEIGHT), used, ofSpace);
         if (!weights.settle(list)) {
             return;
         }
@@ -81,6 +92,14 @@ final class BodyReader {
                 list.add(other.get());
             } else if (++count > list.purpose().maxLines()) {
                 throw tooMany();
+            } else if (isAddressless(row)) {
+                others.count(row);
+                lines.read(row, PersonCell.NO_ADDRESS);
+            } else if (hasNameButNoAddress(row)) {
+                list.refuse(
+                        row,
+                        "name-alone",
+                        "must have more than a name, which may be a heading. Write - as the address of a person without one");
             } else {
                 lines.read(row, person(row).orElse(null));
             }
@@ -94,6 +113,27 @@ final class BodyReader {
 
     private boolean namesPerson(Row row) {
         return person(row).isPresent();
+    }
+
+    private boolean isPerson(Row row) {
+        return namesPerson(row) || isAddressless(row);
+    }
+
+    /** Where other rows have more than a name and an address, a name alone may be a heading. */
+    private boolean isAddressless(Row row) {
+        return hasNameButNoAddress(row) && (namesStandAlone || row.filled().count() > 1);
+    }
+
+    /** A mistyped or misplaced address stays a mistake. */
+    private boolean hasNameButNoAddress(Row row) {
+        return list.readsAddressless()
+                && by == Meaning.EMAIL
+                && PersonCell.saysNone(row.cell(meanings.index(by)))
+                && !row.hasAddress()
+                && row.filled().noneMatch(NonPersonRowCheck::saysTotal)
+                && Objects.toString(RowReader.name(row, meanings, PersonCell.NO_ADDRESS), "")
+                        .codePoints()
+                        .anyMatch(Character::isLetter);
     }
 
     private static LeftOut aboveHeader(Row row, int person) {

@@ -1,10 +1,13 @@
 package com.rechain.dao.user.spaces.list;
 
 import com.rechain.dao.platform.domain.space.SpaceRole;
+import com.rechain.dao.user.spaces.list.cell.Cells;
 import com.rechain.dao.user.spaces.list.cell.PersonReference;
 import com.rechain.dao.user.spaces.list.file.Row;
 import com.rechain.dao.user.spaces.weight.Weight;
 import java.math.BigDecimal;
+import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -30,6 +33,28 @@ public record ListLine(
         return amount == null
                 ? null
                 : new Weight(amount.movePointRight(decimals).toBigIntegerExact());
+    }
+
+    /** Whether the row has only a name. */
+    public boolean lacksAddress() {
+        return text.isEmpty();
+    }
+
+    public String nameKey() {
+        return Cells.nameKey(Objects.toString(name, ""));
+    }
+
+    /** Whether the names allow that two lines with one address mean one person. */
+    public boolean mayBe(ListLine other) {
+        return words().containsAll(other.words()) || other.words().containsAll(words());
+    }
+
+    private List<String> words() {
+        return Cells.words(Objects.toString(name, "").replaceFirst("\\(.*", ""));
+    }
+
+    ListLine naming(PersonReference other) {
+        return new ListLine(row, place, other, text, amount, role, message, name, locale);
     }
 
     ListLine with(BigDecimal other) {

@@ -13,6 +13,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param skipInvalid whether the valid rows are used although others are not valid
  * @param guess whether the best guess answers the open questions
+ * @param addressless whether a row with a name needs no address of its own
  * @param groups whether the rows of a group are used, by its id
  */
 public record ListOptions(
@@ -23,16 +24,25 @@ public record ListOptions(
         boolean confirmRoles,
         boolean skipInvalid,
         boolean guess,
+        boolean addressless,
         Map<String, Boolean> groups,
         RepeatedPeople.@Nullable Handling repeated,
         @Nullable Boolean rounded,
         List<ListCell> corrections) {
     public static final ListOptions NONE =
             new ListOptions(
-                    null, null, List.of(), null, false, false, false, Map.of(), null, null,
+                    null, null, List.of(), null, false, false, false, false, Map.of(), null, null,
                     List.of());
 
     public ListOptions with(@Nullable List<ListCell> corrected) {
+        return with(corrected, addressless);
+    }
+
+    public ListOptions withAddressless(boolean withNames) {
+        return with(corrections, withNames);
+    }
+
+    private ListOptions with(@Nullable List<ListCell> corrected, boolean withNames) {
         return new ListOptions(
                 sheet,
                 encoding,
@@ -41,6 +51,7 @@ public record ListOptions(
                 confirmRoles,
                 skipInvalid,
                 guess,
+                withNames,
                 groups,
                 repeated,
                 rounded,

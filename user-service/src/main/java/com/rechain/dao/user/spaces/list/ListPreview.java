@@ -31,7 +31,8 @@ public record ListPreview(
                         description =
                                 "Those without a chosen answer stop the list, and some leave the rows unread.")
                 List<Question> questions,
-        @Schema(description = "How many people would be invited, or get a new weight") int people,
+        @Schema(description = "How many people would be invited or added, or get a new weight")
+                int people,
         @Schema(description = "The first of them") List<RowView> rows,
         @Schema(description = "How many of them would get each role") Map<String, Long> roles,
         List<LeftOut> leftOut,
@@ -55,7 +56,11 @@ public record ListPreview(
             @Nullable String language,
             @Nullable String message,
             @Schema(description = "For weights: the member") @Nullable UUID userId,
-            @Schema(description = "For weights: the present one") @Nullable String weightBefore) {}
+            @Schema(description = "For weights: the present one") @Nullable String weightBefore,
+            @Schema(
+                            description =
+                                    "True if the person becomes a member without an address of their own. Then person is the shared address, or empty")
+                    @Nullable Boolean addressless) {}
 
     /** What a list of weights does to the space. */
     @Schema(name = "ListWeightChange")

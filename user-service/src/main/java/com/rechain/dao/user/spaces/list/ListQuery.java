@@ -74,6 +74,13 @@ public class ListQuery {
             schema = @Schema(type = SchemaType.BOOLEAN))
     @Nullable String guess;
 
+    @QueryParam("addressless")
+    @Parameter(
+            description =
+                    "In a list of invitations: a row with a name, and with no address or that of another row, becomes a member at once",
+            schema = @Schema(type = SchemaType.BOOLEAN))
+    @Nullable String addressless;
+
     @QueryParam("group")
     @Parameter(
             description =
@@ -117,6 +124,7 @@ public class ListQuery {
                 isTrue("confirmRoles", confirmRoles),
                 isTrue("skipInvalid", skipInvalid),
                 isTrue("guess", guess),
+                isTrue("addressless", addressless),
                 groups(),
                 repeated == null
                         ? null

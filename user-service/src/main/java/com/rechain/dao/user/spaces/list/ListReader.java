@@ -41,7 +41,8 @@ public final class ListReader {
         this.options = options;
         this.ofSpace = ofSpace;
         this.file = file;
-        Table written = Table.of(Layouts.withoutDittos(file.rows()));
+        Table plain = Table.of(Layouts.withoutDittos(file.rows()));
+        Table written = options.addressless() ? Layouts.withColumnOfAddresses(plain) : plain;
         Table own = options.guess() ? Layouts.withOwnersOfLots(Layouts.stacked(written)) : written;
         RegisterLookup lookup = RegisterLookup.of(own, file.register());
         table = lookup.table();
@@ -154,7 +155,7 @@ public final class ListReader {
     private ColumnMeanings meanings(List<ColumnChoice> chosen) {
         ColumnGuess guess = new ColumnGuess(columns, chosen, Objects.toString(ofSpace.unit(), ""));
         return purpose == ListPurpose.WEIGHTS
-                ? guess.forWeights()
+                ? guess.forWeights(options.addressless())
                 : guess.forInvitations(options.guess());
     }
 

@@ -63,14 +63,19 @@ final class NonPersonRowCheck {
             return leftOut(row, "total", "is a total");
         }
         if (namesPerson && !isCaption(row)) {
-            sum = sum.add(weights.amount(row).orElse(BigDecimal.ZERO));
-            people++;
+            count(row);
         } else if (table.header() == null && row.number() <= first.number() && isTitle(row)) {
             return leftOut(row, "title", "is a title");
         } else if (!namesPerson && isNote(row, afterGap)) {
             return leftOut(row, "note", "is a note, not a person");
         }
         return Optional.empty();
+    }
+
+    /** Adds the row of a person to the sum that a total would have. */
+    void count(Row row) {
+        sum = sum.add(weights.amount(row).orElse(BigDecimal.ZERO));
+        people++;
     }
 
     private boolean isTotal(Row row, boolean namesPerson) {
@@ -97,7 +102,7 @@ final class NonPersonRowCheck {
                 || (addsUp && row.filled().allMatch(NumberCell::isOne));
     }
 
-    private static boolean saysTotal(String cell) {
+    static boolean saysTotal(String cell) {
         List<String> words = Cells.words(cell);
         // These two are also given names.
         boolean isName = words.size() > 1 && Set.of("sum", "suma").contains(words.getFirst());

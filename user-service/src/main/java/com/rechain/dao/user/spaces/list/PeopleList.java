@@ -5,6 +5,7 @@ import com.rechain.dao.platform.problem.PlatformProblem;
 import com.rechain.dao.platform.problem.Problem;
 import com.rechain.dao.platform.problem.ProblemException;
 import com.rechain.dao.user.spaces.list.cell.Meaning;
+import com.rechain.dao.user.spaces.list.cell.PersonReference;
 import com.rechain.dao.user.spaces.list.file.ListFile;
 import com.rechain.dao.user.spaces.list.file.Row;
 import java.math.BigDecimal;
@@ -18,6 +19,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.UUID;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.jspecify.annotations.Nullable;
 
@@ -108,6 +110,20 @@ public final class PeopleList {
             ListLine line, String rule, String message, ListPreview.@Nullable RowView view) {
         dropped.add(line);
         add(LeftOut.of(line.row(), rule, message, false).with(view));
+    }
+
+    /** Takes out a line that is used in another way than the others. */
+    public void takeOut(ListLine line) {
+        dropped.add(line);
+    }
+
+    /** Makes a line name an account. */
+    public void identify(ListLine line, UUID accountId) {
+        add(line.naming(new PersonReference(PersonReference.Kind.USER_ID, accountId.toString())));
+    }
+
+    public boolean readsAddressless() {
+        return options.addressless();
     }
 
     /** The lines that are not left out. */

@@ -145,7 +145,13 @@ final class Questions {
         return new Question(
                 "repeated",
                 "%s is named again in %s. Send one of %s as repeated."
-                        .formatted(Cells.quote(line.text()), line.place(), ways),
+                        .formatted(
+                                Cells.quote(
+                                        line.lacksAddress()
+                                                ? String.valueOf(line.name())
+                                                : line.text()),
+                                line.place(),
+                                ways),
                 Objects.requireNonNullElse(line.name(), line.text()),
                 ways.stream().map(way -> new Answer(way.name(), "")).toList());
     }

@@ -1,12 +1,14 @@
 package com.rechain.dao.user.spaces.list;
 
-import com.rechain.dao.user.spaces.list.cell.Cells;
+import com.rechain.dao.user.spaces.list.cell.PersonReference;
 import java.math.BigDecimal;
-import java.util.LinkedHashMap;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
 
@@ -23,20 +25,14 @@ public final class RepeatedPeople {
         REFUSE
     }
 
+    /** Bounds the comparisons for an address that very many rows have. */
+    private static final int MAX_PER_ADDRESS = 20;
+
     private RepeatedPeople() {}
 
     static void settle(PeopleList list, int decimals) {
         List<List<ListLine>> repeated =
-                list.lines().stream()
-                        .collect(
-                                Collectors.groupingBy(
-                                        ListLine::person, LinkedHashMap::new, Collectors.toList()))
-                        .values()
-                        .stream()
-                        .filter(lines -> lines.size() > 1)
-                        .map(RepeatedPeople::ofFirstPerson)
-                        .filter(lines -> lines.size() > 1)
-                        .toList();
+                people(list).stream().filter(lines -> lines.size() > 1).toList();
         if (repeated.isEmpty()) {
             return;
         }
@@ -47,16 +43,39 @@ public final class RepeatedPeople {
         }
     }
 
-    /** A couple with one address are two people, whose votes must not go to one of them. */
-    private static List<ListLine> ofFirstPerson(List<ListLine> lines) {
-        List<String> first = words(lines.getFirst());
-        return lines.stream()
-                .filter(line -> first.containsAll(words(line)) || words(line).containsAll(first))
-                .toList();
-    }
-
-    private static List<String> words(ListLine line) {
-        return Cells.words(Objects.toString(line.name(), "").replaceFirst("\\(.*", ""));
+    /**
+     * The lines of each person. A couple with one address are two people, whose votes must not go
+     * to one of them.
+     */
+    private static List<List<ListLine>> people(PeopleList list) {
+        int most = list.readsAddressless() ? MAX_PER_ADDRESS : 1;
+        List<List<ListLine>> people = new ArrayList<>();
+        Map<PersonReference, List<List<ListLine>>> byAddress = new HashMap<>();
+        Map<String, List<ListLine>> byName = new HashMap<>();
+        // An owner of two lots may have the address in only one row, which must come first.
+        for (ListLine line :
+                list.lines().stream()
+                        .sorted(Comparator.comparing(ListLine::lacksAddress))
+                        .toList()) {
+            List<List<ListLine>> sharing =
+                    byAddress.computeIfAbsent(line.person(), _ -> new ArrayList<>());
+            List<ListLine> own =
+                    line.lacksAddress()
+                            ? byName.get(line.nameKey())
+                            : sharing.stream()
+                                    .limit(most)
+                                    .filter(lines -> line.mayBe(lines.getFirst()))
+                                    .findFirst()
+                                    .orElse(null);
+            if (own == null) {
+                own = new ArrayList<>();
+                people.add(own);
+                sharing.add(own);
+                byName.putIfAbsent(line.nameKey(), own);
+            }
+            own.add(line);
+        }
+        return people;
     }
 
     private static Handling ask(PeopleList list, List<List<ListLine>> repeated) {
@@ -67,7 +86,15 @@ public final class RepeatedPeople {
                         .allMatch(lines ->
                                 lines.stream().map(line -> line.row().cells()).distinct().count()
                                         == 1);
-        Handling best = hasWeights && !areCopies ? Handling.ADD : Handling.FIRST;
+        // A first row without a readable name may be that of a partner.
+        boolean mayBePartners =
+                list.readsAddressless()
+                        && repeated.stream()
+                                .anyMatch(lines ->
+                                        lines.getFirst().name() == null
+                                                && lines.get(1).name() != null);
+        Handling ofOnePerson = hasWeights && !areCopies ? Handling.ADD : Handling.FIRST;
+        Handling best = mayBePartners ? Handling.REFUSE : ofOnePerson;
         Handling taken = list.options().guess() ? best : Handling.REFUSE;
         list.ask(
                 Questions.repeated(

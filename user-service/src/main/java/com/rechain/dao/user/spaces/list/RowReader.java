@@ -70,7 +70,7 @@ final class RowReader {
                             amount,
                             role,
                             message,
-                            name(row, person),
+                            name(row, columns, person),
                             locale));
         }
     }
@@ -141,10 +141,10 @@ final class RowReader {
      * Beside a first name, "Name" and "Nom" are the last name; beside a last name, "Nombre" is the
      * first.
      */
-    private @Nullable String name(Row row, PersonCell person) {
-        String first = cell(row, Meaning.FIRST_NAME);
-        String last = cell(row, Meaning.LAST_NAME);
-        String whole = cell(row, Meaning.NAME);
+    static @Nullable String name(Row row, ColumnMeanings columns, PersonCell person) {
+        String first = row.cell(columns.index(Meaning.FIRST_NAME));
+        String last = row.cell(columns.index(Meaning.LAST_NAME));
+        String whole = row.cell(columns.index(Meaning.NAME));
         String joined;
         if (first.isEmpty() || last.isEmpty()) {
             joined = whole.contains(first + last) ? whole : first + " " + whole + " " + last;

@@ -28,9 +28,12 @@ final class RowSelection {
     private final PeopleList list;
     private final ListOptions options;
     private final Predicate<Row> namesPerson;
+    private final Predicate<Row> isPerson;
     private final Map<Integer, LeftOut> leftOut = new HashMap<>();
 
-    RowSelection(PeopleList list, Predicate<Row> namesPerson) {
+    /** {@code isPerson} also holds for the rows of people without an address, if those are read. */
+    RowSelection(PeopleList list, Predicate<Row> namesPerson, Predicate<Row> isPerson) {
+        this.isPerson = isPerson;
         this.list = list;
         this.options = list.options();
         this.namesPerson = namesPerson;
@@ -43,12 +46,12 @@ final class RowSelection {
     List<Row> byPosition(Table table, ColumnMeanings meanings) {
         List<Row> hidden = table.body().stream().filter(Row::hidden).toList();
         RowGroup ofHidden = new RowGroup("hidden", "", hidden, false);
-        if (hidden.stream().anyMatch(namesPerson)) {
+        if (hidden.stream().anyMatch(isPerson)) {
             settle(ofHidden, false);
         } else {
             leaveOut(ofHidden);
         }
-        Sections sections = new Sections(table, meanings, namesPerson);
+        Sections sections = new Sections(table, meanings, namesPerson, isPerson);
         BitSet answered = new BitSet();
         for (RowGroup group : sections.groups()) {
             settle(group.with(group.rows().stream().filter(this::isUsed).toList()), true);
@@ -66,7 +69,8 @@ final class RowSelection {
                                 LeftOut.of(row, "note", "is a note, not a person", false)));
         // Without answers, a heading stays a mistake, so that a program does not send a further
         // table unseen.
-        boolean isAnswered = options.guess() || !options.groups().isEmpty();
+        boolean isAnswered =
+                options.guess() || options.addressless() || !options.groups().isEmpty();
         table.body().stream()
                 .filter(row -> sections.isTitle(row) && (isAnswered || sections.repeatsHeader(row)))
                 .forEach(row ->
@@ -91,7 +95,7 @@ final class RowSelection {
                 body.stream()
                         .filter(this::isUsed)
                         .filter(row ->
-                                namesPerson.test(row)
+                                isPerson.test(row)
                                         || (row.index() > first
                                                 && row.filled().count() > 1
                                                 && row.filled().noneMatch(Hint.TOTAL::isIn)))
@@ -122,7 +126,7 @@ final class RowSelection {
         BitSet asked = new BitSet();
         for (RowGroup group : explained) {
             List<Row> open = group.rows().stream().filter(row -> !asked.get(row.index())).toList();
-            if ((!group.isLikelyMeant() || open.stream().anyMatch(namesPerson))
+            if ((!group.isLikelyMeant() || open.stream().anyMatch(isPerson))
                     && list.questions().size() < MAX_QUESTIONS) {
                 open.forEach(row -> asked.set(row.index(), !group.isLikelyMeant()));
                 settle(group.with(open), true);

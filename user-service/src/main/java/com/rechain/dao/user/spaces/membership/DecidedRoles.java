@@ -65,7 +65,7 @@ public class DecidedRoles {
         if (now == null) {
             return new Outcome.UnknownSpace();
         }
-        if (accounts.findActive(accountId).isEmpty()) {
+        if (accounts.findActive(accountId).isEmpty() || accounts.isAddressless(accountId)) {
             return new Outcome.UnknownAccount();
         }
         Membership before = memberships.find(spaceId, accountId).orElse(null);

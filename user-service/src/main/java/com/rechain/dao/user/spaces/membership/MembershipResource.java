@@ -168,6 +168,7 @@ public class MembershipResource {
             responseCode = "202",
             description = "Invited: the user becomes a member by accepting",
             content = @Content(schema = @Schema(implementation = InvitationView.class)))
+    @Problems("member-without-address")
     @Problems("forbidden: my role does not allow this")
     @Problems("not-found: no such space that I may see, or no such user")
     @Problems("last-owner: name another owner first")
@@ -192,6 +193,10 @@ public class MembershipResource {
                     ProblemResponses.of(
                             PlatformProblem.FORBIDDEN.with(
                                     "Your role in the space does not allow this change. Ask an owner to make it."));
+            case PutMemberOutcome.Addressless() ->
+                    ProblemResponses.of(
+                            UserProblem.MEMBER_WITHOUT_ADDRESS.with(
+                                    "This person cannot sign in. Invite them with an address of their own."));
             case PutMemberOutcome.LastOwner() -> lastOwner();
             case UnknownAccount() -> ProblemResponses.of(NotFound.user());
             case PutMemberOutcome.UnknownSpace() -> unknownSpace();

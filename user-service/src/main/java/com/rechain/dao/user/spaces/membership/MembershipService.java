@@ -148,6 +148,9 @@ public class MembershipService {
         if (accounts.findActive(accountId).isEmpty()) {
             return new UnknownAccount();
         }
+        if ((present == null || next != SpaceRole.MEMBER) && accounts.isAddressless(accountId)) {
+            return new PutMemberOutcome.Addressless();
+        }
         if (present != null && next != SpaceRole.OWNER && memberships.isLastOwner(present)) {
             return new PutMemberOutcome.LastOwner();
         }

@@ -22,4 +22,7 @@ public sealed interface PutMemberOutcome {
 
     /** There is no such space, or the caller may not see it. */
     record UnknownSpace() implements PutMemberOutcome {}
+
+    /** The account cannot sign in, so it can neither join nor get a role. */
+    record Addressless() implements PutMemberOutcome {}
 }

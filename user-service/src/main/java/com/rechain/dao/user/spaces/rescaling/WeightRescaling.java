@@ -53,6 +53,7 @@ class WeightRescaling implements SpaceWeights {
         boolean converts = from.decimals() != to.decimals();
         if (converts) {
             votes.waitingWithAmounts(spaceId).ifPresent(WeightRescaling::refuseFor);
+            votes.meetingWithAmounts(spaceId).ifPresent(WeightRescaling::refuseForMeeting);
         }
         Instant now = ledger.lockExisting(spaceId);
         if (!primary.call(c -> WeightScaleRows.lock(c, spaceId)).equals(from)) {
@@ -77,5 +78,14 @@ class WeightRescaling implements SpaceWeights {
                                 "Proposal %d names an amount of weight, and its vote or runoff is still to start. Change the decimals afterwards, or cancel it."
                                         .formatted(number))
                         .and("number", number));
+    }
+
+    private static void refuseForMeeting(String title) {
+        throw new ProblemException(
+                UserProblem.WEIGHT_DECIMALS_IN_USE
+                        .with(
+                                "The meeting \"%s\" names an amount of weight. Change the decimals when its minutes are finished."
+                                        .formatted(title))
+                        .and("meeting", title));
     }
 }

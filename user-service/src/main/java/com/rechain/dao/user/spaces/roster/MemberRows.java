@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 public final class MemberRows {
     private static final String MEMBER =
             """
-            SELECT m.account_id, a.handle, a.display_name, a.avatar, m.role, m.joined_at, %s AS weight
+            SELECT m.account_id, a.handle, a.display_name, a.avatar, a.home_space_id, m.role, m.joined_at, %s AS weight
             FROM membership m JOIN account a ON a.id = m.account_id
             WHERE m.space_id = ? AND m.state = 'ACTIVE'\
             """
@@ -57,6 +57,7 @@ public final class MemberRows {
                 row.getString("avatar"),
                 SpaceRole.valueOf(row.getString("role")),
                 WeightLedger.weight(row),
-                Columns.instant(row, "joined_at"));
+                Columns.instant(row, "joined_at"),
+                row.getBytes("home_space_id") == null ? null : true);
     }
 }

@@ -1,5 +1,6 @@
 package com.rechain.dao.user.spaces.roster;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import com.rechain.dao.platform.domain.space.SpaceRole;
 import com.rechain.dao.user.shared.picture.PictureKey;
 import com.rechain.dao.user.spaces.weight.Weight;
@@ -21,4 +22,9 @@ public record MemberView(
         SpaceRole role,
         @Schema(implementation = String.class, examples = "250", pattern = Weight.FORM)
                 Weight weight,
-        Instant joinedAt) {}
+        Instant joinedAt,
+        @Schema(
+                        description =
+                                "True for a member without an address of their own, who cannot sign in; missing for all others")
+                @JsonInclude(JsonInclude.Include.NON_NULL)
+                @Nullable Boolean addressless) {}

@@ -5,6 +5,7 @@ import com.rechain.dao.platform.http.auth.CurrentCaller;
 import com.rechain.dao.platform.openapi.Problems;
 import com.rechain.dao.platform.storage.idempotency.IdempotencyKeys;
 import com.rechain.dao.platform.storage.idempotency.IdempotentRequest;
+import com.rechain.dao.user.spaces.addressless.AddresslessLookup;
 import com.rechain.dao.user.spaces.list.ListAccess;
 import com.rechain.dao.user.spaces.list.ListAccess.Editor;
 import com.rechain.dao.user.spaces.list.ListOptions;
@@ -64,6 +65,7 @@ public class WeightImportResource {
 
     private final WeightImportService imports;
     private final ListAccess spaces;
+    private final AddresslessLookup addressless;
     private final IdempotencyKeys keys;
     private final CurrentCaller caller;
     private final Clock clock;
@@ -72,12 +74,14 @@ public class WeightImportResource {
     WeightImportResource(
             WeightImportService imports,
             ListAccess spaces,
+            AddresslessLookup addressless,
             IdempotencyKeys keys,
             Clock clock,
             CurrentCaller caller,
             ObjectMapper json) {
         this.imports = imports;
         this.spaces = spaces;
+        this.addressless = addressless;
         this.keys = keys;
         this.clock = clock;
         this.caller = caller;
@@ -211,8 +215,18 @@ public class WeightImportResource {
     }
 
     private PeopleList read(Editor editor, ListOptions options, byte[] file) throws IOException {
-        return ListReader.read(
-                file, ListPurpose.WEIGHTS, options, editor.space().scale(), LocalDate.now(clock));
+        UUID spaceId = editor.space().id();
+        PeopleList list =
+                ListReader.read(
+                        file,
+                        ListPurpose.WEIGHTS,
+                        options.withAddressless(addressless.hasAny(spaceId)),
+                        editor.space().scale(),
+                        LocalDate.now(clock));
+        if (list.readsAddressless()) {
+            addressless.identify(spaceId, list);
+        }
+        return list;
     }
 
     private Response once(

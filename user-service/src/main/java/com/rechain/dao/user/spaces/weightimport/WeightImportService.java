@@ -146,7 +146,8 @@ public class WeightImportService {
                 null,
                 null,
                 member.accountId(),
-                member.weight().toString());
+                member.weight().toString(),
+                null);
     }
 
     private List<Assignment> check(Editor editor, PeopleList list) {

@@ -18,7 +18,8 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** Lists in the forms that people type, paste and save. The forms are in {@code lists/*.txt}. */
 class ListFormsTest {
     static Stream<String> invitations() throws IOException {
-        return Stream.concat(forms("invitations"), forms("doubts"));
+        return Stream.concat(
+                Stream.concat(forms("invitations"), forms("doubts")), forms("addressless"));
     }
 
     static Stream<String> weights() throws IOException {

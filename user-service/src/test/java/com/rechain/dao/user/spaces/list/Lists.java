@@ -92,7 +92,7 @@ final class Lists {
     private static String describe(ListLine line) {
         String amount = line.amount() == null ? null : line.amount().toPlainString();
         return Stream.of(
-                        line.person().value(),
+                        line.lacksAddress() ? "(none)" : line.person().value(),
                         line.name(),
                         amount,
                         line.role(),
@@ -118,6 +118,7 @@ final class Lists {
                 case "confirmRoles" -> query.confirmRoles = value;
                 case "skipInvalid" -> query.skipInvalid = value;
                 case "guess" -> query.guess = value;
+                case "addressless" -> query.addressless = value;
                 case "group" -> groups.add(value);
                 case "repeated" -> query.repeated = value;
                 case "rounded" -> query.rounded = value;

@@ -199,6 +199,13 @@ class WeightDecimalsIT {
     }
 
     @Test
+    void aMeetingWithAmountsKeepsTheDecimals() {
+        proposals.meetings().waitsWithAmounts(space, "AGM");
+
+        change(Map.of("weightDecimals", 2)).statusCode(409).body("meeting", equalTo("AGM"));
+    }
+
+    @Test
     void aDecidedAmountIsConvertedWhenItIsCarriedOut() {
         change(Map.of("weightDecimals", 2)).statusCode(200);
         Map<String, Object> action =

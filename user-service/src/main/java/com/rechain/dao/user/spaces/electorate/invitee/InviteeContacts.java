@@ -1,5 +1,6 @@
 package com.rechain.dao.user.spaces.electorate.invitee;
 
+import com.rechain.dao.platform.domain.userservice.BulkCalls;
 import com.rechain.dao.platform.domain.userservice.Contact;
 import com.rechain.dao.platform.domain.userservice.ElectorateApi.InviteeContact;
 import com.rechain.dao.platform.storage.sql.Columns;
@@ -14,6 +15,7 @@ import com.rechain.dao.user.spaces.invitation.Invitee;
 import com.rechain.dao.user.spaces.invitation.validity.InvitedPerson;
 import com.rechain.dao.user.spaces.invitation.validity.SpaceFacts;
 import com.rechain.dao.user.spaces.roster.MembershipState;
+import com.rechain.dao.user.spaces.weight.Weight;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -26,12 +28,13 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Finds the people behind frozen invitations, and their present invitations. Reads the primary. */
 @ApplicationScoped
-class InviteeContacts {
+public class InviteeContacts {
     private static final String FROZEN =
             """
             SELECT i.*, f.id AS frozen_id FROM invitation f JOIN invitation i ON i.id = COALESCE(f.corrected_to, f.id)
@@ -66,6 +69,18 @@ class InviteeContacts {
             UUID frozenId, Invitation addressed, InvitedPerson person, Invitation latest) {}
 
     private record OpenLink(UUID id, UUID invitationId, String address, @Nullable String locale) {}
+
+    /** The people who have an open invitation now, each with the weight of the newest. */
+    public Map<InviteeContact, Weight> open(UUID spaceId) {
+        Map<UUID, Weight> weights = new HashMap<>();
+        primary.call(c -> OpenInvitations.at(c, spaceId, clock.instant()))
+                .forEach(one -> weights.put(one.invitationIds().getFirst(), one.weight()));
+        return BulkCalls.of(weights.keySet(), ids -> of(spaceId, ids)).stream()
+                .collect(
+                        Collectors.toMap(
+                                one -> one,
+                                one -> Objects.requireNonNull(weights.get(one.invitationId()))));
+    }
 
     /** Takes 1 to 1,000 ids. Unknown ones are left out. */
     List<InviteeContact> of(UUID spaceId, List<UUID> invitationIds) {

@@ -24,7 +24,7 @@ public final class InviteeLookup {
             """
             SELECT a.id, a.display_name, a.%1$s AS value, m.state, m.exclusion
             FROM account a LEFT JOIN membership m ON m.account_id = a.id AND m.space_id = ?
-            WHERE a.status = 'ACTIVE' AND a.%1$s IN %2$s\
+            WHERE a.status = 'ACTIVE' AND (a.home_space_id IS NULL OR m.state = 'ACTIVE') AND a.%1$s IN %2$s\
             """;
 
     private InviteeLookup() {}

@@ -19,15 +19,19 @@ import com.rechain.dao.user.spaces.list.cell.Cells;
 import com.rechain.dao.user.spaces.list.cell.PersonReference;
 import com.rechain.dao.user.spaces.space.lookup.SpaceKey;
 import com.rechain.dao.user.spaces.space.lookup.SpaceView;
+import com.rechain.dao.user.spaces.weight.Weight;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.transaction.Transactional;
+import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.UUID;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Finds whom a list would invite, and invites them. */
@@ -35,13 +39,19 @@ import org.jspecify.annotations.Nullable;
 class InviteeListService {
     private final ListAccess spaces;
     private final BulkInvitations invitations;
+    private final ListAdditions additions;
     private final SpaceLimits limits;
     private final Primary primary;
 
     InviteeListService(
-            ListAccess spaces, BulkInvitations invitations, SpaceLimits limits, Primary primary) {
+            ListAccess spaces,
+            BulkInvitations invitations,
+            ListAdditions additions,
+            SpaceLimits limits,
+            Primary primary) {
         this.spaces = spaces;
         this.invitations = invitations;
+        this.additions = additions;
         this.limits = limits;
         this.primary = primary;
     }
@@ -59,6 +69,7 @@ class InviteeListService {
                     offer.locale(),
                     offer.message().isEmpty() ? null : offer.message(),
                     null,
+                    null,
                     null);
         }
     }
@@ -75,13 +86,23 @@ class InviteeListService {
     /** What {@link #invite} would do. Writes nothing. */
     @Transactional
     ListPreview preview(Editor editor, PeopleList list, Offer usual, int limit) {
-        List<Named> due = check(editor, list, usual);
+        ListAdditions.Plan plan = additions.plan(editor.space(), list, usual);
+        List<RowView> rows =
+                Stream.concat(
+                                check(editor, list, usual, plan).stream().map(Named::view),
+                                plan.additions().stream().map(ListAdditions.Addition::view))
+                        .sorted(Comparator.comparingInt(RowView::number))
+                        .toList();
         return ListPreview.of(
                 list,
-                due.stream().map(Named::view).toList(),
+                rows,
                 limit,
                 list.decimals(editor.space().weightDecimals()),
-                due.stream().map(one -> one.entry().offer().weight()).filter(Objects::nonNull),
+                rows.stream()
+                        .map(RowView::weight)
+                        .filter(Objects::nonNull)
+                        .map(BigInteger::new)
+                        .map(Weight::new),
                 null,
                 List.of());
     }
@@ -93,16 +114,20 @@ class InviteeListService {
      */
     @Transactional
     InviteeListView invite(SpaceKey key, Editor reader, PeopleList list, Offer usual) {
+        additions.lock(reader.space().id(), list);
         Editor editor = spaces.requireAgain(key, reader);
         UUID spaceId = editor.space().id();
         limits.requireOpen(spaceId);
-        List<Named> due = check(editor, list, usual);
+        ListAdditions.Plan plan = additions.plan(editor.space(), list, usual);
+        List<Named> due = check(editor, list, usual, plan);
         list.requireUsable();
+        additions.add(editor, plan);
         List<InviteeStatus> sent = invitations.send(spaceId, entries(due), editor.accountId());
         List<LeftOut.Reason> leftOut = list.reasons();
         List<String> rules = leftOut.stream().map(LeftOut.Reason::rule).toList();
         return new InviteeListView(
                 (int) sent.stream().filter(InviteeStatus::isSent).count(),
+                list.readsAddressless() ? plan.additions().size() : null,
                 Collections.frequency(rules, "invited"),
                 Collections.frequency(rules, "joined"),
                 list.ignoredColumns(),
@@ -111,13 +136,22 @@ class InviteeListService {
     }
 
     /** Leaves out of {@code list} who gets no invitation, and returns the others. */
-    private List<Named> check(Editor editor, PeopleList list, Offer usual) {
+    private List<Named> check(
+            Editor editor, PeopleList list, Offer usual, ListAdditions.Plan plan) {
         List<Named> named = named(editor, list, usual);
         List<InviteeStatus> statuses = invitations.preview(editor.space().id(), entries(named));
         List<Named> due = new ArrayList<>();
         for (int i = 0; i < named.size(); i++) {
             Named one = named.get(i);
             ListLine line = one.line();
+            if (statuses.get(i) == InviteeStatus.NEW && plan.mayBeMember().test(line)) {
+                list.skip(
+                        line,
+                        "namesake",
+                        "has the name of a member without an address",
+                        one.view());
+                continue;
+            }
             switch (statuses.get(i)) {
                 case NEW, OTHER_OFFER -> due.add(one);
                 case SAME_OFFER -> list.skip(line, "invited", "is invited already", null);

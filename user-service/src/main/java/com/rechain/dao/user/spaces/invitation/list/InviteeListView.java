@@ -1,14 +1,22 @@
 package com.rechain.dao.user.spaces.invitation.list;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import com.rechain.dao.user.spaces.list.LeftOut;
 import com.rechain.dao.user.spaces.list.Question;
 import java.util.List;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
+import org.jspecify.annotations.Nullable;
 
 /** The summary of inviting many people. */
 @Schema(name = "InvitationList")
 public record InviteeListView(
         @Schema(examples = "298", description = "New invitations that were sent") int invited,
+        @Schema(
+                        examples = "4",
+                        description =
+                                "New members without an address of their own; only with addressless")
+                @JsonInclude(JsonInclude.Include.NON_NULL)
+                @Nullable Integer added,
         @Schema(examples = "1", description = "Lines whose invitation was pending already")
                 int alreadyInvited,
         @Schema(examples = "1", description = "Lines that name members") int alreadyMembers,

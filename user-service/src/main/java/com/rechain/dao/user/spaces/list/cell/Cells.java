@@ -44,7 +44,12 @@ public final class Cells {
         return WORD.matcher(plain).results().map(MatchResult::group).toList();
     }
 
-    /** The same as one text: people write User ID, user_id and E-Mail. */
+    /** The same text for "Berg, Ida" and "ida berg". */
+    public static String nameKey(String name) {
+        return String.join(" ", words(name).stream().sorted().toList());
+    }
+
+    /** The words as one text: people write User ID, user_id and E-Mail. */
     public static String plain(String text) {
         return String.join("", words(text));
     }

@@ -14,6 +14,10 @@ import java.util.stream.Stream;
  * @param name the name beside an address, as in {@code Ada <ada@example.org>}; may be empty
  */
 public record PersonCell(PersonReference person, String text, String name) {
+    /** Stands in a row that has only a name. */
+    public static final PersonCell NO_ADDRESS =
+            new PersonCell(new PersonReference(PersonReference.Kind.EMAIL, ""), "", "");
+
     private static final int MAX_LENGTH = 600;
     private static final String ADDRESS = "(?i:mailto:)?(?<address>[^\\s<>()\\[\\]\",;:]+?)";
 
@@ -31,6 +35,10 @@ public record PersonCell(PersonReference person, String text, String name) {
     private static final Pattern BULLET = Pattern.compile("^(?:[-*•–]|\\d{1,4}[.)])\\s+");
     // Exports put an apostrophe before a text that a spreadsheet would calculate.
     private static final Pattern GUARD = Pattern.compile("^'(?=[=+@-])");
+    private static final Pattern NONE =
+            Pattern.compile(
+                    "|0|na|ka|(no|none|keine?|nein|ohne|aucune?|sans|pasde?|neant|sin|ninguno|notiene)(e?mail|courriel|correo)?"
+                            + "|(by|per|par|por)?(post|letter|brief|courrier|carta)|لايوجد|بدون");
     private static final Pattern QUOTES = Pattern.compile("^['\"]+|['\"]+$");
     private static final Pattern TYPED_HANDLE =
             Pattern.compile("@[\\w-]{3,32}|(?=.*[a-z])[a-z0-9_-]{3,32}");
@@ -67,6 +75,13 @@ public record PersonCell(PersonReference person, String text, String name) {
     /** Whether a cell without a header is a handle rather than a name or a number. */
     public static boolean isTypedHandle(String cell) {
         return cell.length() <= MAX_LENGTH && TYPED_HANDLE.matcher(bare(cell)).matches();
+    }
+
+    /** Whether a cell of addresses is empty, or says that there is none. */
+    public static boolean saysNone(String cell) {
+        return !cell.contains("@")
+                && !cell.startsWith("#")
+                && NONE.matcher(Cells.plain(cell)).matches();
     }
 
     /** Whether a cell is the id of an account. */

@@ -129,7 +129,9 @@ public final class ColumnDoubts {
         return columns.stream()
                 .filter(chosen::isFree)
                 .filter(column -> column.index() != person)
-                .map(column -> NumberColumn.of(column, people, table.body()))
+                .map(column ->
+                        NumberColumn.of(
+                                column, people.isEmpty() ? table.body() : people, table.body()))
                 .filter(one ->
                         isTaken(one)
                                 || isOpen(one)

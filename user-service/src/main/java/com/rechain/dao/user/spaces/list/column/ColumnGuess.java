@@ -30,9 +30,12 @@ public final class ColumnGuess {
         chosen.forEach(found::set);
     }
 
-    /** Finds the people and their weights. */
-    public ColumnMeanings forWeights() {
+    /** Finds the people and their weights, and on request their names. */
+    public ColumnMeanings forWeights(boolean withNames) {
         person();
+        if (withNames) {
+            names(true);
+        }
         if (!weightByHeader() && found.doubts().isEmpty()) {
             List<Column> amounts = amounts();
             if (amounts.size() == 1 && amounts.getFirst().header().isEmpty()) {
@@ -68,6 +71,11 @@ public final class ColumnGuess {
                 Meaning.MESSAGE,
                 column -> column.is(Meaning.MESSAGE, Match.API),
                 column -> column.is(Meaning.MESSAGE, Match.NAME));
+        names(guessesNames);
+        return found;
+    }
+
+    private void names(boolean guessesNames) {
         // Accounts have a name and a language of their own.
         if (found.index(Meaning.EMAIL) >= 0) {
             for (Meaning meaning :
@@ -83,7 +91,6 @@ public final class ColumnGuess {
             }
             namesByContent(guessesNames);
         }
-        return found;
     }
 
     private void person() {

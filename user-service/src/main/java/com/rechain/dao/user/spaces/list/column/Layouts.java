@@ -4,6 +4,8 @@ import com.rechain.dao.user.spaces.list.cell.ColumnName;
 import com.rechain.dao.user.spaces.list.cell.Hint;
 import com.rechain.dao.user.spaces.list.cell.Meaning;
 import com.rechain.dao.user.spaces.list.cell.NumberCell;
+import com.rechain.dao.user.spaces.list.cell.PersonCell;
+import com.rechain.dao.user.spaces.list.cell.PersonReference;
 import com.rechain.dao.user.spaces.list.file.Row;
 import com.rechain.dao.user.spaces.list.file.RowCollector;
 import java.util.ArrayList;
@@ -34,6 +36,30 @@ public final class Layouts {
                     filled.equals(row) || row.hasAddress() || !filled.hasAddress() ? row : filled);
         }
         return plain;
+    }
+
+    /** Gives a table that has only names an empty column of addresses. */
+    public static Table withColumnOfAddresses(Table table) {
+        Row header = table.header();
+        if (header == null
+                || table.body().stream()
+                        .flatMap(Row::filled)
+                        .anyMatch(cell -> cell.contains("@") || PersonCell.isId(cell))) {
+            return table;
+        }
+        List<ColumnName> names = header.filled().map(ColumnName::of).toList();
+        boolean hasPeople =
+                names.stream()
+                        .anyMatch(name ->
+                                name.meaning() == Meaning.HANDLE
+                                        || (name.meaning().isPerson()
+                                                && name.match() == ColumnName.Match.API));
+        return !hasPeople && names.stream().anyMatch(name -> name.meaning().isName())
+                ? new Table(
+                        table.above(),
+                        header.with(table.width(), PersonReference.Kind.EMAIL.field()),
+                        table.body())
+                : table;
     }
 
     /** Moves an owner who has no weight into each of the rows of lots below. */

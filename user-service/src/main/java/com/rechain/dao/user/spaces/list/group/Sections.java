@@ -33,7 +33,11 @@ public final class Sections {
     private final BitSet titles = new BitSet();
     private final Map<Integer, List<Integer>> orders = new HashMap<>();
 
-    public Sections(Table table, ColumnMeanings meanings, Predicate<Row> namesPerson) {
+    public Sections(
+            Table table,
+            ColumnMeanings meanings,
+            Predicate<Row> namesPerson,
+            Predicate<Row> isPerson) {
         this.table = table;
         this.meanings = meanings;
         this.namesPerson = namesPerson;
@@ -50,8 +54,7 @@ public final class Sections {
                     rows.get(Math.min(rows.size() - 1, i + 1)));
         }
         sections.removeIf(section ->
-                section.rows().stream()
-                        .noneMatch(row -> namesPerson.test(row) || row.hasAddress()));
+                section.rows().stream().noneMatch(row -> isPerson.test(row) || row.hasAddress()));
         for (Section section : sections) {
             if (section.header() != null && table.header() != null) {
                 List<Integer> order = order(table.header(), section.header());

@@ -1,0 +1,65 @@
+package com.rechain.dao.user.identity.account;
+
+import com.rechain.dao.platform.id.Ids;
+import com.rechain.dao.user.shared.text.Handle;
+import com.rechain.dao.user.shared.text.email.EmailAddress;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.transaction.Transactional;
+import jakarta.transaction.Transactional.TxType;
+import java.time.Clock;
+import java.time.Instant;
+import java.util.UUID;
+import java.util.concurrent.ThreadLocalRandom;
+import org.jspecify.annotations.Nullable;
+
+/** Creates and corrects the accounts of members without an address. They have no way to sign in. */
+@ApplicationScoped
+public class AddresslessAccounts {
+
+    private final AccountRepository accounts;
+    private final AccountService service;
+    private final Clock clock;
+
+    AddresslessAccounts(AccountRepository accounts, AccountService service, Clock clock) {
+        this.accounts = accounts;
+        this.service = service;
+        this.clock = clock;
+    }
+
+    /**
+     * Creates an account. Its handle is random, because handles are public and the person has not
+     * chosen one.
+     */
+    @Transactional(TxType.MANDATORY)
+    public UUID create(
+            UUID spaceId, String name, @Nullable String sharedAddress, @Nullable String locale) {
+        UUID id = Ids.next();
+        Handle handle =
+                new Handle(
+                        "m-"
+                                + Long.toString(
+                                        ThreadLocalRandom.current().nextLong(Long.MAX_VALUE),
+                                        Character.MAX_RADIX));
+        EmailAddress none = EmailAddress.parse(id + AddressOwnership.NO_MAILBOX).orElseThrow();
+        Instant now = clock.instant();
+        Account account =
+                Account.addressless(
+                        id,
+                        new NewAccount(handle, none, name, locale),
+                        spaceId,
+                        sharedAddress,
+                        now);
+        service.announceNew(account, now);
+        // Each flush would check all earlier accounts of a list again.
+        accounts.getEntityManager().detach(account);
+        return id;
+    }
+
+    @Transactional(TxType.MANDATORY)
+    public void correct(UUID id, String name, @Nullable String sharedAddress) {
+        Account account = accounts.findById(id);
+        account.correct(name, sharedAddress, clock.instant());
+        accounts.flush();
+        service.announceUpdate(account.view());
+    }
+}

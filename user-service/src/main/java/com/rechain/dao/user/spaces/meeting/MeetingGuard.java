@@ -1,0 +1,99 @@
+package com.rechain.dao.user.spaces.meeting;
+
+import com.rechain.dao.platform.domain.meeting.Meeting;
+import com.rechain.dao.platform.domain.meeting.MeetingOfficers;
+import com.rechain.dao.platform.domain.meeting.MeetingState;
+import com.rechain.dao.platform.http.auth.CurrentCaller;
+import com.rechain.dao.platform.problem.PlatformProblem;
+import com.rechain.dao.platform.problem.ProblemException;
+import com.rechain.dao.user.shared.web.NotFound;
+import com.rechain.dao.user.spaces.ballotlink.VoteClient;
+import com.rechain.dao.user.spaces.roster.Roster;
+import com.rechain.dao.user.spaces.space.SpaceService;
+import com.rechain.dao.user.spaces.space.lookup.SpaceKey;
+import jakarta.enterprise.context.ApplicationScoped;
+import java.util.UUID;
+import java.util.function.BiPredicate;
+
+/**
+ * Checks what the caller is to a meeting. Each method calls proposal-service, so call it outside a
+ * transaction. It throws {@code not-found} or {@code forbidden}.
+ */
+@ApplicationScoped
+public class MeetingGuard {
+
+    private final SpaceService spaces;
+    private final Roster roster;
+    private final VoteClient meetings;
+    private final CurrentCaller caller;
+
+    MeetingGuard(SpaceService spaces, Roster roster, VoteClient meetings, CurrentCaller caller) {
+        this.spaces = spaces;
+        this.roster = roster;
+        this.meetings = meetings;
+        this.caller = caller;
+    }
+
+    public Meeting forMember(String idOrSlug, UUID meetingId) {
+        return require(idOrSlug, meetingId, (_, _) -> true, "members");
+    }
+
+    public Meeting forOfficer(String idOrSlug, UUID meetingId) {
+        return require(
+                idOrSlug,
+                meetingId,
+                MeetingOfficers::includes,
+                "owners, admins and the officers of the meeting");
+    }
+
+    public Meeting forLeader(String idOrSlug, UUID meetingId) {
+        return require(
+                idOrSlug,
+                meetingId,
+                MeetingOfficers::leads,
+                "owners, admins, the chair and the secretary");
+    }
+
+    /**
+     * Throws {@code state-conflict} before the notice, and once the meeting is finished or called
+     * off.
+     */
+    public static Meeting requireUnderWay(Meeting meeting) {
+        if (meeting.state() != MeetingState.NOTICED && meeting.state() != MeetingState.ENDED) {
+            throw new ProblemException(
+                    PlatformProblem.STATE_CONFLICT.with(
+                            "This is possible from the notice until the minutes are finished."));
+        }
+        return meeting;
+    }
+
+    private Meeting require(
+            String idOrSlug,
+            UUID meetingId,
+            BiPredicate<MeetingOfficers, UUID> hasOffice,
+            String allowed) {
+        UUID userId = caller.require().userId();
+        UUID spaceId =
+                spaces.findVisible(SpaceKey.parse(idOrSlug), userId)
+                        .orElseThrow(() -> new ProblemException(NotFound.space()))
+                        .id();
+        boolean isAdmin =
+                roster.role(spaceId, userId).orElseThrow(() -> forbidden(allowed)).isOwnerOrAdmin();
+        Meeting meeting =
+                meetings.meeting(spaceId, meetingId)
+                        .filter(found -> isAdmin || found.state() != MeetingState.DRAFT)
+                        .orElseThrow(() ->
+                                new ProblemException(
+                                        PlatformProblem.NOT_FOUND.with(
+                                                "The space has no such meeting.")));
+        if (!isAdmin && !hasOffice.test(meeting.officers(), userId)) {
+            throw forbidden(allowed);
+        }
+        return meeting;
+    }
+
+    private static ProblemException forbidden(String allowed) {
+        return new ProblemException(
+                PlatformProblem.FORBIDDEN.with("Only " + allowed + " may do this."));
+    }
+}

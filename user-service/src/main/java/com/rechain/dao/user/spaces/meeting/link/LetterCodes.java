@@ -1,0 +1,159 @@
+package com.rechain.dao.user.spaces.meeting.link;
+
+import com.rechain.dao.platform.domain.meeting.Meeting;
+import com.rechain.dao.platform.id.Ids;
+import com.rechain.dao.platform.problem.ProblemException;
+import com.rechain.dao.platform.storage.sql.Columns;
+import com.rechain.dao.platform.storage.sql.Primary;
+import com.rechain.dao.platform.storage.sql.Sql;
+import com.rechain.dao.user.shared.web.UserProblem;
+import com.rechain.dao.user.spaces.ballotlink.BallotLinkRows;
+import com.rechain.dao.user.spaces.ballotlink.BallotLinks;
+import com.rechain.dao.user.spaces.changelog.Change;
+import com.rechain.dao.user.spaces.changelog.ChangeKind;
+import com.rechain.dao.user.spaces.changelog.ChangeLog;
+import com.rechain.dao.user.spaces.limit.SpaceLimits;
+import com.rechain.dao.user.spaces.meeting.link.MeetingLinkRows.Key;
+import com.rechain.dao.user.spaces.meeting.link.MeetingLinkRows.StoredCode;
+import com.rechain.dao.user.spaces.weight.WeightLedger;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.transaction.Transactional;
+import java.time.Instant;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.UUID;
+import java.util.stream.Collectors;
+
+/**
+ * Gives out the codes for the letters of a meeting. Their reader could vote with them, so only
+ * members without an address get one.
+ */
+@ApplicationScoped
+public class LetterCodes {
+
+    private static final String ADDRESSLESS =
+            """
+            SELECT a.id FROM account a JOIN membership m ON m.space_id = a.home_space_id AND m.account_id = a.id
+            WHERE a.home_space_id = ? AND a.status = 'ACTIVE' AND m.state = 'ACTIVE' AND a.id IN \
+            """;
+    private static final String REVOKE =
+            "UPDATE mail_link SET revoked_at = ? WHERE revoked_at IS NULL AND id IN ";
+
+    private final BallotLinkRows links;
+    private final WeightLedger ledger;
+    private final SpaceLimits limits;
+    private final ChangeLog log;
+    private final Primary primary;
+
+    LetterCodes(
+            BallotLinkRows links,
+            WeightLedger ledger,
+            SpaceLimits limits,
+            ChangeLog log,
+            Primary primary) {
+        this.links = links;
+        this.ledger = ledger;
+        this.limits = limits;
+        this.log = log;
+        this.primary = primary;
+    }
+
+    /**
+     * The codes that one member has got.
+     *
+     * @param issuedAt the time of the newest
+     * @param isUsed whether any of them was used
+     */
+    public record Issued(int count, Instant issuedAt, boolean isUsed) {
+        private Issued and(Issued other) {
+            return new Issued(
+                    count + other.count,
+                    issuedAt.isAfter(other.issuedAt) ? issuedAt : other.issuedAt,
+                    isUsed || other.isUsed);
+        }
+    }
+
+    /** The codes of a meeting, by member. */
+    public Map<UUID, Issued> issued(UUID meetingId) {
+        return primary.call(c -> MeetingLinkRows.codes(c, meetingId)).stream()
+                .collect(
+                        Collectors.toMap(
+                                code -> code.key().accountId(),
+                                code -> new Issued(1, code.issuedAt(), code.isUsed()),
+                                Issued::and));
+    }
+
+    /**
+     * Gives new codes to the members without an address among {@code memberIds}, and ends their old
+     * ones.
+     */
+    @Transactional
+    LetterCodesView issue(Meeting meeting, List<UUID> memberIds, boolean reprint, UUID by) {
+        UUID spaceId = meeting.spaceId();
+        // The lock leaves one valid code if two officers print at once.
+        Instant now = ledger.lockExisting(spaceId);
+        limits.requireOpen(spaceId);
+        Sql select =
+                Sql.of(ADDRESSLESS)
+                        .with(spaceId)
+                        .add(Sql.marks(memberIds.size()), memberIds.toArray());
+        List<UUID> members = primary.call(c -> select.list(c, row -> Columns.id(row, 1)));
+        if (members.isEmpty()) {
+            return new LetterCodesView(List.of());
+        }
+        Set<UUID> again = endOld(meeting.id(), Set.copyOf(members), reprint, now);
+        Map<Key, LetterCode> codes = new LinkedHashMap<>();
+        members.forEach(
+                id -> codes.put(new Key(meeting.id(), id, Ids.next()), LetterCode.random()));
+        links.insert(
+                spaceId,
+                codes.keySet().stream()
+                        .map(key -> new BallotLinkRows.Recipient(key.accountId(), "", key.linkId()))
+                        .toList(),
+                now,
+                now.plus(BallotLinks.LIFETIME));
+        primary.call(c -> MeetingLinkRows.insertCodes(c, codes, now));
+        log.add(
+                spaceId,
+                ChangeLog.Author.person(by, now),
+                members.stream()
+                        .map(id ->
+                                new Change(
+                                        ChangeKind.LETTER_CODE,
+                                        id,
+                                        null,
+                                        again.contains(id) ? "REPRINTED" : "PRINTED"))
+                        .toList());
+        return new LetterCodesView(
+                codes.entrySet().stream()
+                        .map(one ->
+                                new LetterCodesView.Item(
+                                        one.getKey().accountId(), one.getValue().printed()))
+                        .toList());
+    }
+
+    /** Ends the codes of these members, and returns the members who had one. */
+    private Set<UUID> endOld(UUID meetingId, Set<UUID> members, boolean reprint, Instant now) {
+        List<Key> old =
+                primary.call(c -> MeetingLinkRows.codes(c, meetingId)).stream()
+                        .map(StoredCode::key)
+                        .filter(key -> members.contains(key.accountId()))
+                        .toList();
+        if (old.isEmpty()) {
+            return Set.of();
+        }
+        if (!reprint) {
+            throw new ProblemException(
+                    UserProblem.LETTER_CODE_EXISTS.with(
+                            "A new code ends the old one. Send reprint=true, or leave these members out."));
+        }
+        primary.call(
+                Sql.of(REVOKE)
+                                .with(now)
+                                .add(Sql.marks(old.size()), old.stream().map(Key::linkId).toArray())
+                        ::update);
+        return old.stream().map(Key::accountId).collect(Collectors.toSet());
+    }
+}

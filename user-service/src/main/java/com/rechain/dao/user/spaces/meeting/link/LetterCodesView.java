@@ -1,0 +1,21 @@
+package com.rechain.dao.user.spaces.meeting.link;
+
+import java.util.List;
+import java.util.UUID;
+import org.eclipse.microprofile.openapi.annotations.media.Schema;
+
+/** New codes. They are shown once: only their hashes are stored. */
+@Schema(name = "LetterCodes")
+public record LetterCodesView(List<Item> items) {
+
+    /** The code for the letter of one member. */
+    @Schema(name = "LetterCode")
+    public record Item(UUID memberId, @Schema(examples = "7K2M-9QXD-4TBW-H3RC") String code) {
+
+        /** Leaves the code out, so that no log has it. */
+        @Override
+        public String toString() {
+            return "Item[" + memberId + "]";
+        }
+    }
+}

@@ -1,0 +1,160 @@
+package com.rechain.dao.user.spaces.meeting.link;
+
+import com.github.benmanes.caffeine.cache.Cache;
+import com.github.benmanes.caffeine.cache.Caffeine;
+import com.rechain.dao.platform.background.event.outbox.Outbox;
+import com.rechain.dao.platform.domain.meeting.Meeting;
+import com.rechain.dao.platform.domain.meeting.MeetingState;
+import com.rechain.dao.platform.domain.meeting.MeetingStep;
+import com.rechain.dao.platform.problem.ProblemException;
+import com.rechain.dao.platform.security.MeetingGrant;
+import com.rechain.dao.platform.storage.sql.Primary;
+import com.rechain.dao.user.identity.link.LinkTokens;
+import com.rechain.dao.user.identity.token.AccessTokens;
+import com.rechain.dao.user.spaces.ballotlink.BallotLinkRows;
+import com.rechain.dao.user.spaces.ballotlink.ExchangeOutcome;
+import com.rechain.dao.user.spaces.ballotlink.LinkHolders;
+import com.rechain.dao.user.spaces.ballotlink.VoteClient;
+import com.rechain.dao.user.spaces.meeting.link.MeetingLinkRows.Key;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.transaction.Transactional;
+import java.time.Clock;
+import java.time.Instant;
+import java.util.Optional;
+import java.util.UUID;
+
+/**
+ * Exchanges the code of a letter for a link, and a link for an access token. It checks everything
+ * each time.
+ */
+@ApplicationScoped
+class MeetingLinkExchange {
+
+    private final Cache<UUID, Status> lastSeen = Caffeine.newBuilder().maximumSize(1_000).build();
+    private final LinkHolders holders;
+    private final LinkTokens links;
+    private final VoteClient meetings;
+    private final AccessTokens tokens;
+    private final Primary primary;
+    private final Outbox outbox;
+    private final Clock clock;
+
+    MeetingLinkExchange(
+            LinkHolders holders,
+            LinkTokens links,
+            VoteClient meetings,
+            AccessTokens tokens,
+            Primary primary,
+            Outbox outbox,
+            Clock clock) {
+        this.holders = holders;
+        this.links = links;
+        this.meetings = meetings;
+        this.tokens = tokens;
+        this.primary = primary;
+        this.outbox = outbox;
+        this.clock = clock;
+    }
+
+    /** The event that a link or a code was used for the first time. */
+    record LinkUsed(UUID meetingId, UUID spaceId, UUID userId, boolean byLetter, Instant usedAt) {
+        static final String TYPE = "meeting.link-used.v1";
+    }
+
+    private record Status(UUID id, UUID spaceId, Optional<Instant> overAt) {
+        static Status of(Meeting meeting) {
+            return new Status(
+                    meeting.id(),
+                    meeting.spaceId(),
+                    meeting.step(MeetingStep.StepKind.FINISHED)
+                            .or(() -> meeting.step(MeetingStep.StepKind.CANCELED))
+                            .map(MeetingStep::at));
+        }
+    }
+
+    ExchangeOutcome redeem(LetterCode code) {
+        Key key = primary.call(c -> MeetingLinkRows.find(c, code)).orElse(null);
+        if (key == null) {
+            return new ExchangeOutcome.Unknown();
+        }
+        MeetingLink link =
+                new MeetingLink(key.meetingId(), links.of(key.linkId(), key.meetingId()));
+        return switch (holders.check(link.meetingId(), link.token())) {
+            case ExchangeOutcome.Refusal refusal -> refusal;
+            case LinkHolders.Valid _ -> new ExchangeOutcome.Granted(link);
+        };
+    }
+
+    ExchangeOutcome exchange(MeetingLink presented) {
+        return switch (holders.check(presented.meetingId(), presented.token())) {
+            case ExchangeOutcome.Refusal refusal -> refusal;
+            case LinkHolders.Valid link ->
+                    status(link.space().id(), presented.meetingId())
+                            .map(meeting -> grant(link, meeting))
+                            .orElseGet(ExchangeOutcome.Unknown::new);
+        };
+    }
+
+    /** While proposal-service is down, its last answer counts, so that phones can go on voting. */
+    private Optional<Status> status(UUID spaceId, UUID meetingId) {
+        try {
+            Optional<Status> status =
+                    meetings.meeting(spaceId, meetingId)
+                            .filter(meeting -> meeting.state() != MeetingState.DRAFT)
+                            .map(Status::of);
+            status.ifPresent(found -> lastSeen.put(meetingId, found));
+            return status;
+        } catch (ProblemException unavailable) {
+            return Optional.of(
+                    Optional.ofNullable(lastSeen.getIfPresent(meetingId))
+                            .filter(known -> known.spaceId().equals(spaceId))
+                            .orElseThrow(() -> unavailable));
+        }
+    }
+
+    private ExchangeOutcome grant(LinkHolders.Valid link, Status meeting) {
+        Instant now = clock.instant();
+        Optional<Instant> over = meeting.overAt();
+        if (over.filter(at -> at.plus(LinkHolders.RESULT_SHOWN).isBefore(now)).isPresent()) {
+            return new ExchangeOutcome.VoteOver();
+        }
+        BallotLinkRows.Holder holder = link.holder();
+        MeetingGrant grant =
+                new MeetingGrant(
+                        meeting.spaceId(), meeting.id(), holder.byLetter(), over.isPresent());
+        Key key = new Key(meeting.id(), holder.id(), link.linkId());
+        if (!grant.readOnly() && !primary.call(c -> MeetingLinkRows.isUsed(c, key))) {
+            noteUse(key, grant, now);
+        }
+        return new ExchangeOutcome.Granted(
+                new MeetingAccessView(
+                        tokens.issueForBallot(
+                                holder.id(),
+                                holder.handle(),
+                                link.linkId(),
+                                grant,
+                                now.plus(tokens.lifetime())),
+                        "Bearer",
+                        tokens.lifetime().toSeconds(),
+                        link.voter(),
+                        meeting.spaceId(),
+                        link.voterSpace(),
+                        grant.readOnly()));
+    }
+
+    /** Not private, to be intercepted. */
+    @Transactional
+    void noteUse(Key key, MeetingGrant grant, Instant now) {
+        if (primary.call(c -> MeetingLinkRows.use(c, key, grant.byLetter(), now))) {
+            outbox.append(
+                    LinkUsed.TYPE,
+                    key.accountId(),
+                    new LinkUsed(
+                            key.meetingId(),
+                            grant.spaceId(),
+                            key.accountId(),
+                            grant.byLetter(),
+                            now));
+        }
+    }
+}

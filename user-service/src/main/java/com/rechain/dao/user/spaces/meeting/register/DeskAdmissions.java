@@ -1,0 +1,140 @@
+package com.rechain.dao.user.spaces.meeting.register;
+
+import com.rechain.dao.platform.domain.space.SpaceRole;
+import com.rechain.dao.platform.problem.PlatformProblem;
+import com.rechain.dao.platform.problem.ProblemException;
+import com.rechain.dao.platform.storage.sql.Columns;
+import com.rechain.dao.platform.storage.sql.Primary;
+import com.rechain.dao.platform.storage.sql.Sql;
+import com.rechain.dao.user.shared.web.UserProblem;
+import com.rechain.dao.user.spaces.addressless.AddresslessMembers;
+import com.rechain.dao.user.spaces.addressless.NewMember;
+import com.rechain.dao.user.spaces.invitation.Invitation;
+import com.rechain.dao.user.spaces.invitation.InvitationKind;
+import com.rechain.dao.user.spaces.invitation.InvitationRows;
+import com.rechain.dao.user.spaces.invitation.InvitationState;
+import com.rechain.dao.user.spaces.invitation.Invitations;
+import com.rechain.dao.user.spaces.invitation.Invitee;
+import com.rechain.dao.user.spaces.invitation.validity.InvitationReview;
+import com.rechain.dao.user.spaces.roster.MemberView;
+import com.rechain.dao.user.spaces.roster.Roster;
+import com.rechain.dao.user.spaces.roster.RosterChanges;
+import com.rechain.dao.user.spaces.weight.WeightLedger;
+import com.rechain.dao.user.spaces.weight.WeightSource;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.transaction.Transactional;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Turns an open invitation into a member without an address. The invitation counts as accepted, so
+ * the member takes its place in running votes. Mails keep going to the invited address, whose
+ * reader so learns of it.
+ */
+@ApplicationScoped
+class DeskAdmissions {
+
+    private static final String ACCEPTED_BY =
+            "SELECT answered_by FROM invitation WHERE id = ? AND state = 'ACCEPTED' AND answered_by IS NOT NULL";
+
+    private final AddresslessMembers members;
+    private final Invitations invitations;
+    private final InvitationReview review;
+
+    private final Roster roster;
+    private final WeightLedger ledger;
+    private final Primary primary;
+
+    DeskAdmissions(
+            AddresslessMembers members,
+            Invitations invitations,
+            InvitationReview review,
+            Roster roster,
+            WeightLedger ledger,
+            Primary primary) {
+        this.members = members;
+        this.invitations = invitations;
+        this.review = review;
+
+        this.roster = roster;
+        this.ledger = ledger;
+        this.primary = primary;
+    }
+
+    /** Returns the member also if the invitation was accepted before. */
+    @Transactional
+    MemberView admit(UUID spaceId, UUID invitationId, @Nullable String name, UUID by) {
+        Instant now = ledger.lockExisting(spaceId);
+        Invitation invitation =
+                primary.call(c -> InvitationRows.find(c, invitationId))
+                        .filter(found ->
+                                found.spaceId().equals(spaceId)
+                                        && found.invitee().kind() != InvitationKind.LINK)
+                        .orElseThrow(() ->
+                                new ProblemException(
+                                        PlatformProblem.NOT_FOUND.with(
+                                                "There is no such invitation.")));
+        if (!invitation.isPendingAt(now)
+                || review.keepValid(spaceId, List.of(invitation)).isEmpty()) {
+            return primary.call(c ->
+                            Sql.of(ACCEPTED_BY)
+                                    .with(invitationId)
+                                    .first(c, row -> Columns.id(row, 1)))
+                    .flatMap(id -> roster.member(spaceId, id))
+                    .orElseThrow(DeskAdmissions::closed);
+        }
+        if (invitation.invitee() instanceof Invitee.Account(UUID accountId)) {
+            return admitAccount(invitation, accountId, by, now);
+        }
+        NewMember person =
+                new NewMember(
+                        name(invitation, name),
+                        invitation.offer().weight(),
+                        invitation.invitee() instanceof Invitee.Address to ? to.text() : null,
+                        invitation.offer().locale());
+        MemberView member =
+                members.admit(spaceId, person, AddresslessMembers.Step.FROM_INVITATION, by, now);
+        if (!invitations.close(invitation, InvitationState.ACCEPTED, member.userId())) {
+            throw closed();
+        }
+        return member;
+    }
+
+    /** An invited account joins as itself and is told so. It gets no code. */
+    private MemberView admitAccount(Invitation invitation, UUID accountId, UUID by, Instant now) {
+        if (!invitations.close(invitation, InvitationState.ACCEPTED, accountId)) {
+            throw closed();
+        }
+        members.note(
+                invitation.spaceId(), accountId, AddresslessMembers.Step.FROM_INVITATION, by, now);
+        return roster.admit(
+                invitation.spaceId(),
+                accountId,
+                SpaceRole.MEMBER,
+                invitation.offer().weight(),
+                new RosterChanges.Reason(by, now, WeightSource.SET));
+    }
+
+    /** An officer names only a person whom the invitation does not name. */
+    private static String name(Invitation invitation, @Nullable String typed) {
+        return Optional.ofNullable(invitation.offer().name())
+                .or(() -> Optional.ofNullable(typed))
+                .orElseThrow(() ->
+                        new ProblemException(
+                                PlatformProblem.MALFORMED_REQUEST
+                                        .with("The invitation has no name. Send one.")
+                                        .because(
+                                                "name",
+                                                "required",
+                                                "must be sent for an invitation without a name")));
+    }
+
+    private static ProblemException closed() {
+        return new ProblemException(
+                UserProblem.INVITATION_CLOSED.with(
+                        "It has expired, or was declined, replaced or revoked. An admin can add the person."));
+    }
+}

@@ -1,0 +1,66 @@
+package com.rechain.dao.user.spaces.meeting.register;
+
+import com.rechain.dao.platform.http.internal.InternalOnly;
+import com.rechain.dao.platform.id.Ids;
+import com.rechain.dao.user.spaces.ballotlink.VoteClient;
+import com.rechain.dao.user.spaces.meeting.register.RegisterView.Entry;
+import io.smallrye.common.annotation.RunOnVirtualThread;
+import jakarta.validation.Valid;
+import jakarta.validation.constraints.NotNull;
+import jakarta.validation.constraints.Size;
+import jakarta.ws.rs.GET;
+import jakarta.ws.rs.POST;
+import jakarta.ws.rs.Path;
+import jakarta.ws.rs.PathParam;
+import jakarta.ws.rs.Produces;
+import jakarta.ws.rs.QueryParam;
+import jakarta.ws.rs.core.MediaType;
+import jakarta.ws.rs.core.Response;
+import java.util.List;
+import java.util.UUID;
+import org.eclipse.microprofile.openapi.annotations.Operation;
+import org.jspecify.annotations.Nullable;
+
+/** Tells other services who belongs to a space now, with names and weights. */
+@Path("/internal/v1/spaces/{spaceId}/register")
+@InternalOnly
+@Produces(MediaType.APPLICATION_JSON)
+@RunOnVirtualThread
+public class InternalRegisterResource {
+
+    private final Register register;
+    private final VoteClient meetings;
+    private final InvitationExtension invitations;
+
+    InternalRegisterResource(
+            Register register, VoteClient meetings, InvitationExtension invitations) {
+        this.meetings = meetings;
+        this.invitations = invitations;
+        this.register = register;
+    }
+
+    /** The accounts that are asked for. */
+    public record AccountIds(@NotNull @Size(max = 1000) List<@NotNull UUID> ids) {}
+
+    @GET
+    @Operation(hidden = true)
+    public Response page(
+            @PathParam("spaceId") UUID spaceId, @QueryParam("after") @Nullable UUID after) {
+        return Response.ok(register.after(spaceId, after == null ? Ids.BEFORE_ALL : after)).build();
+    }
+
+    @POST
+    @Operation(hidden = true)
+    public List<Entry> among(
+            @PathParam("spaceId") UUID spaceId, @NotNull @Valid AccountIds request) {
+        return register.among(spaceId, request.ids());
+    }
+
+    @POST
+    @Path("/meetings/{meetingId}")
+    @Operation(hidden = true)
+    public void keepInvitations(
+            @PathParam("spaceId") UUID spaceId, @PathParam("meetingId") UUID meetingId) {
+        meetings.meeting(spaceId, meetingId).ifPresent(invitations::outlast);
+    }
+}

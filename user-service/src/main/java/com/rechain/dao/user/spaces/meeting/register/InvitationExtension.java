@@ -1,0 +1,52 @@
+package com.rechain.dao.user.spaces.meeting.register;
+
+import com.rechain.dao.platform.domain.meeting.Meeting;
+import com.rechain.dao.platform.storage.sql.Primary;
+import com.rechain.dao.platform.storage.sql.Sql;
+import com.rechain.dao.user.spaces.weight.WeightLedger;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.transaction.Transactional;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.stream.Gatherers;
+
+/**
+ * Keeps open invitations from expiring between the notice of a meeting and its end, which would
+ * cost their readers the vote.
+ */
+@ApplicationScoped
+class InvitationExtension {
+
+    /** A meeting may last longer than planned, and its votes may be entered afterwards. */
+    private static final Duration AFTER_THE_END = Duration.ofDays(14);
+
+    private static final String DUE =
+            "SELECT id FROM invitation WHERE space_id = ? AND state = 'PENDING' AND kind <> 'LINK' AND expires_at > ? AND expires_at < ?";
+    private static final String LINKS =
+            "UPDATE mail_link SET expires_at = ? WHERE used_at IS NULL AND revoked_at IS NULL AND subject_id IN ";
+    private static final String INVITATIONS = "UPDATE invitation SET expires_at = ? WHERE id IN ";
+
+    private final WeightLedger ledger;
+    private final Primary primary;
+
+    InvitationExtension(WeightLedger ledger, Primary primary) {
+        this.ledger = ledger;
+        this.primary = primary;
+    }
+
+    @Transactional
+    void outlast(Meeting meeting) {
+        Instant now = ledger.lockExisting(meeting.spaceId());
+        Instant until = meeting.details().endsAt().plus(AFTER_THE_END);
+        primary.call(Sql.of(DUE).with(meeting.spaceId(), now, until)::ids).stream()
+                .gather(Gatherers.windowFixed(1_000))
+                .forEach(ids -> {
+                    for (String update : List.of(LINKS, INVITATIONS)) {
+                        primary.call(
+                                Sql.of(update).with(until).add(Sql.marks(ids.size()), ids.toArray())
+                                        ::update);
+                    }
+                });
+    }
+}

@@ -1,0 +1,125 @@
+package com.rechain.dao.user.spaces.meeting.register;
+
+import com.rechain.dao.platform.http.auth.CurrentCaller;
+import com.rechain.dao.platform.http.paging.Cursor;
+import com.rechain.dao.platform.openapi.Problems;
+import com.rechain.dao.platform.text.WrittenText;
+import com.rechain.dao.user.shared.text.PlainText;
+import com.rechain.dao.user.shared.web.NoStoreResponses;
+import com.rechain.dao.user.spaces.meeting.MeetingGuard;
+import com.rechain.dao.user.spaces.meeting.link.LetterCodes;
+import com.rechain.dao.user.spaces.roster.MemberView;
+import io.quarkus.security.Authenticated;
+import io.smallrye.common.annotation.RunOnVirtualThread;
+import jakarta.validation.Valid;
+import jakarta.validation.constraints.NotNull;
+import jakarta.ws.rs.GET;
+import jakarta.ws.rs.POST;
+import jakarta.ws.rs.Path;
+import jakarta.ws.rs.PathParam;
+import jakarta.ws.rs.Produces;
+import jakarta.ws.rs.QueryParam;
+import jakarta.ws.rs.core.MediaType;
+import jakarta.ws.rs.core.Response;
+import java.util.Map;
+import java.util.UUID;
+import org.eclipse.microprofile.openapi.annotations.Operation;
+import org.eclipse.microprofile.openapi.annotations.media.Schema;
+import org.eclipse.microprofile.openapi.annotations.responses.APIResponseSchema;
+import org.eclipse.microprofile.openapi.annotations.tags.Tag;
+import org.jspecify.annotations.Nullable;
+
+/** Shows the officers of a meeting who belongs to the space, and lets them admit invitees. */
+@Path("/api/v1/spaces/{idOrSlug}/meetings/{meetingId}")
+@Tag(name = "spaces")
+@Authenticated
+@Produces(MediaType.APPLICATION_JSON)
+@RunOnVirtualThread
+@Problems("forbidden: only owners, admins and the officers of the meeting may")
+@Problems("not-found: no such space, meeting or invitation that I may see")
+public class RegisterResource {
+
+    private final Register register;
+    private final DeskAdmissions admissions;
+    private final LetterCodes codes;
+    private final MeetingGuard guard;
+    private final CurrentCaller caller;
+
+    RegisterResource(
+            Register register,
+            DeskAdmissions admissions,
+            LetterCodes codes,
+            MeetingGuard guard,
+            CurrentCaller caller) {
+        this.register = register;
+        this.admissions = admissions;
+        this.codes = codes;
+        this.guard = guard;
+        this.caller = caller;
+    }
+
+    /** The invitee at the desk. */
+    public record DeskAdmissionRequest(
+            @NotNull UUID invitationId,
+            @Schema(
+                            examples = "Finn Berg",
+                            maxLength = 100,
+                            description = "Needed and used only if the invitation has none")
+                    @PlainText(min = 1, max = 100)
+                    @Nullable String name) {
+
+        /** Normalizes the name. */
+        public DeskAdmissionRequest {
+            name = name == null ? null : WrittenText.cleanLine(name);
+        }
+    }
+
+    @GET
+    @Path("/register")
+    @Operation(
+            operationId = "getRegister",
+            summary = "The members and invitees, for the officers of a meeting",
+            description =
+                    "A page has up to 1,000 members, sorted by id. The last page has the invitees too.")
+    @APIResponseSchema(RegisterView.class)
+    public Response register(
+            @PathParam("idOrSlug") String idOrSlug,
+            @PathParam("meetingId") UUID meetingId,
+            @QueryParam("cursor") @Nullable String cursor) {
+        Register.Part part =
+                register.after(
+                        guard.forOfficer(idOrSlug, meetingId).spaceId(), Cursor.after(cursor));
+        Map<UUID, LetterCodes.Issued> issued = codes.issued(meetingId);
+        return NoStoreResponses.ok(
+                new RegisterView(
+                        part.items().stream().map(one -> one.with(issued.get(one.id()))).toList(),
+                        part.next() == null ? null : Cursor.encode(part.next()),
+                        part.weightDecimals(),
+                        part.weightUnit()));
+    }
+
+    @POST
+    @Path("/admissions")
+    @Operation(
+            operationId = "admitInvitee",
+            summary = "Make an invitee a member without an address",
+            description =
+                    "The member gets the weight of the invitation and its place in running votes, with the role MEMBER. An invited account joins as itself. If the invitation was accepted before, the answer has that member.")
+    @APIResponseSchema(MemberView.class)
+    @Problems({"invitation-closed", "space-closed", "space-limit-reached"})
+    @Problems("state-conflict: the notice is not sent, or the meeting is over")
+    public Response admit(
+            @PathParam("idOrSlug") String idOrSlug,
+            @PathParam("meetingId") UUID meetingId,
+            @NotNull @Valid DeskAdmissionRequest request) {
+        UUID spaceId =
+                MeetingGuard.requireUnderWay(guard.forOfficer(idOrSlug, meetingId)).spaceId();
+        return Response.ok(
+                        admissions.admit(
+                                spaceId,
+                                request.invitationId(),
+                                request.name(),
+                                caller.require().userId()))
+                .build();
+    }
+}

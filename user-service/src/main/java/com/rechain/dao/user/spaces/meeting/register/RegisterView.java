@@ -1,0 +1,58 @@
+package com.rechain.dao.user.spaces.meeting.register;
+
+import com.rechain.dao.user.spaces.meeting.link.LetterCodes;
+import com.rechain.dao.user.spaces.weight.Weight;
+import java.time.Instant;
+import java.util.List;
+import java.util.UUID;
+import org.eclipse.microprofile.openapi.annotations.media.Schema;
+import org.jspecify.annotations.Nullable;
+
+/** A page of the members of a space. The last page has the invitees too. */
+@Schema(name = "Register")
+public record RegisterView(
+        List<Entry> items,
+        @Nullable String nextCursor,
+        int weightDecimals,
+        @Nullable String weightUnit) {
+
+    /** A member or an invitee. */
+    @Schema(name = "RegisterEntry")
+    public record Entry(
+            @Schema(description = "Of the member, or of the invitation") UUID id,
+            @Schema(
+                            examples = "Ada Lovelace",
+                            description =
+                                    "For an invitation without a name, the first part of its address")
+                    String name,
+            @Schema(description = "Null for people who cannot sign in") @Nullable String handle,
+            @Schema(examples = "1", pattern = Weight.FORM) String weight,
+            boolean invited,
+            @Schema(
+                            description =
+                                    "False for invitees, and for members without an address of their own")
+                    boolean signsIn,
+            @Schema(description = "Whether mails reach the person. Others need a letter")
+                    boolean byMail,
+            @Nullable String locale,
+            @Schema(description = "When the newest code for this meeting was printed")
+                    @Nullable Instant codeIssuedAt,
+            boolean codeUsed) {
+
+        Entry with(LetterCodes.@Nullable Issued codes) {
+            return codes == null
+                    ? this
+                    : new Entry(
+                            id,
+                            name,
+                            handle,
+                            weight,
+                            invited,
+                            signsIn,
+                            byMail,
+                            locale,
+                            codes.issuedAt(),
+                            codes.isUsed());
+        }
+    }
+}
