@@ -39,6 +39,7 @@ final class Behaviors {
                     "/api/v1/proposals/*/ballot",
                     "/api/v1/proposals/*/ballot/*",
                     "/api/v1/proposals/*/stream",
+                    "/api/v1/meetings*",
                     "/api/v1/spaces/*/weights",
                     "/api/v1/uploads*",
                     // Exports of ballots and results.

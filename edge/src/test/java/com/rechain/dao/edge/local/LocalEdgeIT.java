@@ -263,6 +263,7 @@ class LocalEdgeIT {
                 "/api/v1/proposals/1/ballot",
                 "/api/v1/proposals/1/ballot/x.js",
                 "/api/v1/proposals/1/stream",
+                "/api/v1/meetings/1/floor/stream",
                 "/api/v1/spaces/1/weights",
                 "/api/v1/uploads",
                 "/api/v1/uploads/1",

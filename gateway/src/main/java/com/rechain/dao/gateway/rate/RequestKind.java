@@ -6,6 +6,7 @@ import com.rechain.dao.gateway.route.Traffic;
 import io.vertx.core.http.HttpMethod;
 import java.time.Duration;
 import java.util.Locale;
+import java.util.Set;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -16,17 +17,21 @@ enum RequestKind {
     /** Exports, and imports of whole lists. */
     FILES,
     WRITES,
-    /** Proposals and comments, which make work for several services. */
+    /** Proposals, meetings, amendments and comments, which make work for several services. */
     POSTS,
     BALLOT_CHANGES,
     /** Founding a space. */
     SPACES;
 
     private static final Pattern POST =
-            Pattern.compile("/api/v1/proposals(/[^/]+/(publish|comments(/[^/]+)?))?/?");
+            Pattern.compile(
+                    "/api/v1/proposals(/[^/]+/(publish|comments(/[^/]+)?))?/?"
+                            + "|/api/v1/meetings(/[^/]+/(notice|items|amendments(/[^/]+)?))?/?");
     private static final Pattern SPACE = Pattern.compile("/api/v1/spaces/?");
     private static final Pattern READ_BY_POST =
             Pattern.compile("/api/v1/(uploads/addresses|proposals/[^/]+/ballot/preview)/?");
+    private static final Set<String> LINKS =
+            Set.of("/api/v1/ballot-links", "/api/v1/meeting-links");
     private static final Pattern SEARCH = Pattern.compile("[?&;](q|%71)=");
 
     private final String label = name().toLowerCase(Locale.ROOT).replace('_', '-');
@@ -43,10 +48,13 @@ enum RequestKind {
         if (route.traffic() == Traffic.BULK) {
             return FILES;
         }
-        if (route.template().equals("/api/v1/ballot-links")) {
+        if (LINKS.contains(route.template())) {
             return null;
         }
-        if (route.priority() == Priority.VOTE && method != HttpMethod.POST && signedIn) {
+        if (route.priority() == Priority.VOTE
+                && route.template().contains("/ballot")
+                && method != HttpMethod.POST
+                && signedIn) {
             return BALLOT_CHANGES;
         }
         int query = uri.indexOf('?');
@@ -54,7 +62,9 @@ enum RequestKind {
     }
 
     private static @Nullable RequestKind ofRead(String uri, Route route, boolean signedIn) {
-        if (route.template().contains("/export") || route.template().endsWith("/me/data")) {
+        if (route.template().contains("/export")
+                || route.template().endsWith("/me/data")
+                || route.template().endsWith("/archive")) {
             return FILES;
         }
         if (uri.indexOf('?') > 0 && SEARCH.matcher(uri).find()) {
@@ -62,7 +72,11 @@ enum RequestKind {
         }
         boolean readsTheLog =
                 route.template().startsWith("/log/") && !route.template().equals("/log/*");
-        return signedIn || readsTheLog || route.priority() == Priority.EXPORT ? READS : null;
+        // No shared cache keeps the responses about meetings.
+        boolean readsAMeeting = route.template().startsWith("/api/v1/meetings");
+        return signedIn || readsTheLog || readsAMeeting || route.priority() == Priority.EXPORT
+                ? READS
+                : null;
     }
 
     private static RequestKind ofWrite(HttpMethod method, String path) {

@@ -42,7 +42,9 @@ public final class PublicRoutes {
                         readOnly("/api/v1/users/me/data", USER).with(Priority.EXPORT),
                         plain("/api/v1/operator/**", USER),
                         plain("/api/v1/links/*", USER).unshared(),
-                        plain("/api/v1/ballot-links", USER).with(Priority.VOTE).unshared(),
+                        urgent("/api/v1/ballot-links", USER),
+                        urgent("/api/v1/meeting-links", USER),
+                        urgent("/api/v1/letter-codes", USER),
                         // Links in mails and open invitations, which lead to the web app.
                         plain("/links/*", USER).unshared(),
                         plain("/invitation-links/*", USER).unshared(),
@@ -85,6 +87,8 @@ public final class PublicRoutes {
                         plain("/api/v1/proposals/*/secret/**", VOTING).unshared(),
                         plain("/api/v1/proposals/*/auditor-link", VOTING).unshared(),
                         plain("/api/v1/proposals/*/withdrawals/*", VOTING).unshared(),
+                        urgent("/api/v1/proposals/*/close", VOTING),
+                        urgent("/api/v1/proposals/*/extension", VOTING),
                         plain("/api/v1/spaces/*/trustees/**", VOTING).unshared(),
                         readOnly("/api/v1/proposals/*/result", VOTING),
                         readOnly("/api/v1/proposals/*/result/export", VOTING)
@@ -104,6 +108,21 @@ public final class PublicRoutes {
                         readOnly("/log/proof/*/*", VOTING),
                         readOnly("/log/tile/**", VOTING),
                         readOnly("/log/tile/entries/**", VOTING).with(Priority.EXPORT),
+                        plain("/api/v1/meetings/**", PROPOSAL).unshared(),
+                        plain("/api/v1/meetings/*/floor/**", VOTING).unshared(),
+                        urgent("/api/v1/meetings/*/floor/item", VOTING),
+                        urgent("/api/v1/meetings/*/floor/votes", VOTING),
+                        urgent("/api/v1/meetings/*/floor/me/presence", VOTING),
+                        new Route(
+                                        "/api/v1/meetings/*/floor/stream",
+                                        VOTING,
+                                        Traffic.STREAM,
+                                        READ_METHODS)
+                                .with(Priority.VOTE),
+                        readOnly("/api/v1/meetings/*/floor/archive", VOTING)
+                                .with(Priority.EXPORT)
+                                .unshared(),
+                        readOnly("/api/v1/meetings/*/notice-delivery", NOTIFICATION).unshared(),
                         plain("/api/v1/notifications/**", NOTIFICATION).unshared(),
                         plain("/api/v1/spaces/*/webhooks/**", NOTIFICATION),
                         plain("/api/v1/proposals/*/turnout/**", NOTIFICATION).unshared(),
@@ -126,6 +145,11 @@ public final class PublicRoutes {
 
     private static Route plain(String template, Service service) {
         return new Route(template, service, Traffic.PLAIN, METHODS);
+    }
+
+    /** A route that a ballot depends on. Under overload it is served as long as ballots are. */
+    private static Route urgent(String template, Service service) {
+        return plain(template, service).with(Priority.VOTE).unshared();
     }
 
     private static Route upload(String template) {

@@ -47,6 +47,15 @@ class RequestKindTest {
                     PUT, /proposals/1/ballot/, BALLOT_CHANGES, WRITES
                     DELETE, /proposals/1/ballot, BALLOT_CHANGES, WRITES
                     POST, /ballot-links, ,
+                    POST, /meeting-links, ,
+                    POST, /letter-codes, WRITES, WRITES
+                    GET, /meetings/1, READS, READS
+                    GET, /meetings/1/floor/stream, READS, READS
+                    GET, /meetings/1/floor/archive, FILES, FILES
+                    POST, /meetings/1/notice, POSTS, POSTS
+                    PUT, /meetings/1/amendments/2, POSTS, POSTS
+                    PUT, /meetings/1/floor/me/presence, WRITES, WRITES
+                    PUT, /proposals/1/close, WRITES, WRITES
                     """)
     void aRequestCountsForTheLimitOfItsCost(
             String method, String path, RequestKind signedIn, RequestKind guest) {
@@ -64,6 +73,6 @@ class RequestKindTest {
                 .filteredOn(route ->
                         RequestKind.of(HttpMethod.POST, route.template(), route, true) == null)
                 .map(Route::template)
-                .containsExactly("/api/v1/ballot-links");
+                .containsExactly("/api/v1/ballot-links", "/api/v1/meeting-links");
     }
 }
