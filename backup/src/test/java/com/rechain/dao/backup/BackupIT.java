@@ -108,12 +108,19 @@ class BackupIT {
         platform.run(
                 """
                 INSERT INTO voting.secret_election (proposal_id, election, trustees, open_within_days, sealed_keys)
-                VALUES (UNHEX(MD5('ended')), 'ended', '', 14, 'keys'), (UNHEX(MD5('runs')), 'runs', '', 14, 'keys')\
+                VALUES (UNHEX(MD5('ended')), 'ended', '', 14, 'keys'), (UNHEX(MD5('runs')), 'runs', '', 14, 'keys'),
+                    (UNHEX(MD5('hall')), 'hall', '', 14, 'keys'), (UNHEX(MD5('postal')), 'postal', '', 14, 'keys')\
                 """);
         platform.run(
                 """
                 INSERT IGNORE INTO voting.box (proposal_id, state, starts_at, ends_at)
                 VALUES (UNHEX(MD5('ended')), 'OPEN', '2019-01-01', '2020-01-01'), (UNHEX(MD5('runs')), 'OPEN', '2019-01-01', '2999-01-01')\
+                """);
+        platform.run(
+                """
+                INSERT IGNORE INTO voting.box (proposal_id, state, starts_at, ends_at, rules, meeting) VALUES
+                (UNHEX(MD5('hall')), 'OPEN', '2019-01-01', '2999-01-01', '{"ending":{"chair":true}}', '{"form":"HALL"}'),
+                (UNHEX(MD5('postal')), 'OPEN', '2019-01-01', '2999-01-01', '{"ending":{"chair":true}}', '{"form":"POSTAL"}')\
                 """);
         try {
             restore(backUp("secret.zip"), true);
@@ -121,7 +128,7 @@ class BackupIT {
             assertThat(
                             platform.column(
                                     "SELECT election FROM voting.secret_election WHERE sealed_keys IS NOT NULL"))
-                    .containsExactly("runs");
+                    .containsExactlyInAnyOrder("runs", "postal");
         } finally {
             platform.run("DELETE FROM voting.secret_election");
             platform.run("DELETE FROM voting.box");

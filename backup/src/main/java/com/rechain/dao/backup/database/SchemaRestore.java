@@ -175,6 +175,15 @@ public final class SchemaRestore implements AutoCloseable {
             execute(
                     "UPDATE secret_election SET sealed_keys = NULL WHERE proposal_id IN (SELECT proposal_id FROM box WHERE ends_at <= UTC_TIMESTAMP(6))");
         }
+        // A chair may have closed a vote before the end that the backup has, unless it is postal.
+        if (tables().contains("meeting_journal")) {
+            execute(
+                    """
+                    UPDATE secret_election SET sealed_keys = NULL WHERE proposal_id IN (
+                        SELECT proposal_id FROM box WHERE starts_at <= UTC_TIMESTAMP(6) AND rules LIKE '%"chair":true%'
+                        AND COALESCE(meeting, '') NOT LIKE '%"form":"POSTAL"%')\
+                    """);
+        }
     }
 
     /** Makes the schema usable, with one atomic statement. */
