@@ -29,11 +29,11 @@ it("a register of flats invites members, not owners, with their names and shares
 
   expect(await page.getByLabel("Which column has the voting weights?").inputValue()).toBe("6:WEIGHT");
   await press(page, "Set the decimals to 1");
-  await page.getByText("Total weight: 125.5.").waitFor();
-  await page.getByText("1 row is left out unless you correct it.").waitFor();
+  await page.getByText("Total weight: 185.5.").waitFor();
+  await page.getByText("No e-mail: gets letters").waitFor();
   await expectAccessible(page);
   await press(page, "No, ignore them");
-  await press(page, "Invite 2 people");
+  await press(page, "Invite 3 people");
 
   await page.getByText("2 invitations are on their way.").waitFor();
   expect((await mailTo(ida, /Rowers/)).text).toContain("Ida Berg");
@@ -42,6 +42,20 @@ it("a register of flats invites members, not owners, with their names and shares
     `${ida} MEMBER 805`,
     `${tom} MEMBER 450`,
   ]);
+
+  await page.goto(page.url().replace("/invitations", "/members"));
+  await press(page, /^Change .?Eva Lund/);
+  await page.getByLabel("Address shared with a member").fill("stranger@example.org");
+  await press(page, "Save");
+  await page.getByRole("link", { name: /^Address shared with a member/ }).waitFor();
+  await expectAccessible(page);
+  await page.getByLabel("Address shared with a member").fill(ida);
+  await press(page, "Save");
+  await page.getByText("changes saved.").waitFor();
+  await press(page, "Add a member without e-mail");
+  await page.getByRole("dialog").getByLabel("Name").fill("Finn Ost");
+  await press(page, "Add");
+  await page.getByRole("row", { name: /Finn Ost.*No own e-mail/ }).waitFor();
 });
 
 it("an unknown code page and 1.250 are asked about", async () => {

@@ -19,6 +19,13 @@ export function useLinkToken(): string {
   return token;
 }
 
+/** Makes this tab forget the token of the current page. */
+export function forgetLinkToken(): void {
+  tabStorage.removeItem(`link${location.pathname}`);
+  history.replaceState(history.state, "", location.pathname + location.search);
+  dispatchEvent(new Event("hashchange"));
+}
+
 function takeToken(): string {
   const { pathname, search, hash } = location;
   const key = `link${pathname}`;
@@ -29,10 +36,12 @@ function takeToken(): string {
   return tabStorage.getItem(key) ?? "";
 }
 
-/** The page of the proposal that a mail to an invitee is about; null for other mails. */
+/** The page of the proposal or meeting that a mail to an invitee is about; null for other mails. */
 export function mailedProposalPath(): string | null {
-  const id = new URLSearchParams(location.search).get("proposal") ?? "";
-  return /^[\da-f-]{36}$/.test(id) ? `/p/${id}#vote` : null;
+  const query = new URLSearchParams(location.search);
+  const id = query.get("meeting") ?? query.get("proposal") ?? "";
+  const path = query.has("meeting") ? `/m/${id}` : `/p/${id}#vote`;
+  return /^[\da-f-]{36}$/.test(id) ? path : null;
 }
 
 /** Switches to the language of the mail, unless the user has chosen one in this browser. */

@@ -8,6 +8,7 @@ import { messages } from "../../i18n/messages";
 import type { PageProps } from "../../shell/router";
 import { SpaceSettingsLayout } from "./layout";
 import type { ManagedSpace } from "./managed-space";
+import { AddAddresslessButton } from "./members/addressless-buttons";
 import { BanList } from "./members/ban-list";
 import { MemberRow } from "./members/member-row";
 
@@ -33,6 +34,9 @@ function MemberList({ managed }: { managed: ManagedSpace }) {
   const members = useList("/api/v1/spaces/{idOrSlug}/members", { path, query: { q: q || undefined } });
   return (
     <>
+      <p>
+        <AddAddresslessButton space={managed.space} onAdded={members.reload} />
+      </p>
       <SearchField label={text("search")} value={q} onSearch={setQ} />
       <PagedList
         of={members}

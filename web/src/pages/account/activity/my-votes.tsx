@@ -8,7 +8,7 @@ import { lazy } from "../../../components/loading/lazy";
 import { Skeleton } from "../../../components/loading/skeleton";
 import { Dialog } from "../../../components/overlay/dialog";
 import { VoteCard } from "../../../connected/vote-card";
-import { isEncrypted } from "../../../count/model";
+import { isEncrypted, isPaper } from "../../../count/model";
 import { choiceName } from "../../../i18n/choice-name";
 import { messages } from "../../../i18n/messages";
 import { ActivityLayout } from "./layout";
@@ -46,7 +46,7 @@ function MyVoteCard({ vote }: { vote: Schemas["MyVote"] }) {
         state={vote.state}
         endsAt={vote.endsAt}
       >
-        {isEncrypted(vote.choice) ? (
+        {isEncrypted(vote.choice) || isPaper(vote.choice) ? (
           <span>{text("chose.secret")}</span>
         ) : (
           <span>{text.with("chose", { choice: <strong dir="auto">{choiceName(vote.choiceText)}</strong> })}</span>

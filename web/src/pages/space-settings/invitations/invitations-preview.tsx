@@ -56,6 +56,7 @@ export function InvitationsPreview({ list, space, onSubmit, onInvited }: Props) 
         </ActionButton>
       </p>
     );
+  const added = list.preview.rows.filter((row) => row.addressless).length;
   const hasDecimals = !list.preview.questions.some(({ parameter }) => parameter === "weightDecimals");
   return (
     <ImportPreview
@@ -66,16 +67,22 @@ export function InvitationsPreview({ list, space, onSubmit, onInvited }: Props) 
       send={send}
       weight={weightSum ? (row) => (row.weight ? weight(row.weight) : "–") : undefined}
       details={(row) => details(row, list)}
-      summary={weightSum ? text("preview.sum", { weight: weight(weightSum) }) : ""}
+      summary={[
+        weightSum && text("preview.sum", { weight: weight(weightSum) }),
+        added > 0 && text("preview.added", { number: added }),
+      ]
+        .filter(Boolean)
+        .join(" ")}
     />
   );
 }
 
 /** What the form gives to everyone is not repeated in each row, except for a role. */
-function details({ role, language = "", message }: Row, { preview }: PreviewedList): string {
+function details({ role, language = "", message, addressless, person }: Row, { preview }: PreviewedList): string {
   const names: Record<string, string | undefined> = LANGUAGES;
   const has = (meaning: ColumnMeaning) => preview.columns.some((column) => column.meaning === meaning);
   return [
+    addressless && text(person ? "row.shared" : "row.letter"),
     role && role !== "MEMBER" && roleText(role),
     has("LANGUAGE") && (names[language] ?? language),
     has("MESSAGE") && message,

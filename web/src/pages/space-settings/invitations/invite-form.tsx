@@ -44,14 +44,14 @@ export function InviteForm({ managed, onSent }: { managed: ManagedSpace; onSent(
       const body = { file: content, corrections, ...offer };
       const { data } = await api.post("/api/v1/spaces/{idOrSlug}/invitation-lists/preview", {
         path,
-        query: { ...query, rows: MAX_ROWS },
+        query: { ...query, addressless: true, rows: MAX_ROWS },
         body,
       });
       previewed.current = body;
       return data;
     });
   const send = async ({ reading: { corrections = [], ...reading }, preview }: PreviewedList) => {
-    const query = { ...reading, skipInvalid: preview.leftOut.some(({ invalid }) => invalid) };
+    const query = { ...reading, addressless: true, skipInvalid: preview.leftOut.some(({ invalid }) => invalid) };
     const body = { ...previewed.current, corrections };
     setResult((await api.post("/api/v1/spaces/{idOrSlug}/invitation-lists", { path, query, body })).data);
     clear();
@@ -101,9 +101,10 @@ export function InviteForm({ managed, onSent }: { managed: ManagedSpace; onSent(
 }
 
 /** Leaves out counts of zero. */
-function summary({ invited, alreadyInvited, alreadyMembers }: Schemas["InvitationList"]): string {
+function summary({ invited, added = 0, alreadyInvited, alreadyMembers }: Schemas["InvitationList"]): string {
   return [
-    (invited > 0 || alreadyInvited + alreadyMembers === 0) && text("done.invited", { count: invited }),
+    (invited > 0 || added + alreadyInvited + alreadyMembers === 0) && text("done.invited", { count: invited }),
+    added > 0 && text("done.added", { number: added }),
     alreadyInvited > 0 && text("done.already-invited", { count: alreadyInvited }),
     alreadyMembers > 0 && text("done.already-members", { count: alreadyMembers }),
   ]

@@ -79,12 +79,12 @@ export function RowTable({ list, weight, details, action }: RowTableProps) {
                   </td>
                 </tr>
               ) : (
-                <tr key={row.person}>
+                <tr key={`${row.number} ${row.person} ${row.name}`}>
                   <td>{row.number}</td>
                   <td>
                     <div class="list-cell">
                       {row.name && <strong dir="auto">{row.name}</strong>}
-                      {row.person !== row.userId && <bdi>{row.person}</bdi>}
+                      {row.person && row.person !== row.userId && <bdi>{row.person}</bdi>}
                       <bdi class="quiet">{details?.(row)}</bdi>
                     </div>
                   </td>

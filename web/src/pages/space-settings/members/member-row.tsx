@@ -11,6 +11,7 @@ import { formatWeight } from "../../../i18n/weights";
 import { roleText } from "../../../rules/role-names";
 import { assignableRoles } from "../../../rules/roles";
 import { INVITATION_DEFAULTS, type ManagedSpace } from "../managed-space";
+import { EditAddresslessButton } from "./addressless-buttons";
 import { EditMemberButton } from "./edit-member-button";
 import { RemoveMemberButton } from "./remove-member-button";
 
@@ -47,36 +48,42 @@ export function MemberRow({ member: loaded, managed }: Props) {
     }[removal];
     return (
       <WideRow span={4}>
-        <UndoNotice key={removal} {...undo}>
+        <UndoNotice key={removal} {...(member.addressless ? {} : undo)}>
           {text(`done.${removal}`, { name })}
         </UndoNotice>
       </WideRow>
     );
   }
   const assignable = assignableRoles(managed.role);
+  const onChanged = (next: Schemas["Member"]) => {
+    setMember(next);
+    toast(text("done.changed", { name: next.displayName }));
+  };
   const isMe = account.value?.id === userId;
   const canChange = assignable.includes(role) && (!isMe || managed.role === "OWNER");
   return (
     <PersonRow
       person={
         <>
-          <Person id={userId} name={name} picture={avatar} /> <bdi class="quiet small">@{handle}</bdi>
+          <Person id={userId} name={name} picture={avatar} />{" "}
+          <bdi class="quiet small">{member.addressless ? text("addressless") : `@${handle}`}</bdi>
         </>
       }
       cells={[role !== "MEMBER" && roleText(role), formatWeight(weight, managed.space)]}
       actions={
         canChange && (
           <>
-            <EditMemberButton
-              member={member}
-              slug={managed.space.slug}
-              scale={managed.space}
-              assignable={assignable}
-              onChanged={(next) => {
-                setMember(next);
-                toast(text("done.changed", { name }));
-              }}
-            />
+            {member.addressless ? (
+              <EditAddresslessButton member={member} space={managed.space} onChanged={onChanged} />
+            ) : (
+              <EditMemberButton
+                member={member}
+                slug={managed.space.slug}
+                scale={managed.space}
+                assignable={assignable}
+                onChanged={onChanged}
+              />
+            )}
             {!isMe && <RemoveMemberButton member={member} slug={managed.space.slug} onRemoved={setRemoval} />}
           </>
         )

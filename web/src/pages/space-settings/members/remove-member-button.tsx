@@ -14,9 +14,11 @@ interface Props {
 }
 
 /** A button and dialog that remove or ban a member, with a reason. */
-export function RemoveMemberButton({ member: { userId, displayName: name }, slug, onRemoved }: Props) {
-  const remove = async ({ how, reason = "" }: FormValues) => {
-    if (how === "banned") {
+export function RemoveMemberButton({ member: { userId, displayName: name, addressless }, slug, onRemoved }: Props) {
+  const remove = async ({ how, reason = text("remove.reason") }: FormValues) => {
+    if (how === "erased") {
+      await api.delete("/api/v1/spaces/{idOrSlug}/addressless-members/{userId}", { path: { idOrSlug: slug, userId } });
+    } else if (how === "banned") {
       await api.post("/api/v1/spaces/{idOrSlug}/bans", { path: { idOrSlug: slug }, body: { userId, reason } });
     } else {
       const path = { idOrSlug: slug, userId };
@@ -35,16 +37,30 @@ export function RemoveMemberButton({ member: { userId, displayName: name }, slug
       onSubmit={remove}
     >
       <p>{text("remove.what")}</p>
-      <ChoiceGroup
-        name="how"
-        label={text("remove.how")}
-        value={["removed"]}
-        options={[
-          { value: "removed", label: text("remove.removed") },
-          { value: "banned", label: text("remove.banned") },
-        ]}
-      />
-      <TextArea name="reason" label={text("reason")} hint={text("reason.hint")} required maxLength={500} />
+      {addressless ? (
+        <ChoiceGroup
+          name="how"
+          label={text("name")}
+          value={["removed"]}
+          options={[
+            { value: "removed", label: text("remove.keep") },
+            { value: "erased", label: text("remove.erase") },
+          ]}
+        />
+      ) : (
+        <>
+          <ChoiceGroup
+            name="how"
+            label={text("remove.how")}
+            value={["removed"]}
+            options={[
+              { value: "removed", label: text("remove.removed") },
+              { value: "banned", label: text("remove.banned") },
+            ]}
+          />
+          <TextArea name="reason" label={text("reason")} hint={text("reason.hint")} required maxLength={500} />
+        </>
+      )}
     </FormButton>
   );
 }

@@ -12,6 +12,8 @@ import type { PreviewedList } from "../list-import/use-import-preview";
 const text = messages<typeof import("../../../i18n/manage-weights.en.json")>("manage-weights");
 
 const MEANINGS: readonly ColumnMeaning[] = ["IGNORED", "EMAIL", "HANDLE", "USER_ID", "WEIGHT"];
+/** Members without an address are found by name. */
+const NAMES: readonly ColumnMeaning[] = ["NAME", "FIRST_NAME", "LAST_NAME"];
 
 type Row = Schemas["ListRow"];
 
@@ -65,7 +67,14 @@ export function WeightsPreview({ list, space }: Props) {
     );
   const summary = rows.length === 0 ? text("same") : text("sum", { before, after });
   return (
-    <ImportPreview list={list} slug={space.slug} meanings={MEANINGS} weight={weight} summary={summary} send={set} />
+    <ImportPreview
+      list={list}
+      slug={space.slug}
+      meanings={[...MEANINGS, ...NAMES]}
+      weight={weight}
+      summary={summary}
+      send={set}
+    />
   );
 }
 

@@ -11,6 +11,10 @@ import { ProposalLink } from "./proposal-link";
 const text = messages<typeof import("../../../i18n/space-log.en.json")>("space-log");
 const rulesText = messages<typeof import("../../../i18n/rules.en.json")>("rules");
 
+const WITHOUT_VALUES = ["INVITATION", "ADDRESSLESS", "LETTER_CODE"];
+
+type Step = "ADDED" | "FROM_INVITATION" | "RENAMED" | "READDRESSED" | "ERASED" | "PRINTED" | "REPRINTED";
+
 interface Props {
   of: Schemas["ChangeEntry"];
   space: Schemas["Space"];
@@ -23,15 +27,12 @@ export function ChangeCard({ of, space }: Props) {
   return (
     <div class="card">
       <p>
-        {text.with(
-          kind === "WEIGHT" || kind === "ROLE" || kind === "INVITATION" ? `changed.${kind}` : "changed.RULES",
-          {
-            actor: changedBy ? <PersonName id={changedBy} /> : text("a-vote"),
-            person: userId && <PersonName id={userId} />,
-          },
-        )}
+        {text.with(sentenceOf(of), {
+          actor: changedBy ? <PersonName id={changedBy} /> : text("a-vote"),
+          person: userId && <PersonName id={userId} />,
+        })}
       </p>
-      {kind !== "INVITATION" && (
+      {!WITHOUT_VALUES.includes(kind) && (
         <dl class="before-after">
           <Values label={text("before")} lines={before.filter((line) => !after.includes(line))} />
           <Values label={text("after")} lines={after.filter((line) => !before.includes(line))} />
@@ -44,6 +45,13 @@ export function ChangeCard({ of, space }: Props) {
       </div>
     </div>
   );
+}
+
+function sentenceOf({ kind, after }: Schemas["ChangeEntry"]) {
+  if (kind === "ADDRESSLESS" || kind === "LETTER_CODE") {
+    return `step.${after as Step}` as const;
+  }
+  return kind === "WEIGHT" || kind === "ROLE" || kind === "INVITATION" ? (`changed.${kind}` as const) : "changed.RULES";
 }
 
 function Values({ label, lines }: { label: string; lines: readonly string[] }) {

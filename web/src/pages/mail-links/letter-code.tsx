@@ -1,0 +1,52 @@
+import { useEffect, useRef } from "preact/hooks";
+import { api } from "../../api/client";
+import { Problem } from "../../api/problem";
+import { Field } from "../../components/form/field";
+import { Form, type FormValues } from "../../components/form/form";
+import { Page } from "../../components/page/page";
+import { messages } from "../../i18n/messages";
+import { navigate } from "../../shell/router";
+import { forgetLinkToken, useLinkToken } from "./use-link-token";
+
+const text = messages<typeof import("../../i18n/link.en.json")>("link");
+
+/** The page where the code of a letter is typed. The letter's QR code fills it in and sends it. */
+export default function LetterCodePage() {
+  const scanned = useLinkToken();
+  const root = useRef<HTMLDivElement>(null);
+  useEffect(() => {
+    if (scanned !== "") {
+      root.current?.querySelector<HTMLElement>("[type=submit]")?.click();
+    }
+  }, [scanned]);
+  return (
+    <Page title={text("code")} narrow>
+      <div ref={root} key={scanned}>
+        <Form action={text("code.open")} onSubmit={open}>
+          <Field
+            name="code"
+            label={text("code.label")}
+            defaultValue={scanned}
+            autocomplete="off"
+            autocapitalize="characters"
+            spellcheck={false}
+            maxLength={100}
+            dir="ltr"
+            required
+          />
+        </Form>
+      </div>
+    </Page>
+  );
+}
+
+async function open({ code = "" }: FormValues): Promise<void> {
+  const { data } = await api.post("/api/v1/letter-codes", { body: { code } }).catch((cause) => {
+    const message = cause instanceof Problem && text.find(`code.${cause.code}`);
+    throw message
+      ? new Problem(cause.code, cause.status, message, [{ field: "code", rule: "letter", message }])
+      : cause;
+  });
+  forgetLinkToken();
+  await navigate(`/m/${data.meetingId}#${data.token}`, { replace: true });
+}

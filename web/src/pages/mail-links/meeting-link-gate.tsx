@@ -1,0 +1,105 @@
+// Opens the personal link to a meeting before its page is shown. The tab keeps the link, so a reload loses nothing.
+import type { ComponentChildren } from "preact";
+import { Fragment } from "preact";
+import { useEffect, useLayoutEffect, useState } from "preact/hooks";
+import { type OpenedMeetingLink, openMeetingLink } from "../../api/account/meeting-link";
+import { account, type LinkAccess, linkAccess } from "../../api/account/session";
+import { Problem } from "../../api/problem";
+import type { Schemas } from "../../api/types";
+import { Page } from "../../components/page/page";
+import { messages } from "../../i18n/messages";
+import { useStore } from "../../store";
+import { LoadingLink } from "./link-states";
+import { forgetLinkToken, useLinkToken, useMailLanguage } from "./use-link-token";
+
+const text = messages<typeof import("../../i18n/link.en.json")>("link");
+const RETRY_MILLIS = 3_000;
+
+interface Props {
+  meetingId: string;
+  /** `link` is null if the session counts: there is no link, or its holder is signed in. */
+  children(link: Schemas["MeetingAccess"] | null): ComponentChildren;
+}
+
+export function MeetingLinkGate(props: Props) {
+  return <TokenGate key={props.meetingId} {...props} />;
+}
+
+function TokenGate(props: Props) {
+  const token = useLinkToken();
+  return token === "" ? props.children(null) : <OpenedLink key={token} token={token} {...props} />;
+}
+
+function OpenedLink({ meetingId, token, children }: Props & { token: string }) {
+  const { opened, problem, retry } = useOpenedLink(meetingId, token);
+  const user = useStore(account);
+  const wanted = opened && opened.grant.voter.id !== user?.id ? opened.access : null;
+  const [inUse, setInUse] = useState<LinkAccess | null>(null);
+  useMailLanguage(opened?.grant.voter.locale);
+  useLayoutEffect(() => {
+    linkAccess.set(wanted);
+    setInUse(wanted);
+    return () => linkAccess.set(null);
+  }, [wanted]);
+  if (isRefusal(problem)) {
+    return <EndedLink />;
+  }
+  if (opened === null || inUse !== wanted) {
+    return <LoadingLink problem={problem} reload={retry} />;
+  }
+  return <Fragment key={String(wanted === null)}>{children(wanted && opened.grant)}</Fragment>;
+}
+
+/** Tries until the server answers. After that, only a refusal is a problem: the page handles a lost network. */
+function useOpenedLink(meetingId: string, token: string) {
+  const [opened, setOpened] = useState<OpenedMeetingLink | null>(null);
+  const [problem, setProblem] = useState<Error | null>(null);
+  const [attempt, setAttempt] = useState(0);
+  useEffect(() => {
+    let isCurrent = true;
+    let timer: ReturnType<typeof setTimeout> | undefined;
+    openMeetingLink(
+      { meetingId, token },
+      (cause) => isRefusal(cause) && setProblem(cause as Problem),
+      (grant) => setOpened((last) => (last && last.grant.readOnly !== grant.readOnly ? { ...last, grant } : last)),
+    ).then(
+      (link) => {
+        if (isCurrent) {
+          setProblem(null);
+          setOpened(link);
+        }
+      },
+      (cause) => {
+        if (isCurrent) {
+          setProblem(cause);
+          timer = isRefusal(cause) ? undefined : setTimeout(() => setAttempt(attempt + 1), RETRY_MILLIS);
+        }
+      },
+    );
+    return () => {
+      isCurrent = false;
+      clearTimeout(timer);
+    };
+  }, [meetingId, token, attempt]);
+  return { opened, problem, retry: () => setAttempt(attempt + 1) };
+}
+
+function isRefusal(cause: unknown): boolean {
+  return cause instanceof Problem && cause.status < 500 && !cause.isTransient;
+}
+
+/** It does not go on by itself: another person may be signed in on this phone. */
+function EndedLink() {
+  return (
+    <Page title={text("meeting.ended")} lead={text("meeting.ended.lead")} narrow>
+      <p class="row">
+        <button type="button" class="button primary" onClick={forgetLinkToken}>
+          {text("code.open")}
+        </button>
+        <a class="button" href="/code">
+          {text("code")}
+        </a>
+      </p>
+    </Page>
+  );
+}
