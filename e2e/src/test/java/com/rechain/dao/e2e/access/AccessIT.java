@@ -2,9 +2,11 @@ package com.rechain.dao.e2e.access;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.rechain.dao.devstack.client.ApiClient;
 import com.rechain.dao.devstack.launch.Parallel;
 import com.rechain.dao.e2e.access.AccessTable.Area;
 import com.rechain.dao.e2e.access.AccessTable.Row;
+import com.rechain.dao.e2e.support.Platform;
 import com.rechain.dao.test.backing.SkippedInContainers;
 import com.rechain.dao.test.fake.HttpStub;
 import java.util.List;
@@ -38,6 +40,21 @@ class AccessIT {
             List<List<String>> differences = Parallel.map(areas, area -> differences(area, spaces));
 
             assertThat(differences.stream().flatMap(List::stream)).isEmpty();
+            assertLinkStaysInItsMeeting(spaces.getLast().space(), spaces.getFirst().space());
+        }
+    }
+
+    private static void assertLinkStaysInItsMeeting(RoleSpace own, RoleSpace other) {
+        ApiClient link = own.meeting().hall().phone(Platform.anyone());
+        for (String route : List.of("/proposals/%s", "/proposals/%s/ballot/status")) {
+            assertThat(
+                            List.of(
+                                    own.meeting().hall().voteId(),
+                                    own.open(),
+                                    other.meeting().hall().voteId()))
+                    .as(route)
+                    .map(vote -> link.get(Person.path(route.formatted(vote))).status())
+                    .containsExactly(200, 403, 403);
         }
     }
 

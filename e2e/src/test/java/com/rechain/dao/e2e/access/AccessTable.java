@@ -7,6 +7,7 @@ import java.nio.file.Files;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.EnumMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -27,6 +28,12 @@ final class AccessTable {
                             Stream.of(PROGRAM))
                     .flatMap(columns -> columns)
                     .toList();
+
+    /** The further columns of the table of meetings. */
+    private static final List<String> OFFICES = List.of("link", "teller", "secretary", "chair");
+
+    private static final List<String> COLUMNS_FOR_MEETINGS =
+            Stream.concat(COLUMNS.stream(), OFFICES.stream()).toList();
 
     /** The columns of a table with routes that only operators may use. */
     private static final List<String> COLUMNS_FOR_OPERATORS =
@@ -59,7 +66,11 @@ final class AccessTable {
      *
      * @param route the route as its contract names it, without {@code /api/v1}
      */
-    record Row(String route, Map<Role, Right> rights, ProgramScope program) {
+    record Row(
+            String route,
+            Map<Role, Right> rights,
+            ProgramScope program,
+            Map<String, Right> offices) {
         Right of(Role role) {
             return rights.getOrDefault(role, Right.NO);
         }
@@ -108,7 +119,9 @@ final class AccessTable {
     }
 
     private static List<String> columns(String title, List<String> columns) {
-        if (!columns.equals(COLUMNS) && !columns.equals(COLUMNS_FOR_OPERATORS)) {
+        if (!columns.equals(COLUMNS)
+                && !columns.equals(COLUMNS_FOR_MEETINGS)
+                && !columns.equals(COLUMNS_FOR_OPERATORS)) {
             throw new IllegalArgumentException(
                     "The columns under \"%s\" must be %s or %s, not %s"
                             .formatted(title, COLUMNS, COLUMNS_FOR_OPERATORS, columns));
@@ -123,9 +136,12 @@ final class AccessTable {
         }
         Map<Role, Right> rights = new EnumMap<>(Role.class);
         ProgramScope program = ProgramScope.NONE;
+        Map<String, Right> offices = new LinkedHashMap<>();
         for (int i = 1; i < columns.size(); i++) {
             if (columns.get(i).equals(PROGRAM)) {
                 program = ProgramScope.of(cells.get(i));
+            } else if (OFFICES.contains(columns.get(i))) {
+                offices.put(columns.get(i), Right.of(cells.get(i)));
             } else {
                 rights.put(Role.of(columns.get(i)), Right.of(cells.get(i)));
             }
@@ -136,7 +152,7 @@ final class AccessTable {
         if (stranger != null) {
             rights.put(Role.OPERATOR, ALSO_FOR_OPERATORS.contains(route) ? Right.YES : stranger);
         }
-        return new Row(route, rights, program);
+        return new Row(route, rights, program, offices);
     }
 
     private static List<String> cells(String line) {

@@ -102,6 +102,9 @@ final class RoleCheck {
                 asPerson(row, request, role);
             }
             asProgram(row, request);
+            row.offices()
+                    .forEach((office, right) ->
+                            inOffice(row, request.inTheMeeting(), office, right));
         }
         return differences;
     }
@@ -115,6 +118,30 @@ final class RoleCheck {
         }
         Set<Integer> others = right == Right.YES ? Set.of() : refusals;
         send(new Attempt(row, request, role, ProgramScope.NONE, false, others));
+    }
+
+    private void inOffice(Row row, SampleRequest request, String office, Right right) {
+        Person caller = space.meeting().offices().get(office);
+        for (Person owner :
+                right == Right.OWN
+                        ? List.of(caller, space.cast().neighbour())
+                        : List.of(space.cast().neighbour())) {
+            boolean own = owner.equals(caller);
+            Attempt attempt =
+                    new Attempt(
+                            row,
+                            request,
+                            Role.MEMBER,
+                            ProgramScope.NONE,
+                            own,
+                            own || right == Right.YES ? Set.of() : Set.of(403));
+            Reply reply = send(attempt, caller, owner);
+            if (!attempt.isAnsweredBy(reply)) {
+                differences.add(
+                        "%s (%s: %s) was answered %d %s"
+                                .formatted(attempt, office, right, reply.status(), reply.body()));
+            }
+        }
     }
 
     private void asProgram(Row row, SampleRequest request) {

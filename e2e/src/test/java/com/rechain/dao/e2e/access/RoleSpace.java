@@ -8,6 +8,7 @@ import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A space in which the people of a {@link Cast} have their roles, with a proposal that collects
@@ -39,6 +40,7 @@ final class RoleSpace {
     private String signing = "";
     private String open = "";
     private String ended = "";
+    private @Nullable RoleMeeting meeting;
 
     private RoleSpace(Cast cast, String id, String receiver) {
         this.cast = cast;
@@ -230,6 +232,14 @@ final class RoleSpace {
     /** The path of something in this space, as the table names it. */
     String path(String rest) {
         return "/spaces/" + id + rest;
+    }
+
+    /** Its meeting, which begins when it is first needed. */
+    synchronized RoleMeeting meeting() {
+        if (meeting == null) {
+            meeting = RoleMeeting.begin(this);
+        }
+        return meeting;
     }
 
     Cast cast() {

@@ -78,6 +78,12 @@ record SampleRequest(String area, String method, String uri, String body, List<S
         return row(area, method + " " + uri);
     }
 
+    /** The same request about the vote of the meeting, where it is about a single vote. */
+    SampleRequest inTheMeeting() {
+        return new SampleRequest(
+                area, method, uri.replace("{open}", "{meeting-vote}"), body, remarks);
+    }
+
     /** Whether it may change something, so that its targets cannot be used again. */
     boolean isChange() {
         return !method.equals("GET");

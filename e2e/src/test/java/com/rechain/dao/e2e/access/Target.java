@@ -88,6 +88,30 @@ enum Target {
                     .post("/spaces", Map.of("slug", Community.freshHandle(), "name", "A space"))
                     .text("id")),
 
+    /**
+     * The meeting, its open vote, its other item, its officers and a new member without an address.
+     */
+    MEETING((space, _) -> space.meeting().hall().id()),
+    CANCELED_MEETING((space, _) -> space.meeting().canceled()),
+    MEETING_VOTE((space, _) -> space.meeting().hall().voteId()),
+    ITEM((space, _) -> space.meeting().item()),
+    AMENDMENT((space, person) -> space.meeting().amendment(person)),
+    CHAIR((space, _) -> space.meeting().offices().get("chair").id()),
+    SECRETARY((space, _) -> space.meeting().offices().get("secretary").id()),
+    TELLER((space, _) -> space.meeting().offices().get("teller").id()),
+    ADDRESSLESS((space, _) ->
+            space.cast()
+                    .owner()
+                    .post(space.path("/addressless-members"), Map.of("name", "Eva"))
+                    .text("userId")),
+    NAMED_INVITATION((space, _) ->
+            space.cast()
+                    .owner()
+                    .post(
+                            space.path("/invitations"),
+                            Map.of("email", Community.freshHandle() + "@example.org", "name", "Jo"))
+                    .text("id")),
+
     /** Webhooks. The first one has deliveries. */
     RECEIVER((space, _) -> space.receiver()),
     WEBHOOK((space, _) -> space.webhook("proposal.executed.v1")),

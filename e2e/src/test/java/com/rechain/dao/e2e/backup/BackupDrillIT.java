@@ -9,6 +9,7 @@ import com.rechain.dao.devstack.client.SignedIn;
 import com.rechain.dao.devstack.fleet.Fleet;
 import com.rechain.dao.devstack.launch.Progress;
 import com.rechain.dao.e2e.support.Community;
+import com.rechain.dao.e2e.support.LetterMeeting;
 import com.rechain.dao.e2e.support.Picture;
 import com.rechain.dao.e2e.support.Platform;
 import com.rechain.dao.e2e.support.Suite;
@@ -71,6 +72,9 @@ class BackupDrillIT {
         byte[] image = picture.bytes();
         Vote secret = community.openVote(Duration.ofHours(1), Community.SECRET);
         secret.castInSecret(community.owner(), "2");
+        LetterMeeting meeting =
+                LetterMeeting.begin(
+                        community.owner().api(), community.spaceId().toString(), Map.of());
         Path earlier = Files.writeString(folder.resolve("checkpoint"), checkpoint());
 
         CompletableFuture<Integer> backup =
@@ -107,6 +111,8 @@ class BackupDrillIT {
                 .contains("The log was restored from a backup", "VERIFIED");
         secret.castInSecret(again(voters.getFirst()), "1");
         assertThat(secret.ballots()).hasSize(2);
+        // This takes the code, the agenda, the journal and the box.
+        meeting.voteByCode(Platform.anyone());
     }
 
     /** A vote that all three services know to have ended, on a proposal with a picture. */

@@ -9,6 +9,7 @@ import com.rechain.dao.devstack.backing.BackingServices;
 import com.rechain.dao.devstack.backing.SchemaRole;
 import com.rechain.dao.devstack.client.SignedIn;
 import com.rechain.dao.e2e.support.Community;
+import com.rechain.dao.e2e.support.LetterMeeting;
 import com.rechain.dao.e2e.support.Platform;
 import com.rechain.dao.e2e.support.Suite;
 import com.rechain.dao.e2e.support.Vote;
@@ -63,12 +64,31 @@ class PersonalDataIT {
     void noDatabaseHasTheNameOrAddressOfAClosedAccount() {
         Vote vote = community.openVote(Duration.ofMinutes(10));
         vote.cast(member, Vote.FOR).orFail();
-        assertThat(traces()).isNotEmpty();
+        assertThat(traces(member.handle())).isNotEmpty();
 
         member.api().delete("/api/v1/users/me").orFail();
 
-        Waiting.until(this::traces, List::isEmpty);
+        Waiting.until(() -> traces(member.handle()), List::isEmpty);
         assertThat(vote.tallyOf(1).json().path("ballots").asInt()).isEqualTo(1);
+    }
+
+    @Test
+    void noDatabaseHasACodeOrTheNameOfAnErasedMember() {
+        String space = community.spaceId().toString();
+        // One attempt sends no idempotency key, under which the name would be kept for a day.
+        LetterMeeting meeting =
+                LetterMeeting.begin(community.owner().api().withAttempts(1), space, Map.of());
+        meeting.voteByCode(Platform.anyone());
+        assertThat(traces("Finn of " + space)).isNotEmpty();
+        assertThat(traces(meeting.code())).isEmpty();
+
+        community
+                .owner()
+                .api()
+                .delete("/api/v1/spaces/" + space + "/addressless-members/" + meeting.memberId())
+                .orFail();
+
+        Waiting.until(() -> traces("Finn of " + space), List::isEmpty);
     }
 
     private Map<String, JsonNode> download() throws IOException, InterruptedException {
@@ -93,8 +113,8 @@ class PersonalDataIT {
         return files;
     }
 
-    /** Where the databases of all services have the handle, which is also in the address. */
-    private List<String> traces() {
+    /** Where the databases of all services have a text. A handle is also in its address. */
+    private List<String> traces(String text) {
         BackingServices backing = Suite.get().backing();
         List<String> traces = new ArrayList<>();
         for (Schema schema : Schema.values()) {
@@ -103,7 +123,7 @@ class PersonalDataIT {
                             .connect(
                                     SchemaRole.APP.in(schema, backing.secrets()),
                                     schema.schemaName())) {
-                traces.addAll(StoredTexts.find(connection, member.handle()));
+                traces.addAll(StoredTexts.find(connection, text));
             } catch (SQLException e) {
                 throw new IllegalStateException("Failed to search " + schema.schemaName(), e);
             }

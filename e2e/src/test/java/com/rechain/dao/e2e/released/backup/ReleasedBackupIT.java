@@ -1,10 +1,12 @@
 package com.rechain.dao.e2e.released.backup;
 
+import com.rechain.dao.e2e.support.LetterMeeting;
 import com.rechain.dao.test.backing.SkippedInContainers;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.SQLException;
+import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.MethodOrderer;
@@ -60,5 +62,14 @@ class ReleasedBackupIT {
     @Test
     void membersAreNotifiedOfANewVoteAndCanVote() {
         NewVote.assertWorks(platform);
+    }
+
+    @Order(3)
+    @Test
+    void anOldSpaceHoldsAMeetingWithAMemberWithoutAnAddress() {
+        String space = backup.row("users.space", "slug", "harbour").text("id");
+
+        LetterMeeting.begin(platform.signIn(platform.ownerOf(space)).api(), space, Map.of())
+                .voteByCode(platform.anyone());
     }
 }
