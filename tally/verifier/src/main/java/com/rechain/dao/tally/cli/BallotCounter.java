@@ -4,12 +4,15 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.rechain.dao.tally.ballot.BallotCheck;
 import com.rechain.dao.tally.ballot.Count;
+import com.rechain.dao.tally.ballot.Sums;
 import com.rechain.dao.tally.ballot.Tally;
 import com.rechain.dao.tally.ballot.Weights;
 import com.rechain.dao.tally.json.Fault;
+import com.rechain.dao.tally.meeting.Urn;
 import com.rechain.dao.tally.outcome.DecidedBy;
 import com.rechain.dao.tally.outcome.Decision;
 import com.rechain.dao.tally.outcome.Eligibility;
+import com.rechain.dao.tally.outcome.Present;
 import com.rechain.dao.tally.outcome.ResultJson;
 import com.rechain.dao.tally.outcome.Ruling;
 import com.rechain.dao.tally.rules.Rules;
@@ -28,6 +31,8 @@ final class BallotCounter {
     private final VotingSystem system;
     private final Tally tally;
     private final RejectedBallots rejected;
+    private @Nullable Urn urn;
+    private Count inUrn = Count.ZERO;
     private long position;
 
     /**
@@ -68,23 +73,54 @@ final class BallotCounter {
         };
     }
 
+    void addUrn(Sums counted) throws BadFileException {
+        urn = new Urn(counted.options(), counted.blank());
+        inUrn = counted.cast();
+        List<Fault> faults = urn.faults(rules, options, inUrn.weight());
+        if (!faults.isEmpty()) {
+            throw BadFileException.of("urn", faults.getFirst());
+        }
+    }
+
     void reject(long place, Count count, Fault broken) {
         rejected.add(place, count, broken);
     }
 
     /** The result, with a warning if ballots were rejected. */
     CountResult counted(List<String> choices) throws BadFileException {
-        requireEligible(tally.total());
+        requireEligible(tally.total().plus(inUrn));
+        requirePresent(tally.total().plus(inUrn));
         if (!rules.candidates(options).containsAll(eligible.withdrawn())) {
             throw BadFileException.at(
                     "eligible.withdrawn",
                     "Only candidates of an election with seats can withdraw.");
         }
-        Decision decision = system.decide(tally, options, rules, eligible);
+        Decision decision =
+                urn == null
+                        ? system.decide(tally, options, rules, eligible)
+                        : urn.decide(rules, tally, inUrn, eligible);
         ObjectNode result = ResultJson.of(rules, choices, eligible, Ruling.counted(decision));
         result.put("decidedBy", DecidedBy.of(result).name());
         rejected.write(result.putArray("rejected"));
         return new CountResult(result, rejected.warning(tally.total()));
+    }
+
+    private void requirePresent(Count cast) throws BadFileException {
+        Present present = eligible.attendance().orElse(null);
+        if (present == null && rules.countsPresent()) {
+            throw BadFileException.at(
+                    "eligible.present",
+                    "The rules count those present. Give their voters and weight.");
+        }
+        if (present != null
+                && (present.weight().compareTo(cast.weight()) < 0
+                        || present.weight().compareTo(eligible.weight()) > 0
+                        || present.voters() < eligible.present(cast)
+                        || present.voters() > eligible.voters())) {
+            throw BadFileException.at(
+                    "eligible.present",
+                    "Those present must be at least those with a ballot, and at most the eligible.");
+        }
     }
 
     private void requireEligible(Count cast) throws BadFileException {

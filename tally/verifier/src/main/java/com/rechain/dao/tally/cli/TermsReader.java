@@ -1,12 +1,15 @@
 package com.rechain.dao.tally.cli;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.rechain.dao.tally.ballot.Count;
+import com.rechain.dao.tally.ballot.Sums;
 import com.rechain.dao.tally.json.Coded;
 import com.rechain.dao.tally.json.ObjectReader;
 import com.rechain.dao.tally.json.Parsed;
 import com.rechain.dao.tally.json.UnicodeText;
 import com.rechain.dao.tally.outcome.Eligibility;
 import com.rechain.dao.tally.outcome.Eligible;
+import com.rechain.dao.tally.outcome.Present;
 import com.rechain.dao.tally.rules.Rules;
 import com.rechain.dao.tally.rules.SystemName;
 import java.math.BigInteger;
@@ -57,7 +60,11 @@ final class TermsReader {
 
     static Eligibility eligible(JsonNode given) throws BadFileException {
         ObjectReader reader = ObjectReader.of(WholeNumbers.inTerms(given));
-        reader.only("weight", "voters", "represented", "proxyBallots", "withdrawn");
+        reader.only("weight", "voters", "represented", "proxyBallots", "withdrawn", "present");
+        Optional<Present> present =
+                reader.has("present")
+                        ? reader.object("present").map(TermsReader::present)
+                        : Optional.empty();
         Optional<BigInteger> weight = reader.sum("weight");
         Optional<Long> voters = reader.whole("voters", 0, Long.MAX_VALUE);
         long represented = count(reader, "represented");
@@ -68,9 +75,36 @@ final class TermsReader {
 
             throw BadFileException.of("eligible", reader.faults().getFirst());
         }
-        return new Eligible(weight.get(), voters.get(), represented)
-                .withProxyBallots(proxyBallots)
-                .withWithdrawn(withdrawn);
+        Eligibility eligible =
+                new Eligible(weight.get(), voters.get(), represented)
+                        .withProxyBallots(proxyBallots)
+                        .withWithdrawn(withdrawn);
+        return present.map(eligible::withAttendance).orElse(eligible);
+    }
+
+    /** The totals of an urn, with the ballots in it. */
+    static Sums urn(JsonNode given) throws BadFileException {
+        ObjectReader reader =
+                ObjectReader.of(WholeNumbers.inTerms(given))
+                        .only("totals", "blank", "weight", "ballots");
+        Sums urn =
+                new Sums(
+                        reader.decimals("totals"),
+                        reader.sum("blank").orElse(BigInteger.ZERO),
+                        new Count(
+                                reader.sum("weight").orElse(BigInteger.ZERO),
+                                reader.whole("ballots", 0, Integer.MAX_VALUE).orElse(0L)));
+        if (!reader.isFaultless()) {
+            throw BadFileException.of("urn", reader.faults().getFirst());
+        }
+        return urn;
+    }
+
+    private static Present present(ObjectReader reader) {
+        reader.only("voters", "weight");
+        return new Present(
+                reader.whole("voters", 0, Long.MAX_VALUE).orElse(0L),
+                reader.sum("weight").orElse(BigInteger.ZERO));
     }
 
     private static long count(ObjectReader reader, String field) {

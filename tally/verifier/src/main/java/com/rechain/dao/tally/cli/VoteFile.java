@@ -3,6 +3,7 @@ package com.rechain.dao.tally.cli;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.JsonToken;
+import com.rechain.dao.tally.ballot.Sums;
 import com.rechain.dao.tally.json.Parsed;
 import com.rechain.dao.tally.json.StrictJson;
 import com.rechain.dao.tally.outcome.Eligibility;
@@ -23,6 +24,7 @@ final class VoteFile {
     private @Nullable Rules rules;
     private @Nullable Eligibility eligible;
     private @Nullable BallotCounter counter;
+    private @Nullable Sums urn;
     private boolean ballotsPassed;
 
     private VoteFile() {}
@@ -70,11 +72,12 @@ final class VoteFile {
                 case "choices" -> choices = TermsReader.choices(StrictJson.tree(json));
                 case "rules" -> rules = TermsReader.rules(StrictJson.tree(json));
                 case "eligible" -> eligible = TermsReader.eligible(StrictJson.tree(json));
+                case "urn" -> urn = TermsReader.urn(StrictJson.tree(json));
                 case "ballots" -> ballots(json);
                 default ->
                         throw BadFileException.at(
                                 field,
-                                "This field is not known. Use only choices, rules, eligible, ballots.");
+                                "This field is not known. Use only choices, rules, eligible, ballots, urn.");
             }
         }
         if (json.nextToken() != null) {
@@ -111,6 +114,9 @@ final class VoteFile {
         }
         if (counter == null) {
             throw missing(rules == null ? "rules" : "eligible");
+        }
+        if (urn != null) {
+            counter.addUrn(urn);
         }
         return counter.counted(choices);
     }

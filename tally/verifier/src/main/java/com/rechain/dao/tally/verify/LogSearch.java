@@ -12,7 +12,9 @@ import com.rechain.dao.tally.verify.check.CheckpointCheck;
 import com.rechain.dao.tally.verify.check.Findings;
 import com.rechain.dao.tally.verify.check.VoteEntries;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.stream.IntStream;
@@ -34,14 +36,14 @@ final class LogSearch {
     }
 
     /**
+     * @param shown the archive's entries, by the id of their vote or meeting
      * @param own a checkpoint of the reader that the log must agree with
      * @param reliesOnFormat1 whether the vote must be older than the log's second format
      */
     void run(
-            UUID proposalId,
+            Map<UUID, VoteEntries> shown,
             CheckpointCheck head,
             Optional<Checkpoint> own,
-            VoteEntries entries,
             boolean reliesOnFormat1)
             throws CannotVerifyException, InterruptedException {
         Checkpoint archived = head.checkpoint();
@@ -68,20 +70,22 @@ final class LogSearch {
                         known.size()));
         byte[] format2 = LogEntry.FORMAT_2.bytes();
         MerkleTree tree = new MerkleTree();
-        long found = 0;
+        Map<UUID, Integer> found = new HashMap<>();
+        long first = shown.values().stream().mapToLong(VoteEntries::firstPosition).min().orElse(0);
         for (long index = 0; tree.size() < size; index++) {
             for (byte[] entry : read(Tile.of(Tile.ENTRIES, index, size))) {
-                Optional<LogEntry> ours = LogEntry.about(proposalId, entry);
-                if (ours.isPresent()
-                        && !(entries.has(ours.get().hash()) && ++found <= entries.count())) {
-                    findings.add(
-                            "Entry %d of the public log is about this vote, and the archive leaves it out.",
-                            tree.size());
-                }
+                shown.forEach((id, entries) ->
+                        LogEntry.about(id, entry)
+                                .ifPresent(ours ->
+                                        findings.require(
+                                                entries.has(ours.hash())
+                                                        && found.merge(id, 1, Integer::sum)
+                                                                <= entries.count(),
+                                                "Entry %d of the public log is about %s, and the archive leaves it out.",
+                                                tree.size(),
+                                                shown.size() == 1 ? "this vote" : id)));
                 findings.require(
-                        !(reliesOnFormat1
-                                && tree.size() < entries.firstPosition()
-                                && Arrays.equals(entry, format2)),
+                        !(reliesOnFormat1 && tree.size() < first && Arrays.equals(entry, format2)),
                         "This vote has the first format, but the log had changed to the second before it.");
                 tree.append(MerkleTree.leafHash(entry));
                 own.ifPresent(known -> compare(tree, known, "your"));

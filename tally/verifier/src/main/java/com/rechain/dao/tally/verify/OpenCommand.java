@@ -25,6 +25,9 @@ final class OpenCommand {
     /** The 14 days in which trustees open a result, and one for a wrong clock. */
     private static final Duration OPEN_WITHIN = Duration.ofDays(15);
 
+    /** The time that a vote can wait for its sheet before that. */
+    private static final Duration PAPER_WITHIN = Duration.ofDays(14);
+
     private final VerifyOptions options;
     private final PlatformClient platform;
     private final UUID proposalId;
@@ -74,7 +77,9 @@ final class OpenCommand {
         require(
                 !sealed.reliesOnFormat1() || sheet.seed().logKey(encrypted).isEmpty(),
                 "the vote has the log's first format, and your group was made after that");
-        checkTime(sealed.vote().frame().endsAt());
+        checkTime(
+                sealed.vote().frame().endsAt(),
+                sealed.vote().rules().allowsPaper() ? OPEN_WITHIN.plus(PAPER_WITHIN) : OPEN_WITHIN);
         require(
                 sealed.mayBeOpened(),
                 "too few have voted, so the rules decide this vote without it");
@@ -106,12 +111,12 @@ final class OpenCommand {
         return "Your part for the totals of " + ballots + " ballots is sent.";
     }
 
-    private void checkTime(Instant end) throws CannotVerifyException {
+    private void checkTime(Instant end, Duration within) throws CannotVerifyException {
         Instant now = device.clock().instant();
         require(
                 !now.plus(CLOCK_ERROR).isBefore(end),
                 "by the clock of this computer the vote runs until " + end);
-        require(now.isBefore(end.plus(OPEN_WITHIN)), "the vote ended more than 14 days ago");
+        require(now.isBefore(end.plus(within)), "the vote ended more than 14 days ago");
         findings.note("The vote ended at %s.", end);
     }
 

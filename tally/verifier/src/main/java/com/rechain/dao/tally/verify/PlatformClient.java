@@ -29,6 +29,9 @@ final class PlatformClient {
     private static final Pattern ID =
             Pattern.compile(
                     "/(?:p|proposals)/(\\p{XDigit}{8}(?:-\\p{XDigit}{4}){3}-\\p{XDigit}{12})");
+    private static final Pattern MEETING_ID =
+            Pattern.compile(
+                    "/(?:m|meetings)/(\\p{XDigit}{8}(?:-\\p{XDigit}{4}){3}-\\p{XDigit}{12})");
     private static final Pattern AUDIT_LINK = Pattern.compile("/auditor#([\\w-]+)$");
     private static final int TIMEOUT_MILLIS = 60_000;
     private static final int MAX_ATTEMPTS = 10;
@@ -77,15 +80,26 @@ final class PlatformClient {
     }
 
     /**
+     * Downloads the archive of the proposal or the meeting at an address, and returns its id.
+     *
      * @param since the size of an earlier checkpoint, or 0
      */
-    void downloadArchive(
-            UUID proposalId, String export, long since, @Nullable String token, Path file)
+    UUID downloadArchive(
+            String address, String export, long since, @Nullable String token, Path file)
             throws CannotVerifyException, InterruptedException {
+        Matcher meeting = MEETING_ID.matcher(address);
+        boolean isMeeting = meeting.find();
+        UUID id = isMeeting ? UUID.fromString(meeting.group(1)) : proposalIn(address);
         String path =
-                "/api/v1/proposals/" + proposalId + "/ballots/export/" + export + "?since=" + since;
+                (isMeeting
+                                ? "/api/v1/meetings/" + id + "/floor/"
+                                : "/api/v1/proposals/" + id + "/ballots/export/")
+                        + export
+                        + "?since="
+                        + since;
         try (InputStream body = open(path, token, null)) {
             Files.copy(body, file, StandardCopyOption.REPLACE_EXISTING);
+            return id;
         } catch (IOException e) {
             throw failed(path, e);
         }
@@ -149,7 +163,9 @@ final class PlatformClient {
                                     && attempt < PROOF_ATTEMPTS);
             if (!mayCome || attempt == MAX_ATTEMPTS) {
                 boolean mayBePrivate =
-                        status == 404 && token == null && detail.contains("proposal");
+                        status == 404
+                                && token == null
+                                && (detail.contains("proposal") || detail.contains("meeting"));
                 throw new IOException(
                         status
                                 + " "

@@ -8,14 +8,24 @@ import com.rechain.dao.tally.verify.check.Archive;
 import com.rechain.dao.tally.verify.check.BallotsCheck;
 import com.rechain.dao.tally.verify.check.CheckpointCheck;
 import com.rechain.dao.tally.verify.check.ElectorateCheck;
+import com.rechain.dao.tally.verify.check.Fields;
 import com.rechain.dao.tally.verify.check.Findings;
 import com.rechain.dao.tally.verify.check.OwnReceipt;
 import com.rechain.dao.tally.verify.check.RecordCheck;
 import com.rechain.dao.tally.verify.check.SecretCheck;
 import com.rechain.dao.tally.verify.check.ShownVote;
 import com.rechain.dao.tally.verify.check.VoteEntries;
+import com.rechain.dao.tally.verify.meeting.MeetingCheck;
+import com.rechain.dao.tally.verify.meeting.MeetingVote;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Runs all checks on one archive. */
@@ -57,12 +67,21 @@ final class Verification {
             Fingerprint logKey,
             boolean reliesOnFormat1) {}
 
+    private record Counted(
+            RecordCheck records,
+            @Nullable SecretCheck secret,
+            boolean staysSealed,
+            Optional<MeetingVote> ofMeeting) {}
+
     /**
-     * @param asked the proposal that the archive was downloaded for
+     * @param asked the proposal or meeting that the archive was downloaded for
      * @param platform where the whole log is searched
      */
     Checked run(Archive archive, @Nullable UUID asked, @Nullable PlatformClient platform)
             throws CannotVerifyException, InterruptedException {
+        if (archive.isOfMeeting()) {
+            return runMeeting(archive, asked, platform);
+        }
         ShownVote vote = ShownVote.read(archive);
         findings.note("%s (%s)", vote.title(), vote.id());
         findings.require(
@@ -75,25 +94,17 @@ final class Verification {
         Optional<Checkpoint> own = anchors.checkOwnCheckpoint(asked != null, platform != null);
         findings.progress("Checking the entries and records of the vote");
         VoteEntries entries = VoteEntries.check(archive, vote.id(), head.checkpoint(), findings);
-        RecordCheck records = RecordCheck.run(archive, vote, entries, findings);
-        findings.progress("Checking the electorate");
-        ElectorateCheck electorate = ElectorateCheck.run(archive, vote, records, findings);
-        findings.progress("Checking and counting the ballots");
-        SecretCheck secret =
-                vote.frame().rules().isSecret()
-                        ? SecretCheck.run(archive, vote, records, findings)
-                        : null;
-        BallotsCheck ballots =
-                new BallotsCheck(vote, entries, records, electorate, secret, findings);
-        ballots.run(archive, options.receipts().stream().map(OwnReceipt::hash).toList());
-        ballots.recount();
-        options.receipts()
-                .forEach(receipt ->
-                        receipt.check(vote, head.keys(), records, entries, ballots, findings));
+        Counted counted = count(archive, vote, head, entries, options.receipts());
+        RecordCheck records = counted.records();
+        SecretCheck secret = counted.secret();
+        if (counted.ofMeeting().isPresent()) {
+            findings.caveat(
+                    "Only the archive of its meeting shows the notice, the officers, who was in, and whether the vote was repeated.");
+        }
         if (platform != null) {
             findings.progress("Searching the public log");
             new LogSearch(platform, findings)
-                    .run(vote.id(), head, own, entries, records.reliesOnFormat1());
+                    .run(Map.of(vote.id(), entries), head, own, records.reliesOnFormat1());
         }
         Optional<SpaceTrustees> group = Optional.ofNullable(secret).flatMap(SecretCheck::group);
         return new Checked(
@@ -111,8 +122,86 @@ final class Verification {
                                                         vote,
                                                         data,
                                                         group,
-                                                        !ballots.staysSealed(),
+                                                        !counted.staysSealed(),
                                                         key,
                                                         records.reliesOnFormat1()))));
+    }
+
+    private Checked runMeeting(
+            Archive archive, @Nullable UUID asked, @Nullable PlatformClient platform)
+            throws CannotVerifyException, InterruptedException {
+        UUID meetingId = MeetingCheck.idOf(archive);
+        findings.require(
+                asked == null || asked.equals(meetingId),
+                "The platform has sent the archive of another meeting.");
+        CheckpointCheck head = new CheckpointCheck(archive, findings);
+        Anchors anchors = new Anchors(options, head, findings);
+        anchors.checkSignatures();
+        Optional<Checkpoint> own = anchors.checkOwnCheckpoint(asked != null, platform != null);
+        Map<UUID, List<OwnReceipt>> unchecked =
+                new HashMap<>(
+                        options.receipts().stream()
+                                .collect(Collectors.groupingBy(OwnReceipt::proposalId)));
+        MeetingCheck.VoteChecks votes =
+                (nested, vote, entries) ->
+                        count(
+                                        nested,
+                                        vote,
+                                        head,
+                                        entries,
+                                        Objects.requireNonNullElse(
+                                                unchecked.remove(vote.id()), List.of()))
+                                .ofMeeting();
+        Map<UUID, VoteEntries> entries =
+                Fields.ofRecords(
+                        new MeetingCheck(archive, meetingId, head.checkpoint(), votes, findings)
+                                ::run);
+        for (UUID voteId : unchecked.keySet()) {
+            if (findings.require(
+                    archive.votes().contains(voteId),
+                    "Your receipt is of the vote %s, which this meeting does not show.",
+                    voteId)) {
+                findings.note("Your receipt is of the vote %s, which has no result.", voteId);
+            }
+        }
+        if (platform != null) {
+            findings.progress("Searching the public log");
+            new LogSearch(platform, findings).run(entries, head, own, false);
+        }
+        VoteEntries last =
+                Collections.max(
+                        entries.values(), Comparator.comparingLong(VoteEntries::lastPosition));
+        return new Checked(
+                true,
+                true,
+                anchors.hold(last) || platform != null,
+                platform != null,
+                Optional.empty());
+    }
+
+    private Counted count(
+            Archive archive,
+            ShownVote vote,
+            CheckpointCheck head,
+            VoteEntries entries,
+            List<OwnReceipt> receipts) {
+        RecordCheck records = RecordCheck.run(archive, vote, entries, findings);
+        findings.progress("Checking the electorate");
+        ElectorateCheck electorate = ElectorateCheck.run(archive, vote, records, findings);
+        findings.progress("Checking and counting the ballots");
+        SecretCheck secret =
+                vote.frame().rules().isSecret()
+                        ? SecretCheck.run(archive, vote, records, findings)
+                        : null;
+        BallotsCheck ballots =
+                new BallotsCheck(vote, entries, records, electorate, secret, findings);
+        ballots.run(archive, receipts.stream().map(OwnReceipt::hash).toList());
+        Optional<MeetingVote> ofMeeting =
+                Fields.ofRecords(() ->
+                        MeetingVote.check(vote, records, electorate, ballots.voters(), findings));
+        ballots.recount(ofMeeting.map(found -> found.attendance().present()));
+        receipts.forEach(
+                receipt -> receipt.check(vote, head.keys(), records, entries, ballots, findings));
+        return new Counted(records, secret, ballots.staysSealed(), ofMeeting);
     }
 }

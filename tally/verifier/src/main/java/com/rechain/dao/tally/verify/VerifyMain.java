@@ -14,13 +14,14 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.stream.Collectors;
 import java.util.zip.ZipException;
 import java.util.zip.ZipFile;
 import org.jspecify.annotations.Nullable;
 
 /**
- * {@code ./dao verify}: checks the archive of a vote, prints each discrepancy and one verdict, and
- * exits with 0 if there is none.
+ * {@code ./dao verify}: checks the archive of a vote or a meeting, prints each discrepancy and one
+ * verdict, and exits with 0 if there is none.
  */
 public final class VerifyMain {
     private static final int WRONG = 1;
@@ -51,7 +52,7 @@ public final class VerifyMain {
             VerifyOptions options = VerifyOptions.parse(arguments);
             Verification.Checked checked = verify(options, PlatformClient.ARCHIVE, token, findings);
             if (checked.hasResult() && findings.discrepancies() == 0) {
-                return passed(checked, findings.limits(), options.strict(), out);
+                return passed(checked, findings, options.strict(), out);
             }
             if (!checked.hasResult()) {
                 err.println("This vote has no result yet: its totals are still encrypted.");
@@ -83,7 +84,6 @@ public final class VerifyMain {
             return verify(Path.of(source), options, null, searched, findings);
         }
         PlatformClient platform = PlatformClient.of(source);
-        UUID proposalId = PlatformClient.proposalIn(source);
         long since =
                 Optional.ofNullable(options.earlier())
                         .flatMap(Checkpoint::in)
@@ -92,9 +92,8 @@ public final class VerifyMain {
         Path file = Files.createTempFile("vote-", ".zip");
         try {
             findings.progress("Downloading the archive");
-            platform.downloadArchive(proposalId, export, since, token, file);
-            return verify(
-                    file, options, proposalId, searched == null ? platform : searched, findings);
+            UUID asked = platform.downloadArchive(source, export, since, token, file);
+            return verify(file, options, asked, searched == null ? platform : searched, findings);
         } finally {
             Files.deleteIfExists(file);
         }
@@ -148,13 +147,18 @@ public final class VerifyMain {
     }
 
     private static int passed(
-            Verification.Checked checked, List<String> limits, boolean strict, PrintStream out) {
+            Verification.Checked checked, Findings findings, boolean strict, PrintStream out) {
+        List<String> limits = findings.limits();
         String unproved =
                 limits.isEmpty()
                         ? ""
                         : " The log of this vote cannot prove "
                                 + String.join(", or ", limits)
                                 + ".";
+        unproved +=
+                findings.caveats().stream()
+                        .map(caveat -> " " + caveat)
+                        .collect(Collectors.joining());
         if (!checked.isLogged()) {
             out.println(
                     "NOT LOGGED: the result follows from the ballots, but the log does not have this vote from its beginning."

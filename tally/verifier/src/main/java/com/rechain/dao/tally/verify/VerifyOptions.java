@@ -34,7 +34,7 @@ record VerifyOptions(
         boolean strict) {
     static final String USAGE =
             """
-            Usage: ./dao verify <archive | its folder | address of a proposal> [option...]
+            Usage: ./dao verify <archive | its folder | address of a proposal or a meeting> [option...]
               --key <key>           the platform's key, or its fingerprint from the minutes or a receipt
               --log <address>       compares the archive with the platform's whole log
               --receipt <file>      checks that the ballot of this receipt counts

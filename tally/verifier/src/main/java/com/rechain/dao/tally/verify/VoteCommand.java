@@ -139,8 +139,11 @@ final class VoteCommand {
         Instant end = Instant.parse(record.path("endsAt").asText());
         BrokenException.unless(
                 record.path("rulesHash").asText().equals(rules.hash())
-                        && !Instant.parse(proposal.path("endsAt").asText())
-                                .isAfter(end.plusSeconds(rules.ending().extensionSeconds())),
+                        && (rules.chairEnds()
+                                || !Instant.parse(proposal.path("endsAt").asText())
+                                        .isAfter(
+                                                end.plusSeconds(
+                                                        rules.ending().extensionSeconds()))),
                 "Nothing was sent: the rules or the end that the platform shows are not those in its log.");
         findings.progress(
                 "The log has the vote %s with the options %s and the end %s.",

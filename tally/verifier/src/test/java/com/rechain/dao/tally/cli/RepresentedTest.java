@@ -51,6 +51,23 @@ class RepresentedTest {
         assertThat(rulesHash("\"inviteesEligible\":true,")).isNotEqualTo(usual);
     }
 
+    @Test
+    void theFileOfAMeetingHasItsAttendanceAndItsUrn() throws BadFileException, IOException {
+        String bare = VOTE.formatted("basic", "", "PRESENT", 0);
+        String file =
+                bare.replace(
+                        "\"represented\":\"0\"}",
+                        "\"present\":{\"voters\":4,\"weight\":1731}},\"urn\":{\"totals\":[0,1],\"blank\":0,\"weight\":1,\"ballots\":1}");
+
+        assertThat(count(file).findValuesAsText("score")).containsExactly("1730", "1");
+        assertThat(count(file).at("/quorum/measured").asText()).isEqualTo("4");
+        assertThatThrownBy(() -> count(bare)).hasMessageContaining("The rules count those present");
+        assertThatThrownBy(() -> count(file.replace("[0,1]", "[1,1]")))
+                .hasMessageContaining("The totals add up to 2");
+        assertThatThrownBy(() -> count(file.replace(":1731", ":1730")))
+                .hasMessageContaining("at least those with a ballot");
+    }
+
     private static String rulesHash(String more) throws BadFileException, IOException {
         return count(VOTE.formatted("basic", more, "TURNOUT", 0)).path("rulesHash").asText();
     }

@@ -70,11 +70,11 @@ class VerifyMainTest {
         Path file = folder.resolve("later.zip");
         try (ZipOutputStream zip = new ZipOutputStream(Files.newOutputStream(file))) {
             zip.putNextEntry(new ZipEntry("vote.json"));
-            zip.write("{\"format\":4}".getBytes(UTF_8));
+            zip.write("{\"format\":5}".getBytes(UTF_8));
         }
 
         assertThat(refusal(file.toString()))
-                .startsWith("vote.json cannot be read: its format is 4");
+                .startsWith("vote.json cannot be read: its format is 5");
     }
 
     private static String refusal(String... words) throws InterruptedException {

@@ -6,8 +6,13 @@ import com.rechain.dao.tally.record.ArchiveFile;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.OutputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.DateTimeException;
+import java.util.Set;
+import java.util.UUID;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.zip.ZipFile;
@@ -18,6 +23,7 @@ public final class Archive {
 
     private static final int MAX_FILE = 32 << 20;
     private static final int MAX_LINE = 4 << 20;
+    private static final int MAX_NESTED_MEGABYTES = 1_024;
 
     private final ArchiveContents contents;
     private final Findings findings;
@@ -48,7 +54,46 @@ public final class Archive {
         }
     }
 
-    <T> T read(ArchiveFile file, Function<String, T> parser) {
+    public boolean isOfMeeting() {
+        return contents.isOfMeeting();
+    }
+
+    /** The votes whose archives are within this one. */
+    public Set<UUID> votes() {
+        return contents.votes();
+    }
+
+    /** Reads the archive of one of the {@link #votes}. */
+    public <T> T inVote(UUID proposalId, Function<Archive, T> reader) {
+        String path = ArchiveFile.ofVote(proposalId);
+        try {
+            Path file = Files.createTempFile("vote-", ".zip");
+            try (ZipFile zip =
+                    new ZipFile(unpack(path, file).toFile(), StandardCharsets.ISO_8859_1)) {
+                return reader.apply(new Archive(zip, findings));
+            } finally {
+                Files.delete(file);
+            }
+        } catch (IOException e) {
+            throw new UnreadableException(path, e);
+        }
+    }
+
+    private Path unpack(String path, Path file) throws IOException {
+        try (InputStream in = contents.open(path);
+                OutputStream out = Files.newOutputStream(file)) {
+            for (int megabytes = 0; megabytes <= MAX_NESTED_MEGABYTES; megabytes++) {
+                byte[] part = in.readNBytes(1 << 20);
+                if (part.length == 0) {
+                    return file;
+                }
+                out.write(part);
+            }
+        }
+        throw new IOException("it is larger than 1 GB");
+    }
+
+    public <T> T read(ArchiveFile file, Function<String, T> parser) {
         try (InputStream in = open(file)) {
             byte[] bytes = in.readNBytes(MAX_FILE);
             if (in.read() >= 0) {
@@ -61,7 +106,7 @@ public final class Archive {
     }
 
     /** Lines end with a line feed. A carriage return is part of its line. */
-    void eachLine(ArchiveFile file, Consumer<String> reader) {
+    public void eachLine(ArchiveFile file, Consumer<String> reader) {
         long number = 1;
         try (InputStream in = open(file)) {
             ByteArrayOutputStream line = new ByteArrayOutputStream();
@@ -92,11 +137,11 @@ public final class Archive {
         }
     }
 
-    boolean has(ArchiveFile file) {
+    public boolean has(ArchiveFile file) {
         return contents.has(file);
     }
 
     InputStream open(ArchiveFile file) throws IOException {
-        return contents.open(file);
+        return contents.open(file.path());
     }
 }

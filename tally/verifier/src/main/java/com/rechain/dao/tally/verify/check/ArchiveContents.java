@@ -17,6 +17,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.UUID;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -35,6 +36,14 @@ final class ArchiveContents {
             Stream.of(ArchiveFile.values())
                     .map(file -> key(file.path()))
                     .collect(Collectors.toSet());
+
+    private static final Pattern NESTED =
+            Pattern.compile("[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}[.]zip");
+    private static final Pattern OF_MEETING =
+            Pattern.compile("(meeting|notes)[.]json|journal[.]jsonl|.*[.]zip");
+    private static final Pattern OF_BOTH =
+            Pattern.compile(
+                    "(keys|checkpoint|consistency|entries|inclusion)[.]txt|records[.]jsonl");
 
     /** Files that macOS and Windows add. */
     private static final Pattern OF_SYSTEM =
@@ -71,8 +80,19 @@ final class ArchiveContents {
         return files.containsKey(key(file.path()));
     }
 
-    InputStream open(ArchiveFile file) throws IOException {
-        PublicData.Source source = files.get(key(file.path()));
+    boolean isOfMeeting() {
+        return has(ArchiveFile.MEETING) && !has(ArchiveFile.VOTE);
+    }
+
+    Set<UUID> votes() {
+        return files.keySet().stream()
+                .filter(NESTED.asMatchPredicate())
+                .map(name -> UUID.fromString(name.replace(".zip", "")))
+                .collect(Collectors.toSet());
+    }
+
+    InputStream open(String path) throws IOException {
+        PublicData.Source source = files.get(key(path));
         if (source == null) {
             throw new IOException("the archive has no such file");
         }
@@ -81,13 +101,20 @@ final class ArchiveContents {
 
     /** The files that no check reads; none if this is no archive at all. */
     List<String> others() {
-        return has(ArchiveFile.VOTE) ? others : List.of();
+        Stream<String> misplaced =
+                files.keySet().stream()
+                        .filter(name ->
+                                !OF_BOTH.matcher(name).matches()
+                                        && OF_MEETING.matcher(name).matches() != isOfMeeting());
+        return has(ArchiveFile.VOTE) || isOfMeeting()
+                ? Stream.concat(others.stream(), misplaced).toList()
+                : List.of();
     }
 
     /** Programs that unpack differ in which of two files they keep, so no name may come twice. */
     private void add(String path, PublicData.Source source) {
         String name = key(path);
-        if (NAMES.contains(name)) {
+        if (NAMES.contains(name) || NESTED.matcher(name).matches()) {
             if (files.put(name, source) != null) {
                 throw new Archive.UnreadableException(
                         name, new IOException("there are two files of this name"));

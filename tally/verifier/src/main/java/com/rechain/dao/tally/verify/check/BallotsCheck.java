@@ -2,10 +2,13 @@ package com.rechain.dao.tally.verify.check;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.rechain.dao.tally.json.Sha256;
+import com.rechain.dao.tally.outcome.Eligibility;
+import com.rechain.dao.tally.outcome.Present;
 import com.rechain.dao.tally.record.ArchiveFile;
 import com.rechain.dao.tally.record.RecordedBallot;
 import com.rechain.dao.tally.rules.ChangeOfVote;
 import java.math.BigInteger;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -25,6 +28,7 @@ public final class BallotsCheck {
     private final ElectorateCheck electorate;
     private final Findings findings;
     private final Recount count;
+    private final PaperCheck paper;
     private final String rulesHash;
 
     private final Map<UUID, Integer> revisions = new HashMap<>();
@@ -45,6 +49,7 @@ public final class BallotsCheck {
         this.electorate = electorate;
         this.findings = findings;
         count = new Recount(vote, secret, findings);
+        paper = Fields.ofRecords(() -> new PaperCheck(vote, records, findings));
         rulesHash = vote.rules().hash();
     }
 
@@ -67,6 +72,7 @@ public final class BallotsCheck {
                 });
         takenBack = electorate.takenBack(revisions.keySet());
         archive.eachLine(ArchiveFile.BALLOTS, line -> check(Fields.json(line)));
+        paper.finish(voters()).ifPresent(urn -> count.addUrn(urn, paper.cast()));
         if (archive.has(ArchiveFile.REPLACED)) {
             archive.eachLine(
                     ArchiveFile.REPLACED,
@@ -85,13 +91,25 @@ public final class BallotsCheck {
 
     /** Decides the vote again, and compares that with the certified result. */
     public void recount() {
-        count.finish(
+        recount(Optional.empty());
+    }
+
+    /** The same with the attendance, if the vote is of a meeting. */
+    public void recount(Optional<Present> attendance) {
+        Eligibility eligible =
                 electorate
                         .eligible(revisions.keySet(), vote.rules().countsRepresented())
-                        .withWithdrawn(WithdrawalCheck.run(vote, records, findings)),
+                        .withWithdrawn(WithdrawalCheck.run(vote, records, findings));
+        count.finish(
+                attendance.map(eligible::withAttendance).orElse(eligible),
                 electorate.root(),
                 revisions.size(),
                 records);
+    }
+
+    /** All who have a ballot. */
+    public Set<UUID> voters() {
+        return Collections.unmodifiableSet(revisions.keySet());
     }
 
     /** Whether the rules decide this secret vote without decrypting it. */
@@ -153,7 +171,7 @@ public final class BallotsCheck {
                 voterId);
         findings.require(
                 !ballot.castAt().isBefore(vote.frame().startsAt())
-                        && ballot.castAt().isBefore(vote.frame().endsAt()),
+                        && (ballot.castAt().isBefore(vote.frame().endsAt()) || paper.has(voterId)),
                 "The ballot of %s was cast while the vote was not open.",
                 voterId);
         findings.require(
@@ -196,6 +214,9 @@ public final class BallotsCheck {
                 voterId,
                 cast,
                 weight);
-        count.add(voterId, receipt.choice(), weight);
+        paper.add(receipt.ballot(), entries.numberOf(receipt.hash()), weight);
+        if (!paper.isInUrn(voterId)) {
+            count.add(voterId, receipt.choice(), weight);
+        }
     }
 }

@@ -6,6 +6,10 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.rechain.dao.tally.log.MerkleTree;
 import com.rechain.dao.tally.outcome.Eligibility;
 import com.rechain.dao.tally.outcome.Eligible;
+import com.rechain.dao.tally.power.Delegation;
+import com.rechain.dao.tally.power.Flow;
+import com.rechain.dao.tally.power.Hop;
+import com.rechain.dao.tally.power.Scope;
 import com.rechain.dao.tally.record.ArchiveFile;
 import com.rechain.dao.tally.record.VoteRecord;
 import com.rechain.dao.tally.rules.Rules;
@@ -23,6 +27,7 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Checks the electorate against its root, and finds the weight that each ballot must have. */
 public final class ElectorateCheck {
@@ -83,6 +88,27 @@ public final class ElectorateCheck {
     /** The weight of a voter with all that was delegated; empty if the voter may not vote. */
     Optional<BigInteger> frozenWeight(UUID voterId) {
         return Optional.ofNullable(weights.get(voterId));
+    }
+
+    /** Each voter's own weight; an admitted invitee has the id of the account. */
+    public Map<UUID, BigInteger> ownWeights() {
+        Map<UUID, BigInteger> own = new HashMap<>(weights);
+        delegates.forEach(
+                (id, delegate) -> own.merge(id, delegate.received(), BigInteger::subtract));
+        return own;
+    }
+
+    /** The flows, without their scopes and shares, which no count needs. */
+    public List<Flow> flows() {
+        return flows.stream()
+                .map(flow ->
+                        new Flow(
+                                flow.via().getFirst(),
+                                Stream.concat(flow.via().stream().skip(1), Stream.of(flow.target()))
+                                        .map(id -> new Hop(id, new Scope.Space(), Delegation.WHOLE))
+                                        .toList(),
+                                flow.amount()))
+                .toList();
     }
 
     /** For each delegate, the weight that the ballots of {@code voters} have taken back. */

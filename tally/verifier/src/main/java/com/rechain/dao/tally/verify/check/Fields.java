@@ -3,16 +3,19 @@ package com.rechain.dao.tally.verify.check;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.rechain.dao.tally.json.Parsed;
 import com.rechain.dao.tally.json.StrictJson;
+import com.rechain.dao.tally.record.ArchiveFile;
 import java.math.BigInteger;
+import java.time.DateTimeException;
 import java.time.Instant;
 import java.util.List;
 import java.util.UUID;
+import java.util.function.Supplier;
 
 /** Reads JSON and its fields. Throws {@link IllegalArgumentException} for another form. */
-final class Fields {
+public final class Fields {
     private Fields() {}
 
-    static JsonNode json(String text) {
+    public static JsonNode json(String text) {
         return switch (StrictJson.parse(text)) {
             case Parsed.Accepted<JsonNode>(JsonNode json) when json.isObject() -> json;
             case Parsed.Accepted<JsonNode> _ ->
@@ -23,22 +26,22 @@ final class Fields {
         };
     }
 
-    static String text(JsonNode object, String name) {
+    public static String text(JsonNode object, String name) {
         if (!object.path(name).isTextual()) {
             throw new IllegalArgumentException(name + " is missing");
         }
         return object.path(name).textValue();
     }
 
-    static UUID id(JsonNode object, String name) {
+    public static UUID id(JsonNode object, String name) {
         return UUID.fromString(text(object, name));
     }
 
-    static Instant instant(JsonNode object, String name) {
+    public static Instant instant(JsonNode object, String name) {
         return Instant.parse(text(object, name));
     }
 
-    static BigInteger weight(JsonNode object, String name) {
+    public static BigInteger weight(JsonNode object, String name) {
         String digits = text(object, name);
         BigInteger weight = digits.length() <= 60 ? new BigInteger(digits) : null;
         if (weight == null || weight.signum() < 0) {
@@ -47,7 +50,20 @@ final class Fields {
         return weight;
     }
 
-    static List<String> texts(JsonNode object, String name) {
+    public static List<String> texts(JsonNode object, String name) {
         return object.path(name).valueStream().map(JsonNode::asText).toList();
+    }
+
+    public static List<UUID> ids(JsonNode object, String name) {
+        return texts(object, name).stream().map(UUID::fromString).toList();
+    }
+
+    /** Runs a check that reads fields of records, and names their file if one has another form. */
+    public static <T> T ofRecords(Supplier<T> check) {
+        try {
+            return check.get();
+        } catch (IllegalArgumentException | DateTimeException e) {
+            throw new Archive.UnreadableException(ArchiveFile.RECORDS.path(), e);
+        }
     }
 }

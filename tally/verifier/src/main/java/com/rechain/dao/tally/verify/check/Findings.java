@@ -2,8 +2,10 @@ package com.rechain.dao.tally.verify.check;
 
 import java.io.PrintStream;
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.Set;
 
 /**
  * Prints and counts the discrepancies, keeps what an archive cannot prove, and prints the progress.
@@ -12,6 +14,7 @@ public final class Findings {
     private final PrintStream out;
     private final PrintStream progress;
     private final List<String> limits = new ArrayList<>();
+    private final Set<String> caveats = new LinkedHashSet<>();
     private long discrepancies;
 
     public Findings(PrintStream out, PrintStream progress) {
@@ -40,6 +43,15 @@ public final class Findings {
     /** Notes what the log has too little to prove, as a clause that begins with "that". */
     public void cannotProve(String clause, Object... values) {
         limits.add(text(clause, values));
+    }
+
+    /** Adds a sentence to the verdict, once: a fact that its reader must not miss. */
+    public void caveat(String sentence) {
+        caveats.add(sentence);
+    }
+
+    public List<String> caveats() {
+        return List.copyOf(caveats);
     }
 
     public List<String> limits() {

@@ -51,6 +51,10 @@ public final class OwnReceipt {
         }
     }
 
+    public UUID proposalId() {
+        return receipt.ballot().proposalId();
+    }
+
     public String hash() {
         return receipt.hash();
     }

@@ -8,8 +8,8 @@ import com.rechain.dao.tally.record.ArchivePage;
 import com.rechain.dao.tally.record.CertifiedResult;
 import com.rechain.dao.tally.record.VoteRecord;
 import com.rechain.dao.tally.record.VoteRecord.Kind;
-import com.rechain.dao.tally.rules.EndingRule;
-import java.time.Instant;
+import java.math.BigDecimal;
+import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.EnumMap;
@@ -32,7 +32,7 @@ public final class RecordCheck {
      *
      * @param number its place among the entries of the vote
      */
-    record Logged(int number, JsonNode fields) {}
+    public record Logged(int number, JsonNode fields) {}
 
     private RecordCheck(ShownVote vote, VoteEntries entries, Findings findings) {
         this.vote = vote;
@@ -61,7 +61,7 @@ public final class RecordCheck {
         if (entries.count() > 0 && vote.hasResult()) {
             check.only(Kind.RESULT).ifPresent(check::result);
         }
-        check.end();
+        EndCheck.run(vote, check, findings);
         check.page(archive);
         return check;
     }
@@ -98,15 +98,20 @@ public final class RecordCheck {
         return revisions;
     }
 
-    List<Logged> all(Kind kind) {
+    public List<Logged> all(Kind kind) {
         return byKind.getOrDefault(kind, List.of());
     }
 
     /** A field of the first record of a kind; missing if there is no such record. */
-    JsonNode field(Kind kind, String name) {
+    public JsonNode field(Kind kind, String name) {
         return all(kind).isEmpty()
                 ? MissingNode.getInstance()
                 : all(kind).getFirst().fields().path(name);
+    }
+
+    /** A weight as people read it. */
+    public String inVotes(BigInteger weight) {
+        return new BigDecimal(weight, weightDecimals()).stripTrailingZeros().toPlainString();
     }
 
     int weightDecimals() {
@@ -121,9 +126,9 @@ public final class RecordCheck {
                 && isBeforeCount(number);
     }
 
-    /** Whether this place among its entries is before the totals and the result. */
+    /** Whether this place among its entries is before the attendance, the totals and the result. */
     boolean isBeforeCount(int number) {
-        return Stream.of(Kind.SECRET_TALLY, Kind.RESULT)
+        return Stream.of(Kind.ATTENDED, Kind.SECRET_TALLY, Kind.RESULT)
                 .flatMap(kind -> all(kind).stream())
                 .allMatch(closed -> closed.number() > number);
     }
@@ -158,11 +163,14 @@ public final class RecordCheck {
             case INVITEE_ADMITTED -> vote.rules().inviteesEligible();
             case CANDIDATE_WITHDRAWN -> vote.rules().isElection();
             case RESULT -> vote.hasResult();
+            case PAPER -> vote.rules().allowsPaper();
+            case ATTENDED -> vote.rules().chairEnds();
+            case NOTICE, OFFICERS, AMENDED, OPENED, MINUTES -> false;
             case PUBLISHED, ELECTORATE, END_MOVED, CANCELED, BALLOT -> true;
         };
     }
 
-    Optional<Logged> only(Kind kind) {
+    public Optional<Logged> only(Kind kind) {
         List<Logged> records = all(kind);
         findings.require(
                 records.size() == 1,
@@ -178,7 +186,7 @@ public final class RecordCheck {
                 published.number() == 0,
                 "The log has entries of this vote before its publication.");
         compare(published, "title", vote.title(), "title");
-        if (published.fields().hasNonNull("bodyHash")) {
+        if (published.fields().hasNonNull("bodyHash") || vote.rules().chairEnds()) {
             compare(published, "bodyHash", Sha256.hex(vote.body()), "text, or a file in it,");
         } else {
             findings.cannotProve("that the text is the one that was published");
@@ -207,25 +215,6 @@ public final class RecordCheck {
                         .flatMap(kind -> all(kind).stream())
                         .allMatch(step -> step.number() < certified.number()),
                 "The result was logged before the vote was over.");
-    }
-
-    private void end() {
-        Stream.concat(all(Kind.PUBLISHED).stream(), all(Kind.END_MOVED).stream())
-                .reduce((_, later) -> later)
-                .ifPresent(last -> compare(last, "endsAt", vote.frame().endsAt(), "end"));
-        EndingRule ending = vote.rules().ending();
-        Instant end = vote.frame().endsAt();
-        Instant scheduled = vote.frame().scheduledEndsAt();
-        findings.require(
-                (ending.mayEndEarly() || !end.isBefore(scheduled))
-                        && !end.isAfter(scheduled.plusSeconds(ending.extensionSeconds())),
-                "The end was moved from %s to %s, which the rules do not allow.",
-                scheduled,
-                end);
-        if (!end.equals(scheduled)) {
-            findings.note("The vote ended at %s instead of %s.", end, scheduled);
-        }
-        findings.require(all(Kind.CANCELED).isEmpty(), "The log says that this vote was canceled.");
     }
 
     private void page(Archive archive) {

@@ -7,6 +7,7 @@ import com.rechain.dao.tally.ballot.Count;
 import com.rechain.dao.tally.ballot.Sums;
 import com.rechain.dao.tally.ballot.Tally;
 import com.rechain.dao.tally.json.Fault;
+import com.rechain.dao.tally.meeting.Urn;
 import com.rechain.dao.tally.outcome.Eligibility;
 import com.rechain.dao.tally.outcome.Ruling;
 import com.rechain.dao.tally.rules.Rules;
@@ -29,6 +30,8 @@ final class Recount {
     private final int options;
     private final Tally tally;
     private Count cast = Count.ZERO;
+    private Optional<Urn> urn = Optional.empty();
+    private Count inUrn = Count.ZERO;
     private boolean staysSealed;
 
     Recount(ShownVote vote, @Nullable SecretCheck secret, Findings findings) {
@@ -60,13 +63,18 @@ final class Recount {
         }
     }
 
+    void addUrn(Urn counted, Count ballots) {
+        urn = Optional.of(counted);
+        inUrn = ballots;
+    }
+
     boolean staysSealed() {
         return staysSealed;
     }
 
     void finish(Eligibility eligible, String electorateRoot, int ballots, RecordCheck records) {
         if (findings.require(
-                cast.weight().compareTo(eligible.weight()) <= 0,
+                cast.plus(inUrn).weight().compareTo(eligible.weight()) <= 0,
                 "The result does not follow from the ballots: they have more weight than the electorate.")) {
             decide(eligible, records)
                     .ifPresent(ruling -> {
@@ -89,9 +97,16 @@ final class Recount {
     private Optional<Ruling> decide(Eligibility eligible, RecordCheck records) {
         Rules rules = vote.rules();
         if (secret == null) {
-            return Optional.of(Ruling.counted(system.decide(tally, options, rules, eligible)));
+            return Optional.of(
+                    Ruling.counted(
+                            urn.isPresent()
+                                    ? urn.get().decide(rules, tally, inUrn, eligible)
+                                    : system.decide(tally, options, rules, eligible)));
         }
-        Optional<Ruling> sealed = SealedDecision.of(rules, options, cast, eligible);
+        Optional<Ruling> sealed =
+                urn.isPresent()
+                        ? urn.get().withoutDecrypting(rules, cast, inUrn, eligible)
+                        : SealedDecision.of(rules, options, cast, eligible);
         Optional<Sums> sums = secret.finish();
         staysSealed = sealed.isPresent();
         if (!vote.hasResult() || secret.data().isEmpty()) {
@@ -110,7 +125,10 @@ final class Recount {
         // Sums of other ballots are a discrepancy already, and may have more weight than any
         // decision allows.
         return sums.filter(found -> found.cast().equals(cast))
-                .map(found -> SecretSystem.of(rules).decide(found, rules, eligible))
+                .map(found ->
+                        urn.isPresent()
+                                ? urn.get().decide(rules, found, inUrn, eligible)
+                                : SecretSystem.of(rules).decide(found, rules, eligible))
                 .map(Ruling::counted);
     }
 

@@ -52,16 +52,23 @@ public record ShownVote(
 
     /** Whether its rules are younger than the labels of ballots. */
     boolean needsFormat2() {
-        return rules().oneMemberOneVote() || rules().provisions().leastBallots() > 1;
+        return rules().oneMemberOneVote()
+                || rules().provisions().leastBallots() > 1
+                || rules().chairEnds()
+                || rules().needsMeeting();
     }
 
-    Rules rules() {
+    public Rules rules() {
         return frame.rules();
     }
 
     private static JsonNode ofKnownFormat(String text) {
         JsonNode vote = Fields.json(text);
-        if (!Set.of(ArchiveFile.FORMAT, ArchiveFile.SEALED_FORMAT, ArchiveFile.INELIGIBLE_FORMAT)
+        if (!Set.of(
+                        ArchiveFile.FORMAT,
+                        ArchiveFile.SEALED_FORMAT,
+                        ArchiveFile.INELIGIBLE_FORMAT,
+                        ArchiveFile.MEETING_FORMAT)
                 .contains(vote.path("format").asInt())) {
             throw new IllegalArgumentException(
                     "its format is "

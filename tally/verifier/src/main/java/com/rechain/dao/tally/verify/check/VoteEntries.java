@@ -86,12 +86,12 @@ public final class VoteEntries {
     }
 
     /** The number of an entry within the vote; -1 if there is none. */
-    int numberOf(String hash) {
+    public int numberOf(String hash) {
         return numbers.getOrDefault(hash, -1);
     }
 
     /** Notes that the content of an entry is known. Returns its number within the vote. */
-    OptionalInt explain(String hash) {
+    public OptionalInt explain(String hash) {
         Integer number = numbers.get(hash);
         if (number == null) {
             return OptionalInt.empty();
@@ -100,11 +100,11 @@ public final class VoteEntries {
         return OptionalInt.of(number);
     }
 
-    void explain(int number) {
+    public void explain(int number) {
         explained.set(number);
     }
 
-    boolean isExplained(int number) {
+    public boolean isExplained(int number) {
         return explained.get(number);
     }
 

@@ -27,6 +27,7 @@ final class ForgedAnswers {
         ForgedAnswers cases = new ForgedAnswers();
         cases.toVoters();
         cases.toTrustees();
+        cases.inMeetings();
         return cases.all;
     }
 
@@ -238,6 +239,33 @@ final class ForgedAnswers {
                                 HostileCase.PROPOSAL + "/ballots/export/encrypted-archive",
                                 HostileCase.zip(election.files())));
         return all.getLast();
+    }
+
+    private void inMeetings() {
+        OperatedElection extended = election("{\"ending\":{\"chair\":true}}");
+        toVoter(
+                        "honest-extended-by-chair",
+                        "ballotHash",
+                        "",
+                        extended,
+                        extended.election.text(),
+                        extended.setup)
+                .answering(
+                        HostileCase.PROPOSAL,
+                        extended.vote.proposal().put("endsAt", "2027-02-01T00:00:00Z"));
+        toTrustee(
+                        "honest-after-late-paper",
+                        "the totals of 3 ballots is sent",
+                        "",
+                        ForgedCounts.elected(
+                                        new OperatedMeeting(log.fork()), group, 4, ADA, BOB, CEM)
+                                .election)
+                .knowing("now", OperatedVote.START.plus(Duration.ofDays(20)));
+        toTrustee(
+                "one-ballot-behind-an-urn",
+                "too few have voted",
+                "few",
+                ForgedCounts.elected(new OperatedMeeting(log.fork()), group, 4, CEM).election);
     }
 
     private OperatedElection election(String rules) {

@@ -9,8 +9,10 @@ import com.rechain.dao.tally.log.LogEntry;
 import com.rechain.dao.tally.record.RecordedBallot;
 import com.rechain.dao.tally.record.VoteRecord;
 import com.rechain.dao.tally.secret.group.Scalars;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.UUID;
 
@@ -35,6 +37,8 @@ final class ForgedArchives {
         cases.brokenRules();
         cases.all.addAll(ForgedFiles.all());
         cases.secret();
+        cases.chair();
+        cases.outsideMeetings();
         cases.all.addAll(ForgedEligibility.all());
         return cases.all;
     }
@@ -212,6 +216,64 @@ final class ForgedArchives {
                         .admit(OperatedVote.INVITEE, NEWCOMER)
                         .cast(NEWCOMER, "1")
                         .certify());
+    }
+
+    private void chair() {
+        String chair = "{\"ending\":{\"chair\":true}}";
+        Instant early = OperatedVote.START.plusSeconds(600);
+        Instant late = OperatedVote.END.plusSeconds(600);
+        add(
+                "honest-chair",
+                "VERIFIED: ",
+                "",
+                voted(vote(chair))
+                        .moveEnd(early, early.plusSeconds(5))
+                        .moveEnd(early, late)
+                        .certify());
+        add(
+                "reopened-by-chair",
+                "after the vote had ended",
+                "wording",
+                voted(vote(chair)).moveEnd(OperatedVote.END, late).certify());
+        add(
+                "closed-in-the-past",
+                "or into the past",
+                "wording",
+                voted(vote(chair)).moveEnd(early.plusSeconds(1), early).certify());
+        add(
+                "chair-without-the-rule",
+                "which the rules do not allow",
+                "wording",
+                voted(vote("{\"ending\":{\"extensionSeconds\":\"600\"}}"))
+                        .moveEnd(early, late)
+                        .certify());
+        add(
+                "chair-in-first-format",
+                UNEXPLAINED,
+                "dropped",
+                voted(vote(chair).inFormat1()).certify());
+    }
+
+    private void outsideMeetings() {
+        add(
+                "paper-rule-without-meeting",
+                "belongs to none",
+                "entries",
+                voted(vote("{\"paper\":true}")).certify());
+        for (VoteRecord.Kind kind :
+                List.of(VoteRecord.Kind.PAPER, VoteRecord.Kind.ATTENDED, VoteRecord.Kind.AMENDED)) {
+            OperatedVote vote = voted(vote("{}"));
+            vote.append(OperatedVote.record(kind));
+            add(
+                    kind.name().toLowerCase(Locale.ROOT) + "-in-an-ordinary-vote",
+                    "is no part of such a vote",
+                    "entries",
+                    vote.certify());
+        }
+        HallVote vote =
+                ForgedMeetings.pass(
+                        new OperatedMeeting(new SignedLog()).begin().draft(OperatedMeeting.FEE));
+        add("honest-vote-of-a-meeting", "Only the archive of its meeting shows", "", vote);
     }
 
     private void secret() {

@@ -28,6 +28,8 @@ import java.util.zip.ZipOutputStream;
 record HostileCase(String name, ObjectNode known, Map<String, byte[]> answers) {
     static final String PROPOSAL = "/api/v1/proposals/" + OperatedVote.ID;
     static final String ARCHIVE = PROPOSAL + "/ballots/export/archive";
+    static final String MEETING_ARCHIVE =
+            "/api/v1/meetings/" + OperatedMeeting.ID + "/floor/archive";
 
     /**
      * @param says words of the command that name the cause
@@ -42,7 +44,7 @@ record HostileCase(String name, ObjectNode known, Map<String, byte[]> answers) {
         return new HostileCase(name, known, log.answers());
     }
 
-    private static Map<String, byte[]> unzip(byte[] packed) throws IOException {
+    static Map<String, byte[]> unzip(byte[] packed) throws IOException {
         Map<String, byte[]> answers = new TreeMap<>();
         try (ZipInputStream zip = new ZipInputStream(new ByteArrayInputStream(packed))) {
             for (ZipEntry entry = zip.getNextEntry(); entry != null; entry = zip.getNextEntry()) {
@@ -94,7 +96,7 @@ record HostileCase(String name, ObjectNode known, Map<String, byte[]> answers) {
         return zipBytes(bytes);
     }
 
-    private static byte[] zipBytes(Map<String, byte[]> files) {
+    static byte[] zipBytes(Map<String, byte[]> files) {
         ByteArrayOutputStream packed = new ByteArrayOutputStream();
         try (ZipOutputStream zip = new ZipOutputStream(packed)) {
             for (Map.Entry<String, byte[]> file : files.entrySet()) {

@@ -35,9 +35,12 @@ class HostileServerTest {
     @BeforeAll
     static void theRecordedCasesAreThoseThatTheCodeMakes() throws IOException {
         List<HostileCase> made =
-                Stream.concat(ForgedArchives.all().stream(), ForgedAnswers.all().stream()).toList();
+                Stream.of(ForgedArchives.all(), ForgedAnswers.all(), ForgedMeetings.all())
+                        .flatMap(List::stream)
+                        .toList();
         for (HostileCase one : made) {
-            if (Boolean.getBoolean("dao.contracts.update")) {
+            if (Boolean.getBoolean("dao.contracts.update")
+                    && Files.notExists(CASES.resolve(one.name() + ".zip"))) {
                 one.write(Files.createDirectories(CASES));
             }
         }
@@ -48,6 +51,10 @@ class HostileServerTest {
 
     static List<HostileCase> auditors() throws IOException {
         return cases("auditor-");
+    }
+
+    static List<HostileCase> meetings() throws IOException {
+        return cases("meeting-");
     }
 
     static List<HostileCase> voters() throws IOException {
@@ -73,6 +80,18 @@ class HostileServerTest {
         assertThat(ran.status())
                 .as(ran.output())
                 .isEqualTo(isHonest(shown) ? 0 : shown.get("page").equals("unreadable") ? 2 : 1);
+    }
+
+    @ParameterizedTest
+    @MethodSource("meetings")
+    void onlyAnHonestMeetingIsVerified(HostileCase shown) throws Exception {
+        String address =
+                platform.serve(shown.answers()).replaceFirst("/p/.*", "/m/" + OperatedMeeting.ID);
+
+        StandIn.Ran ran = StandIn.verify(address, "--key", shown.get("key"), "--strict");
+
+        assertThat(ran.output()).contains(shown.get("says"));
+        assertThat(ran.status()).as(ran.output()).isEqualTo(isHonest(shown) ? 0 : 1);
     }
 
     @ParameterizedTest

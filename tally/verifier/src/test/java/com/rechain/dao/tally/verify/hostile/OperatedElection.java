@@ -22,7 +22,6 @@ import com.rechain.dao.tally.secret.trustee.PartialDecryption;
 import com.rechain.dao.tally.secret.trustee.ProvenKey;
 import com.rechain.dao.tally.secret.trustee.Trustees;
 import com.rechain.dao.tally.system.SealedDecision;
-import com.rechain.dao.tally.system.SecretSystem;
 import java.io.ByteArrayOutputStream;
 import java.math.BigInteger;
 import java.util.HashMap;
@@ -71,7 +70,7 @@ final class OperatedElection {
                         .collect(
                                 Collectors.joining(
                                         "", "[", "[\"Pedersen\"," + group.parameters() + "]]"));
-        secretVote = new SecretVote(OperatedVote.ID, vote.rules, OperatedVote.CHOICES.size());
+        secretVote = new SecretVote(vote.id, vote.rules, vote.choices.size());
         election = secretVote.election(vote.electorateRoot(), Trustees.check(trustees).key());
         setup = vote.append(setupOf(election.text()));
     }
@@ -83,7 +82,7 @@ final class OperatedElection {
     }
 
     VoteRecord setupOf(String electionText) {
-        return OperatedVote.record(VoteRecord.Kind.SECRET_SETUP)
+        return new VoteRecord(VoteRecord.Kind.SECRET_SETUP, vote.id)
                 .with("electionHash", Sha256.hex(electionText))
                 .with("trusteesHash", Sha256.hex(trustees))
                 .with("credentialsHash", Sha256.hex(credentials()))
@@ -104,12 +103,13 @@ final class OperatedElection {
     }
 
     OperatedElection cast(UUID voterId, int option) {
+        return cast(voterId, new Choice.Option(option));
+    }
+
+    OperatedElection cast(UUID voterId, Choice choice) {
         encrypted.put(
                 voterId,
-                EncryptedBallot.encrypt(
-                        election,
-                        credential(voterId),
-                        secretVote.ticks(new Choice.Option(option))));
+                EncryptedBallot.encrypt(election, credential(voterId), secretVote.ticks(choice)));
         vote.cast(voterId, EncryptedChoice.of(encrypted.get(voterId)).canonical());
         return this;
     }
@@ -117,19 +117,22 @@ final class OperatedElection {
     /** Adds up the ballots that the archive shows. */
     OperatedElection close() {
         SortedMap<String, BigInteger> weights = new TreeMap<>();
-        vote.ballots.forEach((voterId, ballot) -> weights.put(publicOf(voterId), ballot.weight()));
+        vote.outsideUrn()
+                .forEach(ballot -> weights.put(publicOf(ballot.voterId()), ballot.weight()));
         writer = new PublicDataWriter(publicData, OperatedVote.START, election, trustees, weights);
         tally = EncryptedTally.empty(election);
-        vote.ballots.forEach((voterId, ballot) -> {
-            writer.ballot(encrypted.get(voterId));
-            tally =
-                    tally.plus(
-                            EncryptedTally.of(
-                                    EncryptedBallot.readChecked(encrypted.get(voterId)),
-                                    ballot.weight()));
-        });
+        vote.outsideUrn()
+                .forEach(ballot -> {
+                    UUID voterId = ballot.voterId();
+                    writer.ballot(encrypted.get(voterId));
+                    tally =
+                            tally.plus(
+                                    EncryptedTally.of(
+                                            EncryptedBallot.readChecked(encrypted.get(voterId)),
+                                            ballot.weight()));
+                });
         vote.append(
-                OperatedVote.record(VoteRecord.Kind.SECRET_TALLY)
+                new VoteRecord(VoteRecord.Kind.SECRET_TALLY, vote.id)
                         .with("tallyHash", writer.close(tally.text(election), tally.cast())));
         return this;
     }
@@ -147,12 +150,7 @@ final class OperatedElection {
                         .map(new DiscreteLog(tally.cast().weight())::of)
                         .toList();
         writer.result(election, totals);
-        vote.certify(
-                SecretSystem.of(vote.rules)
-                        .decide(
-                                secretVote.sums(totals, tally.cast()),
-                                vote.rules,
-                                vote.eligible()));
+        vote.certify(vote.decide(secretVote.sums(totals, tally.cast())));
         return this;
     }
 

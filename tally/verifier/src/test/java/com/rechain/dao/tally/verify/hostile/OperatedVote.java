@@ -6,23 +6,28 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.rechain.dao.tally.ballot.BallotCheck;
 import com.rechain.dao.tally.ballot.Count;
+import com.rechain.dao.tally.ballot.Sums;
 import com.rechain.dao.tally.ballot.Tally;
 import com.rechain.dao.tally.json.Sha256;
 import com.rechain.dao.tally.log.LogEntry;
 import com.rechain.dao.tally.log.MerkleTree;
+import com.rechain.dao.tally.meeting.Urn;
 import com.rechain.dao.tally.outcome.Decision;
 import com.rechain.dao.tally.outcome.Eligibility;
 import com.rechain.dao.tally.outcome.Eligible;
 import com.rechain.dao.tally.outcome.Ruling;
+import com.rechain.dao.tally.record.ArchiveFile;
 import com.rechain.dao.tally.record.ArchivePage;
 import com.rechain.dao.tally.record.BallotLabel;
 import com.rechain.dao.tally.record.CertifiedResult;
 import com.rechain.dao.tally.record.EligibleVoter;
+import com.rechain.dao.tally.record.MeetingRecords;
 import com.rechain.dao.tally.record.RecordedBallot;
 import com.rechain.dao.tally.record.VoteRecord;
 import com.rechain.dao.tally.rules.Rules;
 import com.rechain.dao.tally.rules.SystemName;
 import com.rechain.dao.tally.secret.group.Messages;
+import com.rechain.dao.tally.system.SecretSystem;
 import com.rechain.dao.tally.system.VotingSystem;
 import java.math.BigInteger;
 import java.time.Instant;
@@ -42,7 +47,7 @@ import java.util.stream.Stream;
  * A vote for or against, in the hands of an operator who can take each step honestly or not. Ada
  * has the weight 4, Bob has 2 and the 1 that Dan delegates, and Cem has 1.
  */
-final class OperatedVote {
+class OperatedVote {
     static final UUID ID = UUID.fromString("0198f6a2-7c00-7000-8000-5a17c3e9b001");
     static final UUID ADA = new UUID(0xa, 1);
     static final UUID BOB = new UUID(0xb, 1);
@@ -52,13 +57,17 @@ final class OperatedVote {
     static final Instant START = Instant.parse("2026-12-20T18:00:00Z");
     static final Instant END = Instant.parse("2026-12-24T18:00:00Z");
     static final List<String> CHOICES = List.of("For", "Against", "Abstain");
-    private static final String TITLE = "Plant <forty> trees?";
-    private static final String BODY = "Along the harbour & the \"old\" road.";
     private static final String FLOW =
             "{\"amount\":\"1\",\"ownerId\":\"%s\",\"path\":[{\"delegateId\":\"%s\"}]}";
 
     final SignedLog log;
-    final Rules rules;
+    Rules rules;
+    UUID id = ID;
+    String title = "Plant <forty> trees?";
+    String body = "Along the harbour & the \"old\" road.";
+    List<String> choices = CHOICES;
+    Instant start = START;
+    Instant scheduledEnd = END;
 
     /** The entries, the records and each voter's ballot that the archive shows. */
     final List<LogEntry> shown = new ArrayList<>();
@@ -128,7 +137,7 @@ final class OperatedVote {
     OperatedVote withdraw(int choice, Instant at) {
         withdrawn = List.of(choice);
         append(
-                record(VoteRecord.Kind.CANDIDATE_WITHDRAWN)
+                new VoteRecord(VoteRecord.Kind.CANDIDATE_WITHDRAWN, id)
                         .with("choice", choice)
                         .with("at", at)
                         .with("by", ADA));
@@ -137,16 +146,16 @@ final class OperatedVote {
 
     OperatedVote open() {
         VoteRecord published =
-                record(VoteRecord.Kind.PUBLISHED)
+                new VoteRecord(VoteRecord.Kind.PUBLISHED, id)
                         .with("spaceId", ADA)
-                        .with("title", TITLE)
-                        .with("bodyHash", Sha256.hex(BODY))
-                        .withAll("choices", CHOICES)
+                        .with("title", title)
+                        .with("bodyHash", Sha256.hex(body))
+                        .withAll("choices", choices)
                         .with("rulesHash", rules.hash())
-                        .with("startsAt", START)
-                        .with("endsAt", END);
+                        .with("startsAt", start)
+                        .with("endsAt", scheduledEnd);
         VoteRecord frozen =
-                record(VoteRecord.Kind.ELECTORATE)
+                new VoteRecord(VoteRecord.Kind.ELECTORATE, id)
                         .with("merkleRoot", electorateRoot())
                         .with("weightDecimals", 0)
                         .with("weightUnit", null);
@@ -161,7 +170,7 @@ final class OperatedVote {
     OperatedVote admit(UUID inviteeId, UUID voterId) {
         weights.put(voterId, weights.get(inviteeId));
         VoteRecord admitted =
-                record(VoteRecord.Kind.INVITEE_ADMITTED)
+                new VoteRecord(VoteRecord.Kind.INVITEE_ADMITTED, id)
                         .with("inviteeId", inviteeId)
                         .with("voterId", voterId);
         append(isReaddressed ? admitted.with("readdressed", true) : admitted);
@@ -182,7 +191,7 @@ final class OperatedVote {
 
     RecordedBallot ballot(UUID voterId, String choice, int revision) {
         return new RecordedBallot(
-                ID,
+                id,
                 voterId,
                 revision,
                 choice,
@@ -201,24 +210,48 @@ final class OperatedVote {
     }
 
     void label(UUID voterId, int revision, String hash) {
-        appendText(new BallotLabel(ID, voterId, revision, salt(), hash).canonical());
+        appendText(new BallotLabel(id, voterId, revision, salt(), hash).canonical());
     }
 
     /** Counts the ballots that the archive shows. */
     OperatedVote certify() {
         VotingSystem system = VotingSystem.of(rules.system());
-        Tally tally = system.emptyTally(CHOICES.size());
-        ballots.values()
+        Tally tally = system.emptyTally(choices.size());
+        outsideUrn()
                 .forEach(ballot ->
                         tally.add(
                                 ((BallotCheck.Valid)
                                                 system.check(
                                                         Messages.parse(ballot.choice()),
-                                                        CHOICES.size(),
+                                                        choices.size(),
                                                         rules))
                                         .choice(),
-                                Count.ofOne(ballot.weight())));
-        return certify(system.decide(tally, CHOICES.size(), rules, eligible()));
+                                Count.ofOne(weightOf(ballot))));
+        return certify(decide(tally));
+    }
+
+    Decision decide(Tally tally) {
+        return VotingSystem.of(rules.system()).decide(tally, choices.size(), rules, eligible());
+    }
+
+    Decision decide(Sums decrypted) {
+        return SecretSystem.of(rules).decide(decrypted, rules, eligible());
+    }
+
+    List<RecordedBallot> outsideUrn() {
+        return ballots.values().stream()
+                .filter(ballot -> !ballot.choice().contains(Urn.FIELD))
+                .toList();
+    }
+
+    BigInteger weightOf(RecordedBallot ballot) {
+        return ballot.weight();
+    }
+
+    OperatedVote moveEnd(Instant at, Instant to) {
+        end = to;
+        append(MeetingRecords.endMoved(id, to, ADA, at));
+        return this;
     }
 
     OperatedVote certify(Decision decision) {
@@ -227,7 +260,7 @@ final class OperatedVote {
 
     OperatedVote certify(Ruling ruling) {
         result = frame().document(eligible(), electorateRoot(), ruling);
-        append(record(VoteRecord.Kind.RESULT).with("resultHash", Sha256.hex(result)));
+        append(new VoteRecord(VoteRecord.Kind.RESULT, id).with("resultHash", Sha256.hex(result)));
         return this;
     }
 
@@ -265,7 +298,7 @@ final class OperatedVote {
     }
 
     void append(String hash) {
-        log.entries.add(new LogEntry(ID, hash));
+        log.entries.add(new LogEntry(id, hash));
         shown.add(log.entries.getLast());
     }
 
@@ -277,9 +310,9 @@ final class OperatedVote {
 
     ObjectNode proposal() {
         ObjectNode proposal =
-                Messages.object().put("id", ID.toString()).put("title", TITLE).put("body", BODY);
-        CHOICES.forEach(proposal.putArray("choices")::add);
-        return proposal.put("endsAt", END.toString()).set("rules", rules.toJson());
+                Messages.object().put("id", id.toString()).put("title", title).put("body", body);
+        choices.forEach(proposal.putArray("choices")::add);
+        return proposal.put("endsAt", scheduledEnd.toString()).set("rules", rules.toJson());
     }
 
     /** The files of its archive. Before the result, that is the archive for trustees. */
@@ -290,7 +323,7 @@ final class OperatedVote {
         files.put(
                 "vote.json",
                 proposal()
-                        .put("format", 1)
+                        .put("format", rules.chairEnds() ? ArchiveFile.MEETING_FORMAT : 1)
                         .put("outcome", parsed.path("outcome").asText("TALLYING"))
                         .without(List.of("id", "endsAt"))
                         .toString());
@@ -307,10 +340,10 @@ final class OperatedVote {
                                                 .formatted(
                                                         ballot.voterId(),
                                                         ballot.choice(),
-                                                        ballot.weight(),
+                                                        weightOf(ballot),
                                                         ballot.receipt(ballot.hash())))));
         if (result != null) {
-            files.put("README.html", ArchivePage.of(TITLE, BODY, parsed, 0));
+            files.put("README.html", ArchivePage.of(title, body, parsed, 0));
         }
         return files;
     }
@@ -320,7 +353,7 @@ final class OperatedVote {
     }
 
     private CertifiedResult frame() {
-        return new CertifiedResult(ID, ADA, CHOICES, rules, START, end, END);
+        return new CertifiedResult(id, ADA, choices, rules, start, end, scheduledEnd);
     }
 
     private String salt() {

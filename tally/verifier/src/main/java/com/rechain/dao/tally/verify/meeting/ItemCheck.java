@@ -1,0 +1,170 @@
+package com.rechain.dao.tally.verify.meeting;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.rechain.dao.tally.json.Sha256;
+import com.rechain.dao.tally.meeting.TextHash;
+import com.rechain.dao.tally.outcome.Verdict;
+import com.rechain.dao.tally.rules.ApprovalRule;
+import com.rechain.dao.tally.rules.QuorumBase;
+import com.rechain.dao.tally.rules.Rules;
+import com.rechain.dao.tally.rules.SystemName;
+import com.rechain.dao.tally.rules.TieRule;
+import com.rechain.dao.tally.verify.check.Fields;
+import com.rechain.dao.tally.verify.check.Findings;
+import com.rechain.dao.tally.verify.check.ShownVote;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Follows the text and the rules of one item from the notice through its amendments to its votes.
+ */
+final class ItemCheck {
+
+    /** The item as the notice has it; missing for one that was added in the meeting. */
+    private final JsonNode noticed;
+
+    private final Findings findings;
+    private final Map<UUID, ShownVote> decided = new HashMap<>();
+    private final List<Rules> ofAmendments = new ArrayList<>();
+    private final Set<String> questions = new HashSet<>();
+    private @Nullable String textHash;
+    private @Nullable String rulesHash;
+    private @Nullable Accepted accepted;
+
+    /** An amendment that has won its vote, and must be the item's next step. */
+    private record Accepted(UUID voteId, String newHash) {}
+
+    ItemCheck(JsonNode noticed, Findings findings) {
+        this.noticed = noticed;
+        this.findings = findings;
+        if (!noticed.isMissingNode()) {
+            textHash = noticed.path("textHash").asText();
+            rulesHash = noticed.path("rulesHash").asText();
+        }
+    }
+
+    /** Takes a vote that has a result. */
+    void voted(JsonNode opened, ShownVote vote) {
+        requireNoneAccepted();
+        if (noticed.isMissingNode()) {
+            findings.note("This item was not in the notice.");
+            findings.caveat("An item was not in the notice.");
+        } else if (!noticed.path("title").asText().equals(vote.title())) {
+            findings.note("The notice has this item as: %s", noticed.path("title").asText());
+        }
+        String question =
+                opened.has("baseHash")
+                        ? amendment(opened, vote)
+                        : opened.has("secondRoundOf") ? secondRound(opened, vote) : motion(vote);
+        if (!questions.add(question)) {
+            findings.note("This vote repeats an earlier one.");
+            findings.caveat("A vote was repeated.");
+        }
+    }
+
+    void amended(JsonNode record, Officers officers) {
+        String newHash = Fields.text(record, "newHash");
+        requireText(Fields.text(record, "oldHash"));
+        findings.require(decided.isEmpty(), "An item was amended after its vote.");
+        if (record.hasNonNull("voteId")) {
+            findings.require(
+                    new Accepted(Fields.id(record, "voteId"), newHash).equals(accepted),
+                    "An item was amended to a text that no vote has accepted.");
+            accepted = null;
+        } else {
+            requireNoneAccepted();
+            findings.require(
+                    officers.isByChair(record),
+                    "An item was amended by neither a vote nor a chair.");
+            findings.note(
+                    "The chair has amended an item without a vote: %s",
+                    noticed.path("title").asText("one that was added"));
+            findings.caveat("The chair has amended an item without a vote.");
+        }
+        textHash = newHash;
+    }
+
+    void finish() {
+        requireNoneAccepted();
+        if (decided.isEmpty() && noticed.hasNonNull("textHash")) {
+            findings.note(
+                    "This item of the notice was not decided: %s", noticed.path("title").asText());
+            findings.caveat("An item of the notice was not decided.");
+        }
+    }
+
+    private String motion(ShownVote vote) {
+        Rules rules = vote.rules();
+        requireText(hash(vote, vote.frame().choices()));
+        findings.require(
+                rulesHash == null || rulesHash.equals(rules.hash()),
+                "The rules are not those that were announced.");
+        rulesHash = rules.hash();
+        findings.require(
+                ofAmendments.stream()
+                        .allMatch(amendment ->
+                                (amendment.quorum().equals(rules.quorum())
+                                                || rules.quorum().base() == QuorumBase.AGAINST)
+                                        && amendment.oneMemberOneVote() == rules.oneMemberOneVote()
+                                        && amendment.delegation().equals(rules.delegation())),
+                "An amendment was decided without the quorum, the weights or the proxies of its item.");
+        decided.put(vote.id(), vote);
+        return "motion";
+    }
+
+    private String amendment(JsonNode opened, ShownVote vote) {
+        Rules rules = vote.rules();
+        String newHash = hash(vote, Fields.texts(opened, "newChoices"));
+        requireText(Fields.text(opened, "baseHash"));
+        findings.note(
+                "This is the vote on an amendment, whose options are %s.",
+                Fields.texts(opened, "newChoices"));
+        findings.require(
+                rules.system() == SystemName.BASIC
+                        && vote.frame().choices().equals(List.of("For", "Against", "Abstain"))
+                        && ApprovalRule.SIMPLE_MAJORITY.equals(rules.approval())
+                        && rules.ties() == TieRule.DEFEAT
+                        && rules.minimumApproval() == null
+                        && rules.provisions().veto() == null,
+                "An amendment was not decided by simple majority.");
+        ofAmendments.add(rules);
+        accepted =
+                vote.outcome().equals(Verdict.SUCCEEDED.name())
+                        ? new Accepted(vote.id(), newHash)
+                        : null;
+        return newHash;
+    }
+
+    private String secondRound(JsonNode opened, ShownVote vote) {
+        UUID firstId = Fields.id(opened, "secondRoundOf");
+        ShownVote first = decided.get(firstId);
+        findings.note("This is the second round of %s.", firstId);
+        findings.require(
+                first != null && SecondRoundCheck.follows(first, vote),
+                "The second round does not follow from the first.");
+        decided.put(vote.id(), vote);
+        return firstId.toString();
+    }
+
+    private void requireText(String hash) {
+        findings.require(
+                textHash == null || textHash.equals(hash),
+                "The text is not that of the notice with its amendments.");
+        textHash = hash;
+    }
+
+    private void requireNoneAccepted() {
+        findings.require(accepted == null, "An amendment was accepted, and not applied.");
+        accepted = null;
+    }
+
+    private static String hash(ShownVote vote, List<String> choices) {
+        return TextHash.of(vote.title(), Sha256.hex(vote.body()), choices);
+    }
+}

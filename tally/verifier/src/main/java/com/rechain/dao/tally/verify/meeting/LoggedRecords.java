@@ -1,0 +1,59 @@
+package com.rechain.dao.tally.verify.meeting;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.rechain.dao.tally.json.Sha256;
+import com.rechain.dao.tally.record.ArchiveFile;
+import com.rechain.dao.tally.record.VoteRecord.Kind;
+import com.rechain.dao.tally.verify.check.Archive;
+import com.rechain.dao.tally.verify.check.Fields;
+import com.rechain.dao.tally.verify.check.Findings;
+import com.rechain.dao.tally.verify.check.VoteEntries;
+import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.UUID;
+import java.util.stream.IntStream;
+
+/** The records of a meeting or of a canceled vote, in the order of the log. */
+record LoggedRecords(List<JsonNode> all) {
+
+    /** Checks that the records, and the ballots behind their labels, are all entries of this id. */
+    static LoggedRecords check(Archive archive, UUID id, VoteEntries entries, Findings findings) {
+        SortedMap<Integer, JsonNode> records = new TreeMap<>();
+        archive.eachLine(
+                ArchiveFile.RECORDS,
+                line -> {
+                    JsonNode fields = Fields.json(line);
+                    int number = entries.explain(Sha256.hex(line)).orElse(-1);
+                    if (findings.require(
+                            number >= 0 && Fields.id(fields, "proposalId").equals(id),
+                            "A record %s is not in the log: it was changed or added.",
+                            Fields.text(fields, "kind"))) {
+                        records.put(number, fields);
+                        if (is(fields, Kind.BALLOT)
+                                && entries.numberOf(Fields.text(fields, "ballotHash"))
+                                        == number + 1) {
+                            entries.explain(number + 1);
+                        }
+                    }
+                });
+        findings.require(
+                IntStream.range(0, entries.count()).allMatch(entries::isExplained),
+                "The log has entries of %s that the archive does not explain.",
+                id);
+        return new LoggedRecords(List.copyOf(records.values()));
+    }
+
+    static boolean is(JsonNode record, Kind kind) {
+        return record.path("kind").asText().equals(kind.name());
+    }
+
+    List<JsonNode> of(Kind kind) {
+        return all.stream().filter(record -> is(record, kind)).toList();
+    }
+
+    /** Whether the first record is of this kind, and no other is. */
+    boolean beginWith(Kind kind) {
+        return of(kind).size() == 1 && is(all.getFirst(), kind);
+    }
+}

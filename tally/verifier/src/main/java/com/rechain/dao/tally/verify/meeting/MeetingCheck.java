@@ -1,0 +1,231 @@
+package com.rechain.dao.tally.verify.meeting;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.MissingNode;
+import com.rechain.dao.tally.json.Sha256;
+import com.rechain.dao.tally.note.Checkpoint;
+import com.rechain.dao.tally.record.ArchiveFile;
+import com.rechain.dao.tally.record.VoteRecord.Kind;
+import com.rechain.dao.tally.rules.Rules;
+import com.rechain.dao.tally.verify.check.Archive;
+import com.rechain.dao.tally.verify.check.Fields;
+import com.rechain.dao.tally.verify.check.Findings;
+import com.rechain.dao.tally.verify.check.RecordCheck.Logged;
+import com.rechain.dao.tally.verify.check.ShownVote;
+import com.rechain.dao.tally.verify.check.VoteEntries;
+import java.time.Instant;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.UUID;
+
+/** Checks the archive of a meeting: its records, and each vote that the log says was opened. */
+public final class MeetingCheck {
+
+    private static final List<Kind> KINDS =
+            List.of(Kind.NOTICE, Kind.OFFICERS, Kind.OPENED, Kind.AMENDED, Kind.MINUTES);
+
+    private final Archive archive;
+    private final UUID meetingId;
+    private final Checkpoint checkpoint;
+    private final VoteChecks votes;
+    private final Findings findings;
+    private final Map<UUID, VoteEntries> entries = new LinkedHashMap<>();
+    private final Map<UUID, ItemCheck> items = new LinkedHashMap<>();
+
+    /** Runs all checks of one vote's archive. */
+    public interface VoteChecks {
+        /** Empty if the vote belongs to no meeting. */
+        Optional<MeetingVote> run(Archive archive, ShownVote vote, VoteEntries entries);
+    }
+
+    public MeetingCheck(
+            Archive archive,
+            UUID meetingId,
+            Checkpoint checkpoint,
+            VoteChecks votes,
+            Findings findings) {
+        this.archive = archive;
+        this.meetingId = meetingId;
+        this.checkpoint = checkpoint;
+        this.votes = votes;
+        this.findings = findings;
+    }
+
+    public static UUID idOf(Archive archive) {
+        return archive.read(
+                ArchiveFile.MEETING,
+                text -> {
+                    JsonNode meeting = Fields.json(text);
+                    if (meeting.path("format").asInt() != ArchiveFile.MEETING_FORMAT) {
+                        throw new IllegalArgumentException(
+                                "its format needs another version of this program");
+                    }
+                    return Fields.id(meeting, "meetingId");
+                });
+    }
+
+    /** Returns the entries of the meeting and of each vote, by their ids. */
+    public Map<UUID, VoteEntries> run() {
+        LoggedRecords records =
+                LoggedRecords.check(archive, meetingId, entriesOf(archive, meetingId), findings);
+        boolean isWhole =
+                records.beginWith(Kind.NOTICE)
+                        && records.of(Kind.MINUTES).equals(List.of(records.all().getLast()))
+                        && KINDS.stream().mapToInt(kind -> records.of(kind).size()).sum()
+                                == records.all().size();
+        if (findings.require(
+                isWhole,
+                "The records are not those of a meeting from one notice to its minutes.")) {
+            requireSealed(ArchiveFile.JOURNAL, records.all().getLast().path("journalHash"));
+            requireSealed(ArchiveFile.NOTES, records.all().getLast().path("notesHash"));
+            follow(records);
+            findings.require(
+                    entries.keySet().containsAll(archive.votes()),
+                    "The archive has a vote that the meeting has not opened.");
+        }
+        return entries;
+    }
+
+    private void follow(LoggedRecords records) {
+        JsonNode notice = records.all().getFirst();
+        findings.note(
+                "%s (%s), with the notice of %s",
+                Fields.text(notice, "title"), meetingId, Fields.instant(notice, "at"));
+        for (JsonNode item : notice.path("items")) {
+            findings.require(
+                    items.put(Fields.id(item, "itemId"), new ItemCheck(item, findings)) == null,
+                    "The notice has an item twice.");
+        }
+        Officers officers = Officers.of(records, findings);
+        JournalCheck journal = new JournalCheck(archive, Fields.text(notice, "form"), findings);
+        journal.checkLines(officers);
+        for (JsonNode record : records.all()) {
+            if (LoggedRecords.is(record, Kind.AMENDED)) {
+                itemOf(record).amended(record, officers);
+            } else if (LoggedRecords.is(record, Kind.OPENED)) {
+                open(Fields.id(record, "voteId"))
+                        .ifPresent(vote -> {
+                            itemOf(record).voted(record, vote.shown());
+                            checkTerms(vote, notice);
+                            if (journal.isPostal()) {
+                                checkPostalEnd(vote, notice);
+                            }
+                            officers.check(vote, findings);
+                            journal.check(vote);
+                        });
+            }
+        }
+        items.values().forEach(ItemCheck::finish);
+    }
+
+    /** Empty for a vote that was canceled, or cannot be compared with the meeting. */
+    private Optional<MeetingVote> open(UUID voteId) {
+        boolean isThere =
+                findings.require(
+                                !entries.containsKey(voteId),
+                                "The vote %s was opened twice.",
+                                voteId)
+                        && findings.require(
+                                archive.votes().contains(voteId),
+                                "The vote %s was opened, and the archive leaves it out.",
+                                voteId);
+        return isThere ? archive.inVote(voteId, nested -> check(nested, voteId)) : Optional.empty();
+    }
+
+    private Optional<MeetingVote> check(Archive nested, UUID voteId) {
+        if (!nested.has(ArchiveFile.VOTE)) {
+            checkCanceled(nested, voteId);
+            return Optional.empty();
+        }
+        ShownVote shown = ShownVote.read(nested);
+        findings.note("Vote: %s (%s)", shown.title(), voteId);
+        Optional<MeetingVote> vote =
+                votes.run(nested, shown, entriesOf(nested, voteId))
+                        .filter(found ->
+                                found.records()
+                                        .field(Kind.PUBLISHED, "meetingId")
+                                        .asText()
+                                        .equals(meetingId.toString()));
+        findings.require(
+                vote.isPresent() && shown.id().equals(voteId) && shown.hasResult(),
+                "This is no decided vote of this meeting.");
+        return vote;
+    }
+
+    private void checkCanceled(Archive nested, UUID voteId) {
+        LoggedRecords records =
+                LoggedRecords.check(nested, voteId, entriesOf(nested, voteId), findings);
+        if (findings.require(
+                records.beginWith(Kind.PUBLISHED)
+                        && !records.of(Kind.CANCELED).isEmpty()
+                        && records.of(Kind.RESULT).isEmpty()
+                        && !nested.has(ArchiveFile.RESULT)
+                        && !nested.has(ArchiveFile.PAGE),
+                "The vote %s is shown as canceled, and the log says otherwise.",
+                voteId)) {
+            findings.note(
+                    "Vote: %s (%s) was canceled after %,d ballots.",
+                    records.all().getFirst().path("title").asText(),
+                    voteId,
+                    records.of(Kind.BALLOT).size());
+            findings.caveat("A vote was canceled.");
+        }
+    }
+
+    /**
+     * Items that were added, and amendments, have no rules in the notice, but are bound by its
+     * terms.
+     */
+    private void checkTerms(MeetingVote vote, JsonNode notice) {
+        Rules rules = vote.shown().rules();
+        findings.require(
+                vote.shown().frame().spaceId().equals(Fields.id(notice, "spaceId"))
+                        && vote.start()
+                                .plus(JournalCheck.CLOCK_ERROR)
+                                .isAfter(Fields.instant(notice, "at"))
+                        && (!rules.allowsPaper() || notice.path("paper").asText().equals("true"))
+                        && (rules.delegation().depth() == 0
+                                || Objects.equals(
+                                        rules.toJson().at("/delegation/mostOwners").textValue(),
+                                        notice.path("proxyLimit").textValue())),
+                "The vote does not keep to the notice in its space, its time, paper or the limit of proxies.");
+        if (notice.hasNonNull("startsAt")
+                && vote.start().isBefore(Fields.instant(notice, "startsAt"))) {
+            findings.note("The vote began at %s, before the time in the notice.", vote.start());
+            findings.caveat("A vote was held before the time in the notice.");
+        }
+    }
+
+    private void checkPostalEnd(MeetingVote vote, JsonNode notice) {
+        Instant end = vote.shown().frame().scheduledEndsAt();
+        for (Logged move : vote.records().all(Kind.END_MOVED)) {
+            Instant next = Fields.instant(move.fields(), "endsAt");
+            findings.require(!next.isBefore(end), "A postal vote was cut short.");
+            end = next;
+        }
+        findings.require(
+                !notice.hasNonNull("endsAt") || !end.isBefore(Fields.instant(notice, "endsAt")),
+                "A postal vote has ended before the time in the notice.");
+    }
+
+    private void requireSealed(ArchiveFile file, JsonNode hash) {
+        findings.require(
+                archive.read(file, Sha256::hex).equals(hash.asText()),
+                "%s is not the one that the minutes have in the log.",
+                file.path());
+    }
+
+    private VoteEntries entriesOf(Archive source, UUID id) {
+        return entries.computeIfAbsent(
+                id, _ -> VoteEntries.check(source, id, checkpoint, findings));
+    }
+
+    private ItemCheck itemOf(JsonNode record) {
+        return items.computeIfAbsent(
+                Fields.id(record, "itemId"),
+                _ -> new ItemCheck(MissingNode.getInstance(), findings));
+    }
+}

@@ -1,0 +1,58 @@
+package com.rechain.dao.tally.verify.meeting;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.rechain.dao.tally.rules.Rules;
+import com.rechain.dao.tally.rules.SystemName;
+import com.rechain.dao.tally.rules.TieRule;
+import com.rechain.dao.tally.verify.check.Fields;
+import com.rechain.dao.tally.verify.check.ShownVote;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** Checks that a second round asks what the first has left open, under the same rules. */
+final class SecondRoundCheck {
+
+    private SecondRoundCheck() {}
+
+    static boolean follows(ShownVote first, ShownVote second) {
+        JsonNode result = Fields.json(first.document());
+        Rules rules = first.rules();
+        boolean lacksMajority = result.path("election").has("secondRound");
+        boolean isTie = rules.ties() == TieRule.RUNOFF && !result.path("tied").isEmpty();
+        return (lacksMajority || isTie)
+                && second.title().equals(first.title())
+                && second.body().equals(first.body())
+                && second.frame()
+                        .choices()
+                        .equals(
+                                choices(
+                                        first,
+                                        result.at(
+                                                lacksMajority ? "/election/secondRound" : "/tied")))
+                && second.rules().seats() == rules.seats() - result.path("winners").size()
+                && kept(second.rules(), lacksMajority).equals(kept(rules, lacksMajority));
+    }
+
+    private static List<String> choices(ShownVote first, JsonNode standing) {
+        List<String> all = first.frame().choices();
+        Stream<Integer> none =
+                Stream.ofNullable(first.rules().provisions().defaultOption())
+                        .map(option -> option.among(all.size()));
+        return first.rules().system() == SystemName.BASIC
+                ? all
+                : Stream.concat(standing.valueStream().map(JsonNode::asInt), none)
+                        .map(option -> all.get(Math.clamp(option, 1, all.size()) - 1))
+                        .toList();
+    }
+
+    private static JsonNode kept(Rules rules, boolean lacksMajority) {
+        ObjectNode json =
+                rules.toJson().put("defaultOption", rules.provisions().defaultOption() != null);
+        if (rules.ties() == TieRule.RUNOFF) {
+            json.put("ties", TieRule.STATUS_QUO.code());
+        }
+        json.withObjectProperty("method").remove(List.of("seats", "mostApprovals", "secondRound"));
+        return lacksMajority ? json.remove(List.of("approval", "minimumApproval")) : json;
+    }
+}
