@@ -63,7 +63,8 @@ async function checkWording({ title, body, choices, rules, endsAt }: WordedVote,
   );
   const latestEnd = Date.parse(record.endsAt) + Number(rules.ending?.extensionSeconds ?? 0) * 1000;
   ensure(
-    record.rulesHash === (await sha256Hex(canonicalJson(rules))) && Date.parse(endsAt) <= latestEnd,
+    record.rulesHash === (await sha256Hex(canonicalJson(rules))) &&
+      (rules.ending?.chair === true || Date.parse(endsAt) <= latestEnd),
     "the log has other rules or an earlier end",
   );
 }

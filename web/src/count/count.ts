@@ -21,6 +21,7 @@ import { compareVictories, copelandScores, pairwiseMatrix, strengthOf, strongest
 import { approvalScores, bordaScores, pointScores, quadraticScores, weightedScores } from "./systems/scores";
 import { StvCount } from "./systems/stv";
 import type { Draw } from "./tie-breaker";
+import { withUrnAdded } from "./urn";
 
 /** The part of a certified result that follows from the ballots and the rules. */
 export type CountResult = Omit<
@@ -32,18 +33,17 @@ const noDraw: Draw = () => {
   throw new Error("These rules draw lots: pass what draws them");
 };
 
-export function countVote(vote: CountInput, draw: Draw = noDraw): CountResult {
+export function countVote(input: CountInput, draw: Draw = noDraw): CountResult {
   // Ballots with no weight left do not count.
-  const groups = vote.groups.filter(({ weight }) => weight > 0n);
+  const groups = input.groups.filter(({ weight }) => weight > 0n);
+  const vote = withUrnAdded({ ...input, groups });
   const cast: CastTotals = vote.sealed ??
     vote.sums?.cast ?? {
       weight: groups.reduce((all, group) => all + weightOf(group), 0n),
       ballots: groups.reduce((all, { ballots }) => all + ballots, 0n),
     };
   const { scores, ...rest } =
-    vote.sealed && cast.ballots > 0n
-      ? { ...decideSealed(vote, cast), scores: [] }
-      : decide({ ...vote, groups }, cast, draw);
+    vote.sealed && cast.ballots > 0n ? { ...decideSealed(vote, cast), scores: [] } : decide(vote, cast, draw);
   return {
     system: vote.system,
     eligible: eligibleOf(vote),
@@ -55,11 +55,12 @@ export function countVote(vote: CountInput, draw: Draw = noDraw): CountResult {
 
 /** A result names the represented voters exactly if its quorum counts them. */
 function eligibleOf({ rules, eligible }: CountInput): ResultDocument["eligible"] {
-  const { weight, voters, represented = "0", proxyBallots = "0", withdrawn = [] } = eligible;
+  const { weight, voters, represented = "0", proxyBallots = "0", withdrawn = [], present } = eligible;
   return {
     weight,
     voters,
     ...(rules.quorum?.base === "PRESENT_OR_REPRESENTED" && { represented }),
+    ...(present && { present }),
     ...(proxyBallots !== "0" && { proxyBallots }),
     ...(withdrawn.length > 0 && { withdrawn: [...withdrawn].sort((one, other) => one - other) }),
   };

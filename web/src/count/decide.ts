@@ -28,7 +28,7 @@ function drawLots({ rules }: CountInput, tiedOptions: readonly number[], places:
 
 /** For or against, perhaps with a veto. */
 export function decideBasic(vote: CountInput, scores: readonly Ratio[], cast: CastTotals, draw: Draw): Decision {
-  const measures = measuresOfBasic(scores, cast);
+  const measures = measuresOfBasic(scores, cast, vote.sums?.blank);
   const { inFavour, against } = measures;
   const checks = checkThresholds(vote, measures);
   const isTied = inFavour.numerator > 0n && inFavour.equals(against);
@@ -137,9 +137,9 @@ export function leadersOf(scores: readonly Ratio[]): number[] {
   return best.numerator === 0n ? [] : scores.flatMap((score, i) => (score.equals(best) ? [i + 1] : []));
 }
 
-function measuresOfBasic(scores: readonly Ratio[], cast: CastTotals): Measures {
+function measuresOfBasic(scores: readonly Ratio[], cast: CastTotals, blank = 0n): Measures {
   const [inFavour, against, abstaining, vetoing] = [0, 1, 2, 3].map((i) => scores[i] ?? Ratio.ZERO) as Four;
-  return { inFavour, against: against.plus(vetoing), abstaining, vetoing, ...cast };
+  return { inFavour, against: against.plus(vetoing), abstaining: abstaining.plus(Ratio.of(blank)), vetoing, ...cast };
 }
 type Four = [Ratio, Ratio, Ratio, Ratio];
 

@@ -34,6 +34,8 @@ export interface CountInput {
   sums?: Sums | null;
   /** The turnout of a secret vote whose totals stay encrypted. */
   sealed?: Sums["cast"] | null;
+  /** The totals of tellers, whose ballots are in none of the above. */
+  urn?: Sums | null;
 }
 
 export function weightOf({ weight, ballots }: BallotGroup): bigint {
@@ -44,6 +46,9 @@ export function weightOf({ weight, ballots }: BallotGroup): bigint {
 export function isEncrypted(choice: Choice | null): choice is Schemas["EncryptedChoice"] {
   return typeof (choice as Schemas["EncryptedChoice"] | null)?.encrypted === "string";
 }
+
+/** Whether this stands for the choice of a ballot in an urn. */
+export const isPaper = (choice: unknown): boolean => typeof (choice as { paper?: unknown } | null)?.paper === "string";
 
 /** Whether a vote fills seats by approval. */
 export const isElection = (system: string | undefined, { method }: Rules): boolean =>

@@ -1,10 +1,12 @@
 // Decides a secret vote from its turnout, if its totals must stay encrypted.
+
 import type { CastTotals, Decision } from "./decide";
 import type { CountInput, ResultDocument } from "./model";
 import { Ratio } from "./ratio";
 import { checkQuorum } from "./thresholds";
+import { addCast } from "./urn";
 
-type Vote = Pick<CountInput, "rules" | "eligible">;
+type Vote = Pick<CountInput, "rules" | "eligible" | "urn">;
 
 /** The choices are unknown, so all weight counts for whatever the quorum measures. */
 function quorumOf(vote: Vote, cast: CastTotals) {
@@ -19,8 +21,9 @@ function quorumOf(vote: Vote, cast: CastTotals) {
   return { quorum, isMissed: !quorum.holds && quorum.base !== "AGAINST" && !vote.rules.survey };
 }
 
+/** The totals of an urn are public and hide no encrypted ballot, so it counts only for the quorum. */
 export function staysSealed(vote: Vote, cast: CastTotals): boolean {
-  return cast.ballots < BigInt(vote.rules.leastBallots ?? 1) || quorumOf(vote, cast).isMissed;
+  return cast.ballots < BigInt(vote.rules.leastBallots ?? 1) || quorumOf(vote, addCast(cast, vote.urn?.cast)).isMissed;
 }
 
 export function decideSealed(vote: CountInput, cast: CastTotals): Decision & Pick<ResultDocument, "sealed"> {

@@ -62,8 +62,10 @@ export function checkQuorum(
     AGAINST: against,
     TURNOUT: Ratio.of(present),
     PRESENT_OR_REPRESENTED: Ratio.of(present + BigInt(eligible.represented ?? 0)),
+    PRESENT: Ratio.of(BigInt(eligible.present?.voters ?? present + BigInt(eligible.represented ?? 0))),
+    PRESENT_WEIGHT: Ratio.of(BigInt(eligible.present?.weight ?? weight)),
   }[rule.base];
-  const countsPeople = rule.base === "TURNOUT" || rule.base === "PRESENT_OR_REPRESENTED";
+  const countsPeople = rule.base === "TURNOUT" || rule.base === "PRESENT_OR_REPRESENTED" || rule.base === "PRESENT";
   return checkThreshold(rule.base, measured, BigInt(countsPeople ? eligible.voters : eligible.weight), rule);
 }
 
@@ -72,7 +74,12 @@ export function checkThresholds(vote: CountInput, measures: Measures): Threshold
   const { approval, minimumApproval, veto }: Rules = vote.rules;
   const all = BigInt(vote.eligible.weight);
   const { inFavour, against, vetoing, weight } = measures;
-  const wholes = { CAST: weight, ELIGIBLE: all, FOR_AGAINST: inFavour.plus(against).numerator };
+  const wholes = {
+    CAST: weight,
+    ELIGIBLE: all,
+    FOR_AGAINST: inFavour.plus(against).numerator,
+    PRESENT_WEIGHT: BigInt(vote.eligible.present?.weight ?? weight),
+  };
   return {
     quorum: checkQuorum(vote, measures),
     ...(approval && { approval: checkThreshold(approval.base, inFavour, wholes[approval.base], approval) }),

@@ -11,6 +11,8 @@ import type { TrusteeKeys } from "./trustee-code";
 const CLOCK_ERROR = 60_000;
 /** The 14 days in which trustees open a result, and one for a wrong clock. */
 const OPEN_WITHIN = 15 * 86_400_000;
+/** The time that a vote can wait for its sheet before that. */
+const PAPER_WITHIN = 14 * 86_400_000;
 
 /** Each has a text `refused.<name>`. */
 export type Refusal = "checks" | "log" | "group" | "time" | "few" | "twice";
@@ -51,7 +53,7 @@ export async function checkOpening(
     return { refusal: "group" };
   }
   const since = Date.now() - Date.parse(result.endsAt);
-  if (!(since > -CLOCK_ERROR && since < OPEN_WITHIN)) {
+  if (!(since > -CLOCK_ERROR && since < OPEN_WITHIN + (vote.rules.paper ? PAPER_WITHIN : 0))) {
     return { refusal: "time" };
   }
   if (isSealed || memory.hasOpenedOther(vote.id, tallyHash)) {

@@ -4,6 +4,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { pathToFileURL } from "node:url";
 import { expect, it } from "vitest";
+import { MEETING_ARCHIVE, readCase } from "../unit/verify/stand-in";
 import { expectAccessible, journey } from "./harness";
 
 const { open, mock } = journey();
@@ -101,6 +102,28 @@ it("checks an archive from the disk without an account, and also offline with th
   await press(page, "Compare the key");
   await page.getByText("Verified: the platform has signed this vote").waitFor();
   await page.getByText("This is the key that has signed the archive.").waitFor();
+});
+
+it("checks the archive of a meeting, and says what rests on the tellers", async () => {
+  const page = await open("/verify");
+  const pick = async (name) => {
+    const { key, answers } = await readCase(name);
+    await page
+      .getByLabel("The archive of the vote")
+      .setInputFiles({ name: `${name}.zip`, mimeType: "application/zip", buffer: answers[MEETING_ARCHIVE] });
+    return key;
+  };
+
+  await page.getByLabel("Fingerprint of the platform’s key").fill(await pick("meeting-honest"));
+  await press(page, "Compare the key");
+  await page.getByText("Verified: all results follow").waitFor();
+  await page.getByText("Votes that rest on the tellers’ word: 5 of 16.").waitFor();
+  await page.getByText("Not in the notice.").waitFor();
+  await expectAccessible(page);
+
+  await page.reload();
+  await pick("meeting-fee-of-55");
+  await page.getByText("A text or a rule is not that of the notice").waitFor();
 });
 
 it("lists who could vote below the result", async () => {

@@ -1,8 +1,10 @@
-// Reads the files of a vote's archive: as it was downloaded, unpacked, or packed again. See docs/formats/archive.md.
+// Reads the files of an archive: as it was downloaded, unpacked, or packed again. See docs/formats/archive.md.
 import { baseName, listZip, type PackedFile } from "./zip";
 
 const NAMES =
   /^((vote|result)\.json|(keys|checkpoint|consistency|entries|inclusion|credentials)\.txt|(records|electorate|flows|ballots|replaced)\.jsonl|election\.bel|readme\.html)$/;
+const NAMES_OF_MEETING =
+  /^((meeting|notes)\.json|(keys|checkpoint|consistency|entries|inclusion)\.txt|(records|journal)\.jsonl|[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}\.zip)$/;
 /** Folders, and files that macOS and Windows add. */
 const OF_SYSTEM = /^(|\._.*|\.ds_store|thumbs\.db|desktop\.ini)$/;
 const MAX_FILE = 32 * 2 ** 20;
@@ -28,15 +30,18 @@ export class Archive {
   private readonly files = new Map<string, PackedFile>();
   /** The files that no check reads. */
   readonly others: string[] = [];
+  readonly isOfMeeting: boolean;
 
   private constructor(all: readonly PackedFile[]) {
+    const names = all.map(({ name }) => baseName(name));
+    this.isOfMeeting = names.includes("meeting.json") && !names.includes("vote.json");
     for (const file of all) {
       const name = baseName(file.name);
       // Programs that unpack differ in which of two files they keep.
       if (this.files.has(name)) {
         throw new SyntaxError(`There are two files ${name}`);
       }
-      if (NAMES.test(name)) {
+      if ((this.isOfMeeting ? NAMES_OF_MEETING : NAMES).test(name)) {
         this.files.set(name, file);
       } else if (!OF_SYSTEM.test(name)) {
         this.others.push(file.name);
@@ -56,11 +61,16 @@ export class Archive {
     return this.files.has(name);
   }
 
+  /** The votes whose archives are within this one. */
+  get votes(): string[] {
+    return [...this.files.keys()].filter((name) => name.endsWith(".zip")).map((name) => name.slice(0, -4));
+  }
+
   async text(name: string): Promise<string> {
     return new TextDecoder().decode(await this.bytes(name, MAX_FILE));
   }
 
-  async bytes(name: string, most = MAX_ELECTION): Promise<Uint8Array> {
+  async bytes(name: string, most = MAX_ELECTION): Promise<Uint8Array<ArrayBuffer>> {
     const parts: Uint8Array<ArrayBuffer>[] = [];
     let size = 0;
     for await (const part of this.parts(name)) {

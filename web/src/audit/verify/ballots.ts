@@ -9,8 +9,9 @@ import { hasValidHash } from "../receipt";
 import { type Archive, parseJson } from "./archive";
 import { delegatedAfter, type Electorate } from "./electorate";
 import type { Findings } from "./findings";
-import type { Records, ShownVote } from "./records";
+import { microsOf, type Records, type ShownVote } from "./records";
 import { checkReplaced, checkRevisions } from "./revisions";
+import type { Sheet } from "./sheet";
 import { isValidChoice } from "./valid-choice";
 
 interface StoredBallot {
@@ -27,6 +28,7 @@ interface Context {
   numbers: ReadonlyMap<string, number>;
   records: Records;
   electorate: Electorate;
+  sheet: Sheet;
 }
 
 /** A secret ballot that counts. */
@@ -52,7 +54,7 @@ export async function checkBallots(
   findings: Findings,
   onProgress: (part: number) => void,
 ): Promise<Ballots> {
-  const { vote, electorate } = context;
+  const { vote, electorate, sheet } = context;
   const counted: Ballots["counted"] = new Map();
   for await (const line of archive.lines("ballots.jsonl")) {
     const { voterId, receipt }: StoredBallot = JSON.parse(line);
@@ -77,8 +79,9 @@ export async function checkBallots(
     const cast = BigInt(receipt.weight);
     findings.require(await matches(ballot, receipt, vote.id), "ballot", voterId);
     findings.require(BigInt(ballot.weight) === weight && weight <= cast && cast <= frozen, "weight", voterId);
-    const isAllowed = receipt.rulesHash === rulesHash && keepsToRules(receipt, vote);
-    if (!findings.require(isAllowed, "invalid", voterId) || weight === 0n) {
+    sheet.add(receipt, context.numbers.get(receipt.ballotHash) ?? -1, weight);
+    const isAllowed = receipt.rulesHash === rulesHash && keepsToRules(receipt, vote, sheet);
+    if (!findings.require(isAllowed, "invalid", voterId) || weight === 0n || sheet.isInUrn(voterId)) {
       continue;
     }
     if (isEncrypted(receipt.choice)) {
@@ -107,18 +110,16 @@ async function matches(ballot: StoredBallot, receipt: Schemas["Receipt"], propos
   );
 }
 
-export const microsOf = (time: string) =>
-  Date.parse(time.replace(/\.\d+/, "")) * 1000 + Math.round(Number(/\.\d+/.exec(time) ?? 0) * 1e6);
-
 function keepsToRules(
-  { castAt, revision, choice }: Schemas["Receipt"],
+  { voterId, castAt, revision, choice }: Schemas["Receipt"],
   { rules, result, choices }: ShownVote,
+  sheet: Sheet,
 ): boolean {
   const at = microsOf(castAt);
   return (
     microsOf(result.startsAt) <= at &&
-    at < microsOf(result.endsAt) &&
+    (at < microsOf(result.endsAt) || sheet.has(voterId)) &&
     (revision === 1 || (Number.isInteger(revision) && revision > 1 && rules.changeOfVote !== "NONE")) &&
-    (rules.secret ? isEncrypted(choice) : isValidChoice(choice, choices.length, rules))
+    (sheet.isInUrn(voterId) || (rules.secret ? isEncrypted(choice) : isValidChoice(choice, choices.length, rules)))
   );
 }

@@ -139,7 +139,7 @@ export function delegatedAfter(
   };
 }
 
-function sums(flows: readonly Flow[], idOf: (flow: Flow) => string): Map<string, bigint> {
+export function sums(flows: readonly Flow[], idOf: (flow: Flow) => string): Map<string, bigint> {
   const all = new Map<string, bigint>();
   for (const flow of flows) {
     all.set(idOf(flow), (all.get(idOf(flow)) ?? 0n) + flow.amount);

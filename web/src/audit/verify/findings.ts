@@ -19,6 +19,13 @@ export type Kind =
   | "dropped"
   | "encrypted"
   | "recount"
+  | "paper"
+  | "attendance"
+  | "proxies"
+  | "officers"
+  | "notice"
+  | "votes"
+  | "minutes"
   | "receipt-changed"
   | "receipt-other"
   | "receipt-signature"
@@ -27,6 +34,19 @@ export type Kind =
 
 /** What the log of a vote cannot prove. Each has a text `limit.<name>`. */
 export type Limit = "replaced" | "invitees" | "decrypted" | "text";
+
+/** A fact about a vote of a meeting that its reader must not miss. Each has a text `note.<name>`. */
+export type Note =
+  | "afterwards"
+  | "unannounced"
+  | "amendment"
+  | "amended"
+  | "by-chair"
+  | "second-round"
+  | "repeated"
+  | "corrected"
+  | "lapsed"
+  | "early";
 
 /** Collects the discrepancies that the checks find. */
 export class Findings {

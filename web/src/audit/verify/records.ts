@@ -27,6 +27,12 @@ export interface LoggedRecord {
   fields: Readonly<Record<string, unknown>>;
 }
 
+export const microsOf = (time: string) =>
+  Date.parse(time.replace(/\.\d+/, "")) * 1000 + Math.round(Number(/\.\d+/.exec(time) ?? 0) * 1e6);
+
+/** The texts in a field of a record; none if it is missing. */
+export const textsOf = (field: unknown): string[] => (Array.isArray(field) ? field.map(String) : []);
+
 interface Label {
   voterId: string;
   revision: number;
@@ -41,7 +47,7 @@ export class Records {
   readonly isFormat2: boolean;
   readonly scale: { weightDecimals: number; weightUnit?: string };
   private readonly opened: number;
-  /** The place of the totals or the result, whichever is first. */
+  /** The place of the attendance, the totals or the result, whichever is first. */
   readonly closed: number;
 
   /**
@@ -63,11 +69,16 @@ export class Records {
       ...(typeof weightUnit === "string" && { weightUnit }),
     };
     this.opened = Math.max(-1, ...numbers("ELECTORATE", "SECRET_SETUP"));
-    this.closed = Math.min(...numbers("SECRET_TALLY", "RESULT"));
+    this.closed = Math.min(...numbers("ATTENDED", "SECRET_TALLY", "RESULT"));
   }
 
   of(kind: string): LoggedRecord[] {
     return this.all.filter(({ fields }) => fields.kind === kind);
+  }
+
+  /** The fields of the first record of a kind; none if there is no such record. */
+  first(kind: string): LoggedRecord["fields"] {
+    return this.of(kind)[0]?.fields ?? {};
   }
 
   isOpenAt(number: number): boolean {
@@ -76,8 +87,13 @@ export class Records {
 }
 
 /** Whether the rules are younger than the labels of ballots. */
-const needsFormat2 = ({ oneMemberOneVote, leastBallots }: Rules) =>
-  oneMemberOneVote === true || Number(leastBallots) > 1;
+const needsFormat2 = (rules: Rules) =>
+  rules.oneMemberOneVote === true || Number(rules.leastBallots) > 1 || !!rules.ending?.chair || needsMeeting(rules);
+
+export const needsMeeting = ({ paper, delegation, quorum, approval }: Rules): boolean =>
+  !!paper ||
+  !!delegation?.mostOwners ||
+  [quorum?.base, approval?.base].some((base) => base === "PRESENT" || base === "PRESENT_WEIGHT");
 
 export async function checkRecords(
   archive: Archive,
@@ -114,6 +130,8 @@ function kindsOf(vote: ShownVote): unknown[] {
     ...(vote.rules.secret ? ["SECRET_SETUP", "SECRET_TALLY"] : []),
     ...(vote.rules.inviteesEligible ? ["INVITEE_ADMITTED"] : []),
     ...(fillsSeats(vote.rules) ? ["CANDIDATE_WITHDRAWN"] : []),
+    ...(vote.rules.paper ? ["PAPER"] : []),
+    ...(vote.rules.ending?.chair ? ["ATTENDED"] : []),
     ...(vote.isUnopened ? [] : ["RESULT"]),
   ];
 }
@@ -134,6 +152,7 @@ async function compare(records: Records, vote: ShownVote, hasEntries: boolean, f
     const rulesHash = await sha256Hex(canonicalJson(rules));
     expectOne("PUBLISHED", { title, choices, bodyHash, rulesHash, spaceId, startsAt, endsAt }, "wording");
     if (bodyHash === null) {
+      findings.require(!rules.ending?.chair, "wording");
       findings.limits.add("text");
     }
   }
@@ -152,9 +171,27 @@ async function compare(records: Records, vote: ShownVote, hasEntries: boolean, f
 function checkEnd(records: Records, { result, rules: { ending, secret } }: ShownVote, findings: Findings): void {
   const last = records.of("END_MOVED").at(-1) ?? records.of("PUBLISHED")[0];
   const moved = Date.parse(result.endsAt) - Date.parse(result.scheduledEndsAt);
-  const isAllowed =
-    moved < 0
+  const isAllowed = ending?.chair
+    ? areInTime(records, result.scheduledEndsAt)
+    : moved < 0
       ? !secret && !!(ending?.early || ending?.superQuorum)
       : moved <= Number(ending?.extensionSeconds ?? 0) * 1000;
   findings.require(isAllowed && (last === undefined || last.fields.endsAt === result.endsAt), "wording");
+  findings.require(
+    records.of("END_MOVED").every(({ fields }) => (fields.reason === "CHAIR") === !!ending?.chair),
+    "wording",
+  );
+}
+
+/** A chair moves the end only while the vote runs, and never into the past. */
+function areInTime(records: Records, scheduled: string): boolean {
+  const over = Math.min(records.closed, ...records.of("PAPER").map(({ number }) => number));
+  return records.of("END_MOVED").every(({ number, fields }, i, moves) => {
+    const at = microsOf(String(fields.at));
+    return (
+      number < over &&
+      at < microsOf(String(moves[i - 1]?.fields.endsAt ?? scheduled)) &&
+      at <= microsOf(String(fields.endsAt))
+    );
+  });
 }

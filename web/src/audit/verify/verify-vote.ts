@@ -1,4 +1,5 @@
 // Verifies a decided vote with its archive. `./dao verify` does the same: docs/formats/archive.md.
+
 import { staysSealed } from "../../count/sealed";
 import { canonicalJson } from "../../crypto/canonical-json";
 import { sha256Hex } from "../../crypto/sha256";
@@ -7,20 +8,26 @@ import { type Checkpoint, parseCheckpoint, signerOf } from "../log/note";
 import { recount } from "../recount";
 import { Archive, type ArchiveSource, parseJson } from "./archive";
 import { isPageOf } from "./archive-page";
+import { checkAttendance, type MeetingVote } from "./attendance";
 import { type Ballots, checkBallots } from "./ballots";
 import { checkElectorate, type Electorate } from "./electorate";
 import { checkEntries, type Entries } from "./entries";
 import { Findings } from "./findings";
 import { searchLog } from "./log-search";
 import { checkRecords, type Records, type ShownVote } from "./records";
+import { Sheet } from "./sheet";
 import { checkWithdrawals } from "./withdrawals";
 
-/** A vote as it was read from an archive. */
-export interface VerifiedVote {
+/** The part of any archive that ties it to a log. */
+export interface Signed {
   checkpoint: Checkpoint;
   keys: readonly string[];
   /** The fingerprint of the archive's own key, if that has signed the checkpoint. */
   signer: string | null;
+}
+
+/** A vote as it was read from an archive. */
+export interface VerifiedVote extends Signed {
   entries: Entries;
   counted: Ballots["counted"];
   admitted: Electorate["admitted"];
@@ -36,12 +43,13 @@ export interface VerifiedVote {
   resultHash: string;
   /** Whether the rules decide this secret vote without decrypting it. */
   isSealed: boolean;
+  ofMeeting: MeetingVote | null;
 }
 
-export interface Verification {
+export interface Verification<Read = VerifiedVote> {
   findings: Findings;
   /** Null if the archive cannot be read. */
-  read: VerifiedVote | null;
+  read: Read | null;
   /** The evidence that ties the archive to the platform: the reader's fingerprint, or the log, read in part or whole. */
   anchor: "key" | "part-of-log" | "log" | null;
 }
@@ -80,7 +88,7 @@ export async function readVote(source: ArchiveSource): Promise<ShownVote> {
   const document = await archive.text("result.json");
   const result = JSON.parse(document);
   if (
-    ![1, 2, 3].includes(format) ||
+    ![1, 2, 3, 4].includes(format) ||
     typeof title !== "string" ||
     typeof body !== "string" ||
     canonicalJson(result) !== document
@@ -95,14 +103,22 @@ export async function verifyArchive(
   source: ArchiveSource,
   vote: ShownVote,
   onProgress: OnProgress,
+  findings = new Findings(),
 ): Promise<Verification> {
-  const findings = new Findings();
   try {
     return { findings, read: await check(await Archive.open(source), vote, findings, onProgress), anchor: null };
   } catch {
     findings.require(false, "unreadable");
     return { findings, read: null, anchor: null };
   }
+}
+
+export async function checkSigned(archive: Archive, findings: Findings): Promise<Signed> {
+  const checkpoint = parseCheckpoint(await archive.text("checkpoint.txt"));
+  const keys = await archive.allLines("keys.txt");
+  const signer = await signerOf(checkpoint, keys);
+  findings.require(signer !== null, "signature");
+  return { checkpoint, keys, signer };
 }
 
 async function check(
@@ -112,10 +128,7 @@ async function check(
   onProgress: OnProgress,
 ): Promise<VerifiedVote> {
   const { result, rules } = vote;
-  const checkpoint = parseCheckpoint(await archive.text("checkpoint.txt"));
-  const keys = await archive.allLines("keys.txt");
-  const signer = await signerOf(checkpoint, keys);
-  findings.require(signer !== null, "signature");
+  const { checkpoint, keys, signer } = await checkSigned(archive, findings);
   const entries = await checkEntries(archive, vote.id, checkpoint, findings);
   const records = await checkRecords(archive, vote, entries.numbers, findings);
   const { isLogged, scale } = records;
@@ -123,7 +136,8 @@ async function check(
     findings.require(await isPageOf(await archive.text("readme.html"), vote, scale.weightDecimals), "page");
   }
   const electorate = await checkElectorate(archive, vote, records, findings);
-  const context = { vote, numbers: entries.numbers, records, electorate };
+  const sheet = new Sheet(vote, records, entries.numbers, findings);
+  const context = { vote, numbers: entries.numbers, records, electorate, sheet };
   const {
     counted,
     groups,
@@ -134,14 +148,17 @@ async function check(
   const secret = rules.secret
     ? await (await import("./secret")).checkSecret(archive, { vote, records, ballots }, findings, onProgress)
     : null;
+  const urn = sheet.finish(counted);
+  const ofMeeting = checkAttendance(context, counted, findings);
   const eligible = {
     weight: String(electorate.total),
     voters: String(electorate.size),
     represented: String(represented),
     proxyBallots: String(proxyBallots),
     withdrawn: checkWithdrawals(vote, records, findings),
+    ...(ofMeeting && { present: ofMeeting.present }),
   };
-  const isSealed = secret !== null && staysSealed({ rules, eligible }, secret.cast);
+  const isSealed = secret !== null && staysSealed({ rules, eligible, urn }, secret.cast);
   const { admitted } = electorate;
   const resultHash = await sha256Hex(canonicalJson(result));
   const read = {
@@ -158,6 +175,7 @@ async function check(
     group: secret?.data.trustees?.fingerprint ?? null,
     resultHash,
     isSealed,
+    ofMeeting,
   };
   if (vote.isUnopened || (rules.secret && secret === null)) {
     return read;
@@ -170,7 +188,7 @@ async function check(
   }
   const frame = { ...result, proposalId: vote.id, system: rules.system ?? result.system, eligible };
   const hash = await recount(
-    vote,
+    { ...vote, urn },
     frame,
     groups,
     represented,

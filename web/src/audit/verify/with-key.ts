@@ -1,8 +1,8 @@
 import { Findings } from "./findings";
-import type { Verification } from "./verify-vote";
+import type { Signed, Verification } from "./verify-vote";
 
 /** Ties an archive to a fingerprint that its reader has from elsewhere. */
-export function withKey(verified: Verification, fingerprint: string): Verification {
+export function withKey<Read extends Signed>(verified: Verification<Read>, fingerprint: string): Verification<Read> {
   if (verified.read?.signer === fingerprint) {
     return { ...verified, anchor: verified.anchor ?? "key" };
   }

@@ -1,8 +1,7 @@
 // Checks that each withdrawal in the log is of a candidate, and came before the end of the vote.
 import { candidatesOf } from "../../count/model";
-import { microsOf } from "./ballots";
 import type { Findings } from "./findings";
-import type { Records, ShownVote } from "./records";
+import { microsOf, type Records, type ShownVote } from "./records";
 
 /** Returns the candidates who have withdrawn. */
 export function checkWithdrawals(

@@ -1,10 +1,12 @@
-// Checks an archive, and shows the vote that is in it. The page that works offline uses this too.
+// Checks an archive, and shows the vote or meeting that is in it. The page that works offline uses this too.
+
 import { useEffect, useState } from "preact/hooks";
 import { Problem } from "../../api/problem";
 import { parseFingerprint } from "../../audit/log/note";
+import type { VerifiedMeeting } from "../../audit/meeting/verify-meeting";
 import type { ArchiveSource } from "../../audit/verify/archive";
 import type { ShownVote } from "../../audit/verify/records";
-import type { Verification } from "../../audit/verify/verify-vote";
+import type { Signed, Verification } from "../../audit/verify/verify-vote";
 import { withKey } from "../../audit/verify/with-key";
 import { Field } from "../../components/form/field";
 import { Form } from "../../components/form/form";
@@ -14,18 +16,26 @@ import { Notice } from "../../components/page/notice";
 import { Section } from "../../components/page/page";
 import { messages } from "../../i18n/messages";
 import { Verdict } from "../proposal/audit/verdict";
+import { MeetingVerdict } from "./meeting-verdict";
 
 const text = messages<typeof import("../../i18n/check.en.json")>("check");
 
 const ArchivedVote = lazy(() => import("./archived-vote"), ["result", "rules"], null, "at-once");
+const ArchivedMeeting = lazy(() => import("./archived-meeting"), ["result", "rules"], null, "at-once");
 
 interface Props {
   source: ArchiveSource;
   /** Whether the log of this platform is the one to ask about the archive. */
-  isOfLog?(verified: Verification, id: string): boolean | Promise<boolean>;
+  isOfLog?(verified: Verification<Signed>, id: string): boolean | Promise<boolean>;
 }
 
-type Outcome = { vote: ShownVote; verified: Verification } | "no-archive" | "no-result" | Error | null;
+type Outcome =
+  | { vote: ShownVote; verified: Verification }
+  | { vote: null; verified: Verification<VerifiedMeeting> }
+  | "no-archive"
+  | "no-result"
+  | Error
+  | null;
 
 export function ArchiveCheck({ source, isOfLog }: Props) {
   const [outcome, setOutcome] = useState<Outcome>(null);
@@ -59,24 +69,38 @@ export function ArchiveCheck({ source, isOfLog }: Props) {
   const { vote, verified } = outcome;
   const isSound = verified.read !== null && verified.findings.wrong.size === 0;
   const isOtherKey = key !== null && verified.read?.signer !== key;
+  const keyed = <Read extends Signed>(found: Verification<Read>) => (key === null ? found : withKey(found, key));
   return (
     <>
       <Section title={text("file.verdict")}>
         <div class="stack">
-          <h3 dir="auto">{vote.title}</h3>
+          <h3 dir="auto">{vote ? vote.title : verified.read?.title}</h3>
           <div role="status">
-            <Verdict result={vote.result} {...(key === null ? verified : withKey(verified, key))} />
+            {vote ? <Verdict result={vote.result} {...keyed(verified)} /> : <MeetingVerdict {...keyed(verified)} />}
           </div>
           {isSound && <KeyForm onKey={setKey} />}
           <p role="status">{isSound && key !== null && !isOtherKey && text("key.same")}</p>
         </div>
       </Section>
-      {isSound && !isOtherKey && <ArchivedVote vote={vote} scale={verified.read?.scale ?? {}} />}
+      {isSound &&
+        !isOtherKey &&
+        (vote ? (
+          <ArchivedVote vote={vote} scale={verified.read?.scale ?? {}} />
+        ) : (
+          <ArchivedMeeting votes={verified.read?.votes ?? []} />
+        ))}
     </>
   );
 }
 
 async function check({ source, isOfLog }: Props, onProgress: (part: number) => void): Promise<Outcome> {
+  const archive = await (await import("../../audit/verify/archive")).Archive.open(source).catch(() => null);
+  if (archive?.isOfMeeting) {
+    const { verifyMeeting, withMeetingLog } = await import("../../audit/meeting/verify-meeting");
+    const verified = await verifyMeeting(archive, onProgress);
+    const hasLog = verified.read && (await isOfLog?.(verified, verified.read.id));
+    return { vote: null, verified: hasLog ? await withMeetingLog(verified, onProgress) : verified };
+  }
   const { readVote, verifyArchive, withLog } = await import("../../audit/verify/verify-vote");
   const vote = await readVote(source).catch(() => null);
   if (vote === null || vote.outcome === "TALLYING") {

@@ -1,3 +1,4 @@
+import type { ComponentChildren } from "preact";
 import type { ShownVote } from "../../audit/verify/records";
 import { Disclosure } from "../../components/page/disclosure";
 import { Section } from "../../components/page/page";
@@ -14,22 +15,29 @@ const text = messages<typeof import("../../i18n/check.en.json")>("check");
 export default function ArchivedVote({
   vote: { body, rules, result },
   scale,
+  title = text("file.vote"),
+  children,
 }: {
   vote: ShownVote;
   scale: WeightScale;
+  title?: string;
+  children?: ComponentChildren;
 }) {
   return (
-    <Section title={text("file.vote")}>
+    <Section title={title}>
       <div class="card stack">
         <p class="quiet small">{text("file.ended", { date: formatDate(new Date(result.endsAt)) })}</p>
+        {children}
         <ResultView result={result} rules={rules} decidedBy={decidedBy(result)} scale={scale} />
-        <Disclosure title={text("file.text")}>
-          {() => (
-            <p class="as-written" dir="auto">
-              {body}
-            </p>
-          )}
-        </Disclosure>
+        {body && (
+          <Disclosure title={text("file.text")}>
+            {() => (
+              <p class="as-written" dir="auto">
+                {body}
+              </p>
+            )}
+          </Disclosure>
+        )}
         <Disclosure title={text("file.rules")}>
           {() => <VoteRules system={result.system} rules={rules} scale={scale} />}
         </Disclosure>

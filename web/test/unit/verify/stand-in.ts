@@ -7,6 +7,7 @@ const FOLDER = new URL("../../../../contracts/hostile/", import.meta.url);
 
 export const ID = "0198f6a2-7c00-7000-8000-5a17c3e9b001";
 export const PROPOSAL = `/api/v1/proposals/${ID}`;
+export const MEETING_ARCHIVE = "/api/v1/meetings/0198f6a2-7c00-7000-8000-5a17c3e9b000/floor/archive";
 
 export const casesOf = (role) =>
   readdirSync(FOLDER)

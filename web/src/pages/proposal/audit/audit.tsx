@@ -1,3 +1,4 @@
+import "../../chunks/ballot";
 import { account } from "../../../api/account/session";
 import type { Problem } from "../../../api/problem";
 import { useGet } from "../../../api/queries";

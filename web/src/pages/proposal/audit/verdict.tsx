@@ -6,6 +6,7 @@ import { messages } from "../../../i18n/messages";
 import { formatWeight } from "../../../i18n/weights";
 import { Discrepancies } from "./discrepancies";
 import { FindingList, Hash } from "./findings";
+import { MeetingFacts } from "./meeting-facts";
 
 const text = messages<typeof import("../../../i18n/check.en.json")>("check");
 
@@ -49,6 +50,12 @@ export function Verdict({ result, findings, read, anchor }: Verification & { res
           <p key={limit}>{text(`limit.${limit}`)}</p>
         ))}
         {((isLogged && anchor === "key") || anchor === "part-of-log") && <p>{text(`anchor.${anchor}`)}</p>}
+        {read.ofMeeting && (
+          <>
+            <MeetingFacts vote={read.ofMeeting} />
+            <p>{text("meeting.part")}</p>
+          </>
+        )}
       </Notice>
       <FindingList of={[...(isLogged && anchor ? logged : []), ...counted].map((one) => ({ ...one, isRight: true }))} />
       {admitted.count > 0 && (

@@ -1,0 +1,112 @@
+// Follows the text and the rules of one item from the notice through its amendments to its votes.
+import { withDefaultRules } from "../../count/defaults";
+import type { Rules } from "../../count/model";
+import { canonicalJson } from "../../crypto/canonical-json";
+import { sha256Hex } from "../../crypto/sha256";
+import type { MeetingVote } from "../verify/attendance";
+import type { Findings, Note } from "../verify/findings";
+import { type ShownVote, textsOf } from "../verify/records";
+import type { Fields } from "./logged";
+import { followsFrom } from "./second-round";
+
+const textHashOf = async ({ title, body }: ShownVote, choices: readonly string[]) =>
+  sha256Hex(canonicalJson({ title, bodyHash: await sha256Hex(body), choices }));
+
+const agreeIn = (names: (keyof Rules)[], one: Rules, other: Rules) =>
+  names.every((name) => canonicalJson(one[name] ?? null) === canonicalJson(other[name] ?? null));
+
+export class Item {
+  private readonly decided = new Map<unknown, ShownVote>();
+  private readonly ofAmendments: Rules[] = [];
+  private readonly questions = new Set<string>();
+  private readonly notes = new Set<Note>();
+  private textHash: string | null;
+  private rulesHash: string | null;
+  /** The vote and the new text of an amendment that has won, which must be the item's next step. */
+  private accepted: string | null = null;
+
+  /** @param noticed null for an item that was added in the meeting */
+  constructor(
+    private readonly noticed: Fields | null,
+    private readonly findings: Findings,
+  ) {
+    this.textHash = noticed && String(noticed.textHash);
+    this.rulesHash = noticed && String(noticed.rulesHash);
+    if (noticed === null) {
+      this.notes.add("unannounced");
+    }
+  }
+
+  /** Takes a vote that has a result. */
+  async voted(opened: Fields, { shown, notes }: MeetingVote): Promise<void> {
+    this.require(this.accepted === null);
+    let question = "motion";
+    if ("baseHash" in opened) {
+      question = await this.amendment(opened, shown);
+      notes.add("amendment");
+    } else if ("secondRoundOf" in opened) {
+      question = String(opened.secondRoundOf);
+      const first = this.decided.get(question);
+      this.require(first !== undefined && followsFrom(first, shown));
+      this.decided.set(shown.id, shown);
+      notes.add("second-round");
+    } else {
+      await this.motion(shown);
+    }
+    for (const note of this.notes) {
+      notes.add(note);
+    }
+    if (this.questions.has(question)) {
+      notes.add("repeated");
+    }
+    this.questions.add(question);
+  }
+
+  amended({ oldHash, newHash, voteId, by }: Fields, chairs: ReadonlySet<unknown>): void {
+    this.requireText(String(oldHash));
+    this.require(this.decided.size === 0 && this.accepted === (voteId ? `${voteId} ${newHash}` : null));
+    this.findings.require(!!voteId || chairs.has(by), "officers");
+    this.notes.add(voteId ? "amended" : "by-chair");
+    this.accepted = null;
+    this.textHash = String(newHash);
+  }
+
+  /** Returns the title if the notice has announced a vote, and none has a result. */
+  finish(): string[] {
+    this.require(this.accepted === null);
+    return this.decided.size === 0 && this.noticed?.textHash ? [String(this.noticed.title)] : [];
+  }
+
+  private async motion(vote: ShownVote): Promise<void> {
+    const { rules, result } = vote;
+    this.requireText(await textHashOf(vote, vote.choices));
+    this.rulesHash ??= result.rulesHash;
+    this.require(this.rulesHash === result.rulesHash);
+    for (const amendment of this.ofAmendments) {
+      this.require(agreeIn(["oneMemberOneVote", "delegation"], amendment, rules));
+      this.require(agreeIn(["quorum"], amendment, rules) || rules.quorum?.base === "AGAINST");
+    }
+    this.decided.set(vote.id, vote);
+  }
+
+  private async amendment({ baseHash, newChoices }: Fields, vote: ShownVote): Promise<string> {
+    const newHash = await textHashOf(vote, textsOf(newChoices));
+    this.requireText(String(baseHash));
+    this.require(
+      agreeIn(["system", "approval", "ties", "minimumApproval", "veto"], vote.rules, withDefaultRules("basic")),
+    );
+    this.require(canonicalJson(vote.choices) === canonicalJson(["For", "Against", "Abstain"]));
+    this.ofAmendments.push(vote.rules);
+    this.accepted = vote.outcome === "SUCCEEDED" ? `${vote.id} ${newHash}` : null;
+    return newHash;
+  }
+
+  private requireText(hash: string): void {
+    this.textHash ??= hash;
+    this.require(this.textHash === hash);
+  }
+
+  private require(holds: boolean): void {
+    this.findings.require(holds, "notice");
+  }
+}

@@ -1,0 +1,122 @@
+// Checks who has entered the journal's lines, and that each vote has its attendance and proxies.
+import { type MeetingVote, namesExactly } from "../verify/attendance";
+import type { Findings } from "../verify/findings";
+import { microsOf, textsOf } from "../verify/records";
+
+/** Instances differ in their clocks, and a line is stored a moment after its time. In microseconds. */
+export const CLOCK_ERROR = 60e6;
+
+export interface JournalLine {
+  kind: string;
+  memberId: string;
+  holderId: string | null;
+  at: string;
+  heldAt: string | null;
+  by: string;
+  confirmedBy: string | null;
+}
+
+type Journal = readonly JournalLine[];
+
+const timeOf = ({ at, heldAt }: JournalLine) => microsOf(heldAt ?? at);
+
+/** The members who were in at any instant of a period, and the proxies at its end. */
+function replay(journal: Journal, from: number, to = from) {
+  const there = new Set<string>();
+  const proxies = new Map<string, string>();
+  const timed = journal.map((line) => ({ ...line, time: timeOf(line) })).filter(({ time }) => time <= to);
+  for (const { kind, memberId, holderId, time } of timed.sort((one, other) => one.time - other.time)) {
+    if (kind === "IN") {
+      there.add(memberId);
+    } else if (kind === "OUT" && time <= from) {
+      there.delete(memberId);
+    }
+    if (kind === "PROXY") {
+      proxies.set(memberId, String(holderId));
+    } else if (kind !== "OUT") {
+      proxies.delete(memberId);
+    }
+  }
+  return { there, proxies };
+}
+
+export function checkLines(journal: Journal, form: unknown, officers: ReadonlySet<unknown>, findings: Findings): void {
+  for (const line of journal) {
+    const { kind, memberId, by, confirmedBy } = line;
+    const isReadable =
+      ["IN", "OUT", "PROXY", "PROXY_ENDED"].includes(kind) &&
+      memberId === memberId.toLowerCase() &&
+      !Number.isNaN(timeOf(line) + microsOf(line.at));
+    findings.require(isReadable, "unreadable");
+    const isOwn = by === memberId && !(kind === "IN" && form === "HALL");
+    const isOfOfficers = officers.has(by) && (kind !== "PROXY" || (officers.has(confirmedBy) && confirmedBy !== by));
+    findings.require(isOwn || isOfOfficers, "officers", memberId);
+  }
+}
+
+/** The start and the end of a vote in the hall. */
+export function periodOf({ records, shown: { result } }: MeetingVote): [number, number] {
+  const { heldAt } = records.first("PUBLISHED");
+  return [microsOf(String(heldAt ?? result.startsAt)), microsOf(String(heldAt ?? result.endsAt))];
+}
+
+export function checkAgainstJournal(vote: MeetingVote, journal: Journal, isPostal: boolean, findings: Findings): void {
+  const { records, own, voters } = vote;
+  const [start, end] = periodOf(vote);
+  /** The journal as a record knew it, which must have all that was entered until then. */
+  const known = (kind: string, until: number) => {
+    const size = Number(records.first(kind).journalLines);
+    const isAll = journal.slice(size).every(({ at }) => microsOf(at) >= until - CLOCK_ERROR);
+    findings.require(size >= 0 && size <= journal.length && isAll, "attendance");
+    return journal.slice(0, size);
+  };
+  const { proxies } = replay(known("ELECTORATE", start), start);
+  const atEnd = known("ATTENDED", end);
+  const { there } = replay(atEnd, start, end);
+  checkProxies(vote, proxies, isPostal, findings);
+  findings.require(
+    namesExactly(records.first("ATTENDED").inPerson, new Set([...there, ...voters].filter((id) => own.has(id)))),
+    "attendance",
+  );
+  // A departure can be entered after the member's own ballot, for a time before it.
+  const plausible = replay(
+    atEnd.filter(({ kind, heldAt }) => kind === "IN" || !heldAt),
+    start - CLOCK_ERROR,
+    end + CLOCK_ERROR,
+  ).there;
+  const onPaper = new Set(textsOf(records.first("PAPER").voters));
+  for (const id of isPostal ? [] : voters) {
+    findings.require((onPaper.has(id) ? there : plausible).has(id), "attendance", id);
+  }
+  if (
+    !namesExactly([...there], replay(journal, start, end).there) ||
+    !namesExactly([...proxies], [...replay(journal, start).proxies].map(String))
+  ) {
+    vote.notes.add("corrected");
+  }
+}
+
+function checkProxies(
+  { shown, records, own, flows, notes }: MeetingVote,
+  proxies: ReadonlyMap<string, string>,
+  isPostal: boolean,
+  findings: Findings,
+): void {
+  const { depth, mostOwners } = shown.rules.delegation ?? {};
+  const unused = new Map(proxies);
+  for (const {
+    via: [giver = ""],
+    target,
+    amount,
+  } of flows) {
+    const isGiven = unused.get(giver) === target && unused.delete(giver) && amount === own.get(giver);
+    findings.require(isGiven || (isPostal && !mostOwners && !proxies.has(giver)), "proxies", giver);
+  }
+  const admitted = new Set(records.of("INVITEE_ADMITTED").map(({ fields }) => fields.voterId));
+  for (const [giver, holder] of depth === "0" ? [] : unused) {
+    if (own.get(giver) && !admitted.has(giver)) {
+      findings.require(!own.has(holder) || admitted.has(holder), "proxies", giver);
+      notes.add("lapsed");
+    }
+  }
+}

@@ -1,0 +1,31 @@
+// The records of a meeting or of a canceled vote.
+import { sha256Hex } from "../../crypto/sha256";
+import { type Archive, parseJson } from "../verify/archive";
+import type { Entries } from "../verify/entries";
+import type { Findings } from "../verify/findings";
+import type { LoggedRecord } from "../verify/records";
+
+export type Fields = LoggedRecord["fields"];
+
+/** In the order of the log. The records, and the ballots behind their labels, must be all entries of this id. */
+export async function checkLogged(
+  archive: Archive,
+  id: string,
+  { numbers }: Entries,
+  findings: Findings,
+): Promise<Fields[]> {
+  const records = new Map<number, Fields>();
+  const explained = new Set<number>();
+  for await (const line of archive.lines("records.jsonl")) {
+    const [number = -1, fields] = [numbers.get(await sha256Hex(line)), parseJson(line)];
+    if (findings.require(number >= 0 && fields.proposalId === id, "entries")) {
+      records.set(number, fields);
+      explained.add(number);
+      if (fields.kind === "BALLOT" && numbers.get(fields.ballotHash) === number + 1) {
+        explained.add(number + 1);
+      }
+    }
+  }
+  findings.require(explained.size === numbers.size, "entries");
+  return [...records].sort(([one], [other]) => one - other).map(([, fields]) => fields);
+}

@@ -1,0 +1,100 @@
+// Checks the exclusions, the proxies and the attendance of a meeting's vote against its own archive.
+import { type Electorate, sums } from "./electorate";
+import type { Findings, Note } from "./findings";
+import { microsOf, needsMeeting, type Records, type ShownVote, textsOf } from "./records";
+import type { Sheet } from "./sheet";
+
+/** The facts that only a vote of a meeting has. */
+export interface MeetingVote {
+  shown: ShownVote;
+  records: Records;
+  /** Each voter's own weight. */
+  own: ReadonlyMap<string, bigint>;
+  flows: Electorate["flows"];
+  /** All who have a ballot. */
+  voters: readonly string[];
+  present: { voters: string; weight: string };
+  excluded: readonly string[];
+  /** The weight that rests on the tellers' word. */
+  onPaper: bigint;
+  notes: Set<Note>;
+}
+
+/** Null for an ordinary vote, which may then have nothing of a meeting. */
+export function checkAttendance(
+  {
+    vote,
+    records,
+    electorate: { weights, flows },
+    sheet,
+  }: { vote: ShownVote; records: Records; electorate: Electorate; sheet: Sheet },
+  counted: ReadonlyMap<string, unknown>,
+  findings: Findings,
+): MeetingVote | null {
+  const { meetingId, heldAt } = records.first("PUBLISHED");
+  const { excluded } = records.first("ELECTORATE");
+  if (meetingId === undefined) {
+    findings.require(
+      !needsMeeting(vote.rules) && [heldAt, excluded, records.of("ATTENDED")[0]].every((one) => one === undefined),
+      "entries",
+    );
+    return null;
+  }
+  findings.require(
+    heldAt === undefined || (!!vote.rules.paper && microsOf(String(heldAt)) <= microsOf(vote.result.startsAt)),
+    "wording",
+  );
+  for (const id of textsOf(excluded)) {
+    findings.require(!weights.has(id.toLowerCase()), "electorate", id);
+  }
+  const received = sums(flows, ({ target }) => target);
+  const own = new Map([...weights].map(([id, weight]) => [id, weight - (received.get(id) ?? 0n)]));
+  const read = { shown: vote, records, own, flows, voters: [...counted.keys()] };
+  checkProxies(read, findings);
+  return {
+    ...read,
+    present: countPresent(read, findings),
+    excluded: textsOf(excluded),
+    onPaper: sheet.cast.weight,
+    notes: new Set(heldAt === undefined ? [] : ["afterwards"]),
+  };
+}
+
+function checkProxies({ shown, own, flows }: Pick<MeetingVote, "shown" | "own" | "flows">, findings: Findings): void {
+  const limit = Number(shown.rules.delegation?.mostOwners ?? 0);
+  const held = new Map<string, number>();
+  for (const { via, target, amount } of flows) {
+    const count = (held.get(target) ?? 0) + 1;
+    held.set(target, count);
+    const isWithin = limit === 0 || (count <= limit && amount === own.get(via[0] ?? ""));
+    findings.require(via.length === 1 && amount > 0n && isWithin, "proxies", target);
+  }
+}
+
+function countPresent(
+  { records, own, flows, voters }: Pick<MeetingVote, "records" | "own" | "flows" | "voters">,
+  findings: Findings,
+): MeetingVote["present"] {
+  const logged = records.first("ATTENDED");
+  const there = new Set(textsOf(logged.inPerson).filter((id) => own.has(id)));
+  const carried = flows.filter(({ via, target }) => there.has(target) && !via.some((id) => there.has(id)));
+  const represented = sums(carried, ({ via }) => via[0] ?? "");
+  const weights = [...[...there].map((id) => own.get(id) ?? 0n), ...represented.values()].filter(
+    (weight) => weight > 0n,
+  );
+  const present = { voters: String(weights.length), weight: String(weights.reduce((all, one) => all + one, 0n)) };
+  findings.require(
+    records.of("ATTENDED").length === 1 &&
+      records.of("ATTENDED")[0]?.number === records.closed &&
+      voters.every((id) => there.has(id)) &&
+      namesExactly(logged.inPerson, there) &&
+      namesExactly(logged.represented, represented.keys()) &&
+      logged.voters === present.voters &&
+      logged.weight === present.weight,
+    "attendance",
+  );
+  return present;
+}
+
+export const namesExactly = (field: unknown, ids: Iterable<string>): boolean =>
+  JSON.stringify(textsOf(field).sort()) === JSON.stringify([...ids].sort());

@@ -1,0 +1,57 @@
+// The browser's code judges the archive of a meeting as the command does (HostileServerTest, MeetingArchiveTest).
+import { expect, it } from "vitest";
+import { verifyMeeting, withMeetingLog } from "../../../src/audit/meeting/verify-meeting";
+import { Archive } from "../../../src/audit/verify/archive";
+import { casesOf, MEETING_ARCHIVE, readCase, serve, unzip } from "./stand-in";
+
+const noProgress = () => {};
+
+const verify = async (source) => verifyMeeting(await Archive.open(source), noProgress);
+const read = async (name) => (await verify(new Blob([(await readCase(name)).answers[MEETING_ARCHIVE]]))).read;
+
+it.each(casesOf("meeting"))("%s", async (name) => {
+  const { page, answers } = await readCase(name);
+  serve(answers);
+
+  const { findings, anchor } = await withMeetingLog(await verify(new Blob([answers[MEETING_ARCHIVE]])), noProgress);
+
+  expect([...findings.wrong.keys()]).toEqual(page ? expect.arrayContaining([page]) : []);
+  expect(anchor).toBe("log");
+});
+
+it("says of each vote who was there, and what rests on the officers", async () => {
+  const { votes } = await read("meeting-honest");
+
+  expect(
+    votes.map(({ present, onPaper, notes }) => [present.voters, present.weight, onPaper, ...notes].join(" ")),
+  ).toEqual(["7 15 2 lapsed", "9 19 0 amendment", "8 16 0 amended", "8 16 5", "4 8 0 unannounced"]);
+});
+
+it.each([
+  ["entered-afterwards", "afterwards"],
+  ["adopted-by-chair", "by-chair"],
+  ["repeated", "repeated"],
+  ["early", "early"],
+  ["second-round", "second-round"],
+  ["journal-corrected", "corrected"],
+])("marks a vote: %s", async (name, note) => {
+  expect([...(await read(`meeting-honest-${name}`)).votes.at(-1).notes]).toContain(note);
+});
+
+it("names a canceled vote, and the item that it leaves undecided", async () => {
+  expect(await read("meeting-honest-canceled")).toMatchObject({
+    canceled: ["A fee of 60"],
+    undecided: ["A fee of 60"],
+  });
+});
+
+it("reads unpacked files, and names a page that was put among them", async () => {
+  const files = {
+    ...(await unzip((await readCase("meeting-honest-hands")).answers[MEETING_ARCHIVE])),
+    "README.html": "",
+  };
+
+  const found = await verify(Object.entries(files).map(([name, bytes]) => new File([bytes], name)));
+
+  expect([found.findings.wrong.size, found.anchor, found.read.others]).toEqual([0, null, ["README.html"]]);
+});
