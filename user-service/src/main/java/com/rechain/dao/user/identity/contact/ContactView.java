@@ -14,4 +14,5 @@ public record ContactView(
         @Nullable String locale,
         @Nullable String timeZone,
         String displayName,
-        String handle) {}
+        String handle,
+        boolean shared) {}

@@ -17,7 +17,7 @@ import java.util.UUID;
 @ApplicationScoped
 public class Contacts {
     private static final String ACTIVE =
-            "SELECT id, IF(email_verified_at IS NULL, shared_address, email) AS address, locale, time_zone, display_name, handle"
+            "SELECT id, IF(email_verified_at IS NULL, shared_address, email) AS address, locale, time_zone, display_name, handle, shared_address"
                     + " FROM account WHERE status = 'ACTIVE' AND id IN ";
 
     private final Primary primary;
@@ -57,6 +57,7 @@ public class Contacts {
                 row.getString("locale"),
                 row.getString("time_zone"),
                 row.getString("display_name"),
-                row.getString("handle"));
+                row.getString("handle"),
+                row.getString("shared_address") != null);
     }
 }

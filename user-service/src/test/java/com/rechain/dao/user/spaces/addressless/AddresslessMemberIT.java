@@ -121,7 +121,10 @@ class AddresslessMemberIT {
                 .statusCode(400)
                 .body("errors[0].field", equalTo("name"));
         UUID eva = owner.adds(space, Map.of("name", "Eva", "sharedAddress", owner.email()));
-        internal.contacts(List.of(eva)).then().body("contacts.address", contains(owner.email()));
+        internal.contacts(List.of(eva))
+                .then()
+                .body("contacts.address", contains(owner.email()))
+                .body("contacts.shared", contains(true));
         internal.ballotLinks(space, Ids.next(), List.of(eva))
                 .then()
                 .body("paths.size()", equalTo(1));

@@ -18,4 +18,22 @@ public record Contact(
         @Nullable String locale,
         @Nullable String timeZone,
         @Nullable String displayName,
-        @Nullable String handle) {}
+        @Nullable String handle,
+        @Nullable Boolean shared) {
+
+    /** A person whose address is their own. */
+    public Contact(
+            UUID id,
+            @Nullable String address,
+            @Nullable String locale,
+            @Nullable String timeZone,
+            @Nullable String displayName,
+            @Nullable String handle) {
+        this(id, address, locale, timeZone, displayName, handle, null);
+    }
+
+    /** Whether the address is that of another member too. Such a person cannot sign in. */
+    public boolean sharesAddress() {
+        return shared != null && shared;
+    }
+}
