@@ -123,7 +123,7 @@ public class MeetingMailCheck {
         for (RegisterEntry member : members) {
             Contact contact = people.get(member.id());
             if (contact != null && contact.address() != null) {
-                readers.put(member.id(), new MeetingReader(contact, member.signsIn(), null));
+                readers.put(member.id(), new MeetingReader(contact, null));
             }
         }
         return readers;
@@ -164,7 +164,7 @@ public class MeetingMailCheck {
             if (one.memberId() == null && links.get(one.linkId()) instanceof MailLink.Open link) {
                 readers.put(
                         one.invitationId(),
-                        new MeetingReader(Objects.requireNonNull(one.reader()), false, link));
+                        new MeetingReader(Objects.requireNonNull(one.reader()), link));
             }
         }
         if (kind.followsPreferences(/* isInvitee= */ true)) {

@@ -9,10 +9,9 @@ import org.jspecify.annotations.Nullable;
  * A member or an invitee to whom a mail about a meeting can be sent.
  *
  * @param contact has an address
- * @param signsIn false for a member without an address of their own
  * @param invitation the link that an invitee accepts by; null for a member
  */
-public record MeetingReader(Contact contact, boolean signsIn, MailLink.@Nullable Open invitation) {
+public record MeetingReader(Contact contact, MailLink.@Nullable Open invitation) {
     /** Null for a member. */
     public @Nullable MailInvitee invitee() {
         return invitation == null ? null : invitation.invitee();

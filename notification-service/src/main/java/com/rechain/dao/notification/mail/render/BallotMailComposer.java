@@ -115,12 +115,17 @@ class BallotMailComposer {
                                 ? buttons.toProposal(
                                         vote.proposal().id(), "#vote", language, "ballot.button")
                                 : buttons.to(path, language, "ballot.button"),
-                        List.of(phrases.text(language, "ballot.not-you")),
+                        List.of(
+                                phrases.text(
+                                        language,
+                                        voter.sharesAddress()
+                                                ? "ballot.not-you.shared"
+                                                : "ballot.not-you")),
                         List.of(),
                         path == null
                                 ? List.of()
                                 : List.of(phrases.text(language, "news.personal")));
-        return MailContent.of(vote.space(), item);
+        return MailContent.of(vote.space(), item).to(voter);
     }
 
     private static UUID voterId(ClaimedMail mail) {

@@ -1,6 +1,7 @@
 package com.rechain.dao.notification.mail.render;
 
 import com.rechain.dao.notification.mail.voteresult.ScoreLine;
+import com.rechain.dao.platform.domain.userservice.Contact;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -23,6 +24,13 @@ record MailContent(
     /** A mail about one thing, with its title as the subject. */
     static MailContent of(@Nullable String space, Item item) {
         return new MailContent(null, space, item.title(), List.of(item), null);
+    }
+
+    /** Greets a reader who shares an address, so that both can tell whose mail and link it is. */
+    MailContent to(Contact reader) {
+        return reader.sharesAddress()
+                ? new MailContent(reader.displayName(), space, subject, items, code)
+                : this;
     }
 
     /**

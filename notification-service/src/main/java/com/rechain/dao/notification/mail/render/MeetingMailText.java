@@ -105,7 +105,11 @@ record MeetingMailText(
                             .toList();
             case CANCELED -> ifAny("news.reason", "reason", facts.meeting().cancelReason());
             case LINK_USED, CODE_USED ->
-                    List.of(text(reader.signsIn() ? "ballot.not-you" : "meeting.not-you"));
+                    List.of(
+                            text(
+                                    reader.contact().sharesAddress()
+                                            ? "meeting.not-you"
+                                            : "ballot.not-you"));
             case RESULTS ->
                     reader.invitation() == null ? List.of(text("meeting.wrong")) : List.of();
             case REMINDER, EXTENDED -> List.of();

@@ -104,7 +104,7 @@ class NotificationMailComposer {
                             : item);
         }
         String subject = subject(items, current.size(), Language.of(reader.locale()));
-        return new MailContent(null, space, subject, items, null);
+        return new MailContent(null, space, subject, items, null).to(reader);
     }
 
     private String subject(List<Item> items, int count, Language language) {

@@ -49,6 +49,16 @@ class MailWordsTest {
     }
 
     @Test
+    void aMailToASharedAddressSaysWhoseItIs() throws IOException {
+        SampleMails mails = new SampleMails(Language.EN, true);
+
+        assertThat(mails.of("VOTE_OPENED").text()).contains("Hello Ada Okafor");
+        assertThat(mails.of("BALLOT").text())
+                .contains("Hello Ada Okafor", "Tell an admin")
+                .doesNotContain("Sign out");
+    }
+
+    @Test
     void aWithdrawalOffersAChangeOnlyIfTheRulesDo() throws IOException {
         SampleMails mails = new SampleMails(Language.EN);
 

@@ -165,7 +165,7 @@ class MeetingMailTextTest {
                         null,
                         1,
                         1);
-        return new SampleMails(language)
+        return new SampleMails(language, !signsIn)
                 .ofMeeting(
                         kind,
                         new MeetingFacts(
@@ -175,8 +175,7 @@ class MeetingMailTextTest {
                                 null,
                                 results,
                                 Map.of(ADA, ballots),
-                                Map.of(BEN, new Contact(BEN, null, null, null, "Ben", null))),
-                        signsIn);
+                                Map.of(BEN, new Contact(BEN, null, null, null, "Ben", null))));
     }
 
     /** An accepted vote, in which Ada's weight was cast in this way, if any. */

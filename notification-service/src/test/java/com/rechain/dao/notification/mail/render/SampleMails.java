@@ -58,6 +58,10 @@ final class SampleMails {
     private final Contact reader;
 
     SampleMails(Language language) throws IOException {
+        this(language, false);
+    }
+
+    SampleMails(Language language, boolean sharesAddress) throws IOException {
         Engine engine = Engine.builder().addDefaults().build();
         for (String name : List.of("mail.txt", "mail.html")) {
             try (InputStream in = Templates.class.getResourceAsStream("/templates/" + name)) {
@@ -78,7 +82,8 @@ final class SampleMails {
                         language.code(),
                         "Europe/Berlin",
                         "Ada Okafor",
-                        "ada");
+                        "ada",
+                        sharesAddress);
     }
 
     RenderedMail of(String kind) throws IOException {
@@ -100,14 +105,9 @@ final class SampleMails {
                 kind.equals("BALLOT") ? null : "https://dao.example/unsubscribe");
     }
 
-    RenderedMail ofMeeting(MeetingMailKind kind, MeetingFacts facts, boolean signsIn) {
+    RenderedMail ofMeeting(MeetingMailKind kind, MeetingFacts facts) {
         MailContent content =
-                new MeetingMailText(
-                                phrases,
-                                times,
-                                buttons,
-                                facts,
-                                new MeetingReader(reader, signsIn, null))
+                new MeetingMailText(phrases, times, buttons, facts, new MeetingReader(reader, null))
                         .content(new MeetingMail(kind, ID, ID, false, END), "/personal");
         return renderer.write(reader.address(), language, content, null);
     }
