@@ -41,7 +41,7 @@ export function AddAddresslessButton({ space, onAdded }: { space: Schemas["Space
       draft={`add/${space.id}`}
       onSubmit={add}
     >
-      <Fields name="" sharedAddress={null} weight={`1${"0".repeat(space.weightDecimals)}`} space={space} />
+      <Fields name="" weight={`1${"0".repeat(space.weightDecimals)}`} space={space} />
     </FormButton>
   );
 }
@@ -59,7 +59,7 @@ export function EditAddresslessButton({ member, space, onChanged }: EditProps) {
       return;
     }
     const weight = requireWeight("weight", typed, space);
-    await api.put(DETAILS, { path, body: { name, sharedAddress: sharedAddress || null } });
+    await api.put(DETAILS, { path, body: { name, ...(sharedAddress && { sharedAddress }) } });
     forget(DETAILS, { path });
     if (weight !== member.weight) {
       await api.put("/api/v1/spaces/{idOrSlug}/members/{userId}", { path, body: { weight } });
