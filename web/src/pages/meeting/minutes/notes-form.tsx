@@ -22,7 +22,8 @@ function notesRequest(edits: Edits) {
         name.startsWith(prefix) ? [[name.slice(prefix.length), value]] : [],
       ),
     );
-  return { notes: edits["notes"] ?? null, items: below("items."), declarations: below("declarations.") };
+  const { notes } = edits;
+  return { ...(notes !== undefined && { notes }), items: below("items."), declarations: below("declarations.") };
 }
 
 export function NotesForm({ live, onFinish }: { live: LiveMeeting; onFinish: (() => Promise<void>) | null }) {
