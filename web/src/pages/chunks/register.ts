@@ -1,4 +1,5 @@
-// Keeps the modules that let a meeting's officers find people in one file: see "The build" in web/README.md.
+// Keeps the modules that load people and space for a meeting's officers in one file: see "The build" in web/README.md.
+import "../meeting/agenda/with-space-facts";
 import "../meeting/register/officer-input";
 import "../meeting/register/person-picker";
 import "../meeting/register/short-list";
