@@ -42,9 +42,9 @@ public final class Verifier {
                 .doesNotContain("WRONG");
     }
 
-    /** The verifier's output for the archive in a file. */
+    /** The verifier's output for the archive in a file, which it compares with the log. */
     public static String check(Path archive) {
-        return run("", archive.toString());
+        return run("", archive.toString(), "--log", Platform.url().toString());
     }
 
     private static String output(
