@@ -52,8 +52,8 @@ final class PdfMarkup {
         add(head, "style").setTextContent(style);
         Element body = add(html, "body");
         body.setAttribute("class", request.runsRightToLeft() ? "rtl" : "ltr");
-        add(body, "div", request.title()).setAttribute("id", "foot");
-        add(body, "h1", request.title());
+        headline(body, "div", request.title()).setAttribute("id", "foot");
+        headline(body, "h1", request.title());
         List<Block> blocks = request.blocks();
         for (int start = 0, end = 1; start < blocks.size(); end++) {
             if (end == blocks.size() || !blocks.get(end).staysWithPrevious()) {
@@ -79,10 +79,11 @@ final class PdfMarkup {
         List<List<String>> rows = block.rowsOrNone();
         String text = block.textOrNone();
         return switch (block.type()) {
-            case CHAPTER, SECTION -> add(parent, "h2", text);
+            case CHAPTER, SECTION -> headline(parent, "h2", text);
             case HEADING -> add(parent, "h3", text);
             case SUBHEADING, PROFILE -> add(parent, "h4", text);
-            case PARAGRAPH, EMPHASIS -> add(parent, "p", text);
+            case PARAGRAPH -> add(parent, "p", text);
+            case EMPHASIS -> headline(parent, "p", text);
             case LIST -> items(add(parent, "ul"), rows);
             case FACTS, HASHES -> TableMarkup.facts(parent, rows, request.runsRightToLeft());
             case TABLE -> TableMarkup.table(parent, rows, request.runsRightToLeft());
@@ -90,6 +91,15 @@ final class PdfMarkup {
             case QR_CODE -> qrCodes(add(parent, "div"), rows);
             case SIGNATURES -> signatures(add(parent, "div"), rows);
         };
+    }
+
+    /** A headline in Arabic keeps its direction, however long the Latin names in it are. */
+    private Element headline(Element parent, String name, String text) {
+        Element element = add(parent, name, text);
+        if (request.runsRightToLeft() && Xhtml.hasRightToLeft(text)) {
+            element.setAttribute("dir", "rtl");
+        }
+        return element;
     }
 
     private static Element items(Element list, List<List<String>> rows) {
