@@ -167,7 +167,10 @@ function thresholdRow({ name, base, measured, needed, comparison, holds, scale }
   ];
 }
 
-function secrecy({ proposal, result: { result }, trustees = [] }: DecidedVote): string[][] {
+function secrecy({ proposal, result: { result, paper }, trustees = [] }: DecidedVote): string[][] {
+  if (proposal.rules?.secret && paper?.ballots === Number(result.cast.ballots)) {
+    return [[text("secret"), text("way.PAPER")]];
+  }
   const isOpened = !result.sealed && result.cast.ballots !== "0";
   return proposal.rules?.secret
     ? [
@@ -187,7 +190,16 @@ function keyHolders(trustees: NonNullable<DecidedVote["trustees"]>): string[][] 
       ];
 }
 
-export function procedure(vote: DecidedVote, { zone, now }: MinutesContext): Block[] {
+export function rulesOf({ proposal }: DecidedVote): string[] {
+  return votingSentences(proposal.rules ?? {}, proposal.system, proposal, { forMinutes: true });
+}
+
+export function ruleList(heading: string, sentences: readonly string[]): Block[] {
+  return headed(heading, sentences.length > 0 ? [{ type: "LIST", rows: sentences.map((one) => [one]) }] : []);
+}
+
+/** Leaves out the rules that the document has `stated` already. */
+export function procedure(vote: DecidedVote, { zone, now }: MinutesContext, stated: readonly string[] = []): Block[] {
   const { proposal, result } = vote;
   const times = timelineOf({ ...proposal, endsAt: result.result.endsAt }, now)
     .filter(({ phase }) => phase === "done")
@@ -195,11 +207,10 @@ export function procedure(vote: DecidedVote, { zone, now }: MinutesContext): Blo
   const all = [...times, [text("certified"), result.certifiedAt] as const];
   all.sort(([, one], [, other]) => Date.parse(one) - Date.parse(other));
   return [
-    { type: "HEADING", text: text("rules") },
-    {
-      type: "LIST",
-      rows: votingSentences(proposal.rules ?? {}, proposal.system, proposal, { forMinutes: true }).map((one) => [one]),
-    },
+    ...ruleList(
+      text("rules"),
+      rulesOf(vote).filter((one) => !stated.includes(one)),
+    ),
     ...together([
       { type: "HEADING", text: text("times") },
       {

@@ -182,6 +182,20 @@ it("lists who took part in a postal vote", () => {
   expectInOrder(minutes({ meeting, journal: [] }), ["Name | Weight", "Ada | 3", "Gus | 2"]);
 });
 
+it("states the rules that all votes share once", () => {
+  expectInOrder(minutes(), ["Rules of all votes", "Members vote for or against, or abstain."]);
+});
+
+it("does not call a secret vote encrypted if it was held on paper alone", () => {
+  const { proposal, result } = decided();
+  const secret = { ...proposal, rules: { ...proposal.rules, secret: "belenios-3.3.0" } };
+  const withPaper = (ballots) =>
+    linesOf(minutesDocument([{ proposal: secret, result: { ...result, paper: { ...PAPER, ballots } } }], context));
+
+  expect(withPaper(Number(result.result.cast.ballots))).toContain("Secret ballot | on paper");
+  expect(withPaper(1).join()).toContain("Secret ballot | Encrypted");
+});
+
 it("gives a draft no lines to sign", () => {
   const [{ title, blocks }] = meetingDocuments({ ...RECORDS, record: { ...RECORDS.record, minutes: null } });
 

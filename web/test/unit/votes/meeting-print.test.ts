@@ -21,7 +21,10 @@ const item = (title, choices, voting) => ({ id: title, text: { title, body: "", 
 const items = [
   item("Welcome", [], null),
   item("The fee", ["For", "Against"], { system: "basic", rules: {} }),
-  item("The board", ["X", "Y", "Z"], { system: "approval", rules: { secret: true, method: { mostApprovals: "2" } } }),
+  item("The board", ["X", "Y", "Z"], {
+    system: "approval",
+    rules: { secret: "belenios-3.3.0", method: { mostApprovals: "2" } },
+  }),
 ];
 
 /** All elements and texts below a node, in order. */
@@ -98,7 +101,7 @@ it("puts neither name nor whole weight on secret postal ballots", () => {
 
   expect(named).not.toContain("The board");
   expect(secret).not.toContain("Finn");
-  expect(secret.match(/(?<=Votes: )\d+(?=Tick at most 2)/g)).toEqual(["100", "1", "1"]);
+  expect(secret.match(/(?<=Weight: )\d+(?=Tick at most 2)/g)).toEqual(["100", "1", "1"]);
   expect(proxy).toBeUndefined();
 });
 

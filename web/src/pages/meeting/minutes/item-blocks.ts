@@ -4,7 +4,7 @@ import { messages } from "../../../i18n/messages";
 import { formatList } from "../../../i18n/numbers";
 import { attendance } from "../../minutes/attendance";
 import { type Block, fitted, paragraphs } from "../../minutes/blocks";
-import { formatExact, hashesOf, headed, outcome, procedure, wording } from "../../minutes/minutes-document";
+import { formatExact, hashesOf, headed, outcome, procedure, rulesOf, wording } from "../../minutes/minutes-document";
 import { diffWords } from "../../proposal/versions/diff";
 import { stripMarkdown, trimContext } from "../../proposal/versions/text-diff";
 import { baseTextOf, hasOwnOptions } from "../core/subjects";
@@ -14,6 +14,12 @@ import { type LabelledVote, labelledVotes } from "./vote-labels";
 
 const text = messages<typeof import("../../../i18n/meeting-minutes.en.json")>("meeting-minutes");
 const shared = messages<typeof import("../../../i18n/minutes.en.json")>("minutes");
+
+/** The rules that all votes have. The minutes state them once. */
+export function commonRules(votes: MeetingRecords["votes"]): string[] {
+  const [first = [], ...others] = [...votes.values()].map(rulesOf);
+  return first.filter((sentence) => others.every((rules) => rules.includes(sentence)));
+}
 
 function titleOf(item: Item, number: number): string {
   return text("item", { number, title: item.text.title }) + (item.inNotice ? "" : ` (${shared("not-in-notice")})`);
@@ -107,7 +113,7 @@ function voteBlocks({ vote, label }: LabelledVote, { votes, context }: MeetingRe
   };
   const blocks: Block[] = decided
     ? [
-        ...procedure(decided, context),
+        ...procedure(decided, context, commonRules(votes)),
         ...attendance(decided.proposal, decided.result.result, [], true),
         ...outcome(decided, text("result")),
         declaration,

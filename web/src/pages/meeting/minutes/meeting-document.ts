@@ -4,9 +4,9 @@ import { language } from "../../../i18n/language";
 import { messages } from "../../../i18n/messages";
 import { formatList, formatNumber } from "../../../i18n/numbers";
 import { type Block, fitted, paragraphs, tables, together, volumes } from "../../minutes/blocks";
-import { formatExact, headed, proof, signatures } from "../../minutes/minutes-document";
+import { formatExact, headed, proof, ruleList, signatures } from "../../minutes/minutes-document";
 import { attendanceList } from "./attendance-list";
-import { agendaRow, itemBlocks } from "./item-blocks";
+import { agendaRow, commonRules, itemBlocks } from "./item-blocks";
 import type { MeetingRecords } from "./records";
 
 const text = messages<typeof import("../../../i18n/meeting-minutes.en.json")>("meeting-minutes");
@@ -27,6 +27,7 @@ export function meetingDocuments(records: MeetingRecords): Schemas["PdfDocument"
         ...meeting.items.map((item, i) => agendaRow(item, i + 1, records)),
       ]),
     ),
+    ...ruleList(text("rules"), commonRules(records.votes)),
     ...headed(text("notes"), paragraphs(meeting.notes)),
     ...meeting.items.flatMap((item, i) => itemBlocks(item, i + 1, records)),
     ...attendanceList(records),

@@ -2,6 +2,7 @@
 import type { ComponentChildren } from "preact";
 import { choiceName } from "../../../i18n/choice-name";
 import { messages } from "../../../i18n/messages";
+import type { Rules } from "../../../rules/presets";
 import { votingSentences } from "../../../rules/voting-sentences";
 import type { LiveMeeting } from "../core/use-meeting";
 import { ItemTitle } from "./item-title";
@@ -22,9 +23,9 @@ export default function CountSheets({ live, zone }: { live: LiveMeeting; zone: s
             <CountForm key={item.id} choices={item.text.choices}>
               <ItemTitle item={item} number={i + 1} />
               <p class="small">
-                {votingSentences(item.voting.rules ?? {}, item.voting.system, live.scale, { forMinutes: true }).join(
-                  " ",
-                )}
+                {votingSentences(forTheCount(item.voting.rules ?? {}), item.voting.system, live.scale, {
+                  forMinutes: true,
+                }).join(" ")}
               </p>
             </CountForm>
           ),
@@ -34,6 +35,19 @@ export default function CountSheets({ live, zone }: { live: LiveMeeting; zone: s
       </CountForm>
     </section>
   );
+}
+
+/** Leaves out the rules that decide nothing in a count by hand. */
+function forTheCount(rules: Rules): Rules {
+  const {
+    inviteesEligible: _,
+    ending: _ending,
+    paper: _paper,
+    delegation: _delegation,
+    secret: _secret,
+    ...rest
+  } = rules;
+  return rest;
 }
 
 function CountForm({ choices, children }: { choices: readonly string[]; children: ComponentChildren }) {

@@ -32,7 +32,7 @@ function PrintedList({ live }: { live: LiveMeeting }) {
   const desk = useDesk(live);
   const zone = useSpaceZone(live.meeting);
   const scale = live.space ?? live.scale;
-const failed = register.problem ? register : desk;
+  const failed = register.problem ? register : desk;
   const data = register.data && desk.data && listRows(register.data.people, desk.data);
   return (
     <Await of={{ data, problem: failed.problem, reload: failed.reload }} fallback={<Skeleton />}>
@@ -50,7 +50,8 @@ const failed = register.problem ? register : desk;
               {text("list.sums", {
                 number: rows.filter(({ person }) => person.weight !== "0").length,
                 weight: formatWeight(
-                  rows.reduce((all, { person }) => all + BigInt(person.weight), 0n), scale,
+                  rows.reduce((all, { person }) => all + BigInt(person.weight), 0n),
+                  scale,
                 ),
                 time: formatInFull(live.floor?.serverTime ?? new Date(), zone),
               })}

@@ -22,7 +22,7 @@ function slipsOf(weight: string): string[] {
 
 export function PaperBallots({ live, zone, person }: { live: LiveMeeting; zone: string; person: Person }) {
   const { meeting } = live;
-const scale = live.space ?? live.scale;
+  const scale = live.space ?? live.scale;
   const isPostal = meeting.details.form === "POSTAL";
   const open = meeting.items.filter(({ voting }) => voting && !voting.rules?.secret);
   const secret = meeting.items.filter(({ voting }) => voting?.rules?.secret);
