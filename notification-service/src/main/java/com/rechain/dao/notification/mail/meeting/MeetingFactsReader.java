@@ -12,15 +12,18 @@ import com.rechain.dao.platform.domain.meeting.Meeting;
 import com.rechain.dao.platform.domain.meeting.MeetingVote;
 import com.rechain.dao.platform.domain.proposalservice.MeetingsApi;
 import com.rechain.dao.platform.domain.userservice.BulkCalls;
+import com.rechain.dao.platform.domain.userservice.Contact;
 import com.rechain.dao.platform.domain.userservice.IdsRequest;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.eclipse.microprofile.rest.client.inject.RestClient;
+import org.jspecify.annotations.Nullable;
 
 /** Reads {@link MeetingFacts}. It throws if a service does not respond: the mails wait. */
 @ApplicationScoped
@@ -64,12 +67,22 @@ public class MeetingFactsReader {
         return new MeetingFacts(
                 meeting,
                 space == null ? null : space.name(),
-                clocks.timeZones(List.of(spaceId)).get(spaceId),
+                timeZone(meeting),
                 kind.hasCalendar() ? meetings.calendar(meeting.id()) : null,
                 isClosing ? results(meeting) : Map.of(),
                 cast.stream().collect(Collectors.groupingBy(NamedBallot::voterId)),
                 contacts.of(
                         cast.stream().flatMap(one -> Stream.ofNullable(one.holderId())).toList()));
+    }
+
+    private @Nullable String timeZone(Meeting meeting) {
+        UUID chair = meeting.officers().chairId();
+        return Optional.ofNullable(
+                        clocks.timeZones(List.of(meeting.spaceId())).get(meeting.spaceId()))
+                .or(() ->
+                        Optional.ofNullable(contacts.of(List.of(chair)).get(chair))
+                                .map(Contact::timeZone))
+                .orElse(null);
     }
 
     private Map<UUID, ResultResponse> results(Meeting meeting) {

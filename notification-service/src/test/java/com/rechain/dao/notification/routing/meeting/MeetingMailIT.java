@@ -72,6 +72,7 @@ class MeetingMailIT {
         UUID ada = member("Ada", 0);
         new Inbox(ada).wantsMail("NEVER", NotificationKind.values());
         users.links().withoutBallotLink(chair);
+        users.people().withoutTimeZone(ada);
         UUID finn = space.aMember(2);
         space.withoutAddress(finn);
         UUID closed = space.aMember(2);
@@ -86,7 +87,10 @@ class MeetingMailIT {
 
         Mail notice = SentMails.saved("meeting-notice", mailTo(ada, "Notice of meeting"));
         assertThat(notice.getHtml())
-                .contains("/m/" + meeting.id() + "#token-" + ada, "1. &lt;b&gt;New oars");
+                .contains(
+                        "/m/" + meeting.id() + "#token-" + ada,
+                        "1. &lt;b&gt;New oars",
+                        "(Vienna time)");
         assertThat(notice.getAttachments()).hasSize(1);
         assertThat(notice.getHeaders()).doesNotContainKey("List-Unsubscribe");
         assertThat(mailTo(chair, "Notice").getText())
