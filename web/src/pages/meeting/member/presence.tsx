@@ -36,10 +36,10 @@ export function Presence({
   };
   return (
     <div class="stack tight">
-      <p class="row">
+      <p class="row small">
         <strong dir="auto">{name}</strong>
         {BigInt(seat.weight) !== unitWeight(scale) && (
-          <span class="small">{text("weight", { weight: formatWeight(seat.weight, scale) })}</span>
+          <span>{text("weight", { weight: formatWeight(seat.weight, scale) })}</span>
         )}
         {form !== "POSTAL" && seat.present && <Badge tone="good">{text("present")}</Badge>}
         {hasOnlyLink && !seat.present && (
