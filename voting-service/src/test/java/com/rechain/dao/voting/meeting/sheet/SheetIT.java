@@ -77,7 +77,9 @@ class SheetIT {
                         "paper.weight",
                         equalTo("16"),
                         "paper.setAside",
-                        contains(ada.userId().toString()))
+                        contains(ada.userId().toString()));
+        ada.get("/result?explain=true", vote)
+                .then()
                 .body("explanation[0]", containsString("5 with a weight of 20 were present"));
 
         assertThat(ledger.entriesAtOdds(vote.id())).isZero();
