@@ -67,6 +67,9 @@ function LoadedDesk({ live, register, desk, onChange, onNewMember }: Props) {
   // An invitee who accepts at the door changes no number of the floor.
   usePolling(onNewMember, typed !== "" && found.length === 1 && found.some(({ invited }) => invited));
 
+  // The stream throttles its counts, and the bar must agree with the list.
+  const floor =
+    live.floor && desk.journal > live.floor.journal ? { ...live.floor, attendance: desk.attendance } : live.floor;
   const isPostal = details.form === "POSTAL";
   const isOpen = isPostal
     ? state === "NOTICED" && Date.parse(details.startsAt) > serverNow()
@@ -88,7 +91,7 @@ function LoadedDesk({ live, register, desk, onChange, onNewMember }: Props) {
   };
   return (
     <>
-      <AttendanceBar live={live} />
+      <AttendanceBar live={{ floor }} />
       {!canWrite && <Notice icon="lock">{text(isOpen ? "desk.officers-only" : "desk.closed")}</Notice>}
       {canWrite && isAfterwards && (
         <Notice
