@@ -4,6 +4,7 @@ import { lastExcluded, nextItem, votesToOpen } from "../../../src/pages/meeting/
 import { subjectOf } from "../../../src/pages/meeting/core/subjects";
 import { confirmableBy, newerDesk, standingsOf } from "../../../src/pages/meeting/desk/standings";
 import { searchIn, withDistinctNames } from "../../../src/pages/meeting/register/people-search";
+import { paperVoteOf } from "../../../src/pages/meeting/sheet/paper-vote";
 import {
   sheetRequest,
   sheetValuesOf,
@@ -147,6 +148,22 @@ describe("a sheet", () => {
         { voterId: "gus", choice: 2 },
       ],
     });
+  });
+
+  it("has only the candidates of a second round", () => {
+    const motion = (...choices) => ({
+      text: { title: "Board", choices, hash: choices.join("") },
+      voting: { system: "approval" },
+    });
+    const votes = [
+      { proposalId: "1", kind: "FIRST", textHash: "XYZ", secondRound: motion("X", "Z") },
+      { proposalId: "2", kind: "SECOND_ROUND", textHash: "XZ" },
+    ];
+    const meeting = { details: {}, items: [{ id: "board", ...motion("X", "Y", "Z"), amendments: [], votes }] };
+    const choicesOf = (proposalId) =>
+      paperVoteOf({ meeting, scale: {} }, { proposalId, itemId: "board" }, String)?.choices;
+
+    expect(["1", "2", "3"].map(choicesOf)).toEqual([["X", "Y", "Z"], ["X", "Z"], undefined]);
   });
 
   it("counts a giver who takes part once", () => {

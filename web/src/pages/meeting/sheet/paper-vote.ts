@@ -19,10 +19,11 @@ export function paperVoteOf(
   vote: VoteState,
   amendment: (number: number) => string,
 ): PaperVote | null {
-  const isKnown = subjectOf(meeting, vote.amendmentId ?? vote.itemId)?.votes.some(
+  const opened = subjectOf(meeting, vote.amendmentId ?? vote.itemId)?.votes.find(
     ({ proposalId }) => proposalId === vote.proposalId,
   );
-  const proposal = isKnown ? proposalOf(meeting, vote) : null;
+  // The floor's list does not say which vote is a second round, with fewer candidates.
+  const proposal = opened ? proposalOf(meeting, { ...vote, kind: opened.kind, textHash: opened.textHash }) : null;
   if (proposal === null) {
     return null;
   }
