@@ -14,7 +14,7 @@ const BRACKETED = new RegExp(String.raw`^[(\[]?(?:${NUMBER}[a-z]?|[a-z]|[ivx]{2,
 /** These can also begin a title, as in "2. Vorsitzender", "50 years" or "A. Smith". */
 const DOUBTFUL = [
   new RegExp(
-    String.raw`^(${NUMBER})[a-z]?(?:(?:[.:º°/–—-]+|\s+[:–—-])(?!\p{Nd})|(?<=\.\p{Nd}+)(?=\s))\s*(?:[-–—]\s+)?`,
+    String.raw`^(?=(${NUMBER}))(?:${NUMBER}[a-z]?(?:[.:º°/–—-]+|\s+[:–—-])(?!\p{Nd})|\p{Nd}{1,2}\.${NUMBER}(?=\s))\s*(?:[-–—]\s+)?`,
     "u",
   ),
   /^([IVX]{1,5}|[A-Za-z])\.(?:\s+|$)/u,
