@@ -4,7 +4,6 @@ import { beforeAll, expect, it, vi } from "vitest";
 import { expectAccessible, journeyOnPlatform } from "../journeys/harness";
 import { createSpace, mailTo, PHONE, Phone, registerUser } from "./mailbox";
 import * as officer from "./meeting-officers";
-import { picture } from "./picture";
 
 const { open } = journeyOnPlatform();
 vi.setConfig({ testTimeout: 900_000, hookTimeout: 300_000 });
@@ -127,7 +126,6 @@ async function voteOnAMotion({ secretary, chair, wall, byMail, byLetter, signedI
   await signedIn.sees("2 of 5 have voted");
   expect(asked, "neither the opening nor another's ballot costs a request").toEqual([]);
   await expectAccessible(signedIn.page);
-  await picture(signedIn.page, "meeting-phone");
   // The choice has outlasted the other's ballot.
   await vote(signedIn);
 
@@ -145,7 +143,6 @@ async function voteOnAMotion({ secretary, chair, wall, byMail, byLetter, signedI
   await Promise.all([wall.sees(/\d s left/), officer.closeVote(chair)]);
   await Promise.all([wall, byMail].map((one) => one.sees(/Present or represented: 5 /)));
   await expectResult(wall, 3, 1);
-  await picture(wall.page, "meeting-projector");
   expect([chair, byMail, byLetter, signedIn].map(tapsOf)).toEqual([3, 2, 2, 2]);
 }
 

@@ -7,7 +7,7 @@ export function useProjector(): void {
     let lock: Promise<WakeLockSentinel | null> | undefined;
     // Browsers release the lock of a hidden page.
     const keepAwake = () => {
-      // compat api.Navigator.wakeLock: the display follows the settings of its device.
+      // compat api.WakeLock.request: the display follows the settings of its device.
       lock = navigator.wakeLock?.request("screen").catch(() => null);
     };
     keepAwake();
@@ -16,6 +16,7 @@ export function useProjector(): void {
     return () => {
       document.removeEventListener("visibilitychange", keepAwake);
       document.documentElement.classList.remove("projector");
+      // compat api.WakeLockSentinel.release: older browsers hold no lock.
       void lock?.then((held) => held?.release());
     };
   }, []);
