@@ -9,6 +9,7 @@ import com.rechain.dao.voting.box.Boxes;
 import com.rechain.dao.voting.box.meeting.FloorState;
 import com.rechain.dao.voting.box.meeting.Floors;
 import com.rechain.dao.voting.box.meeting.PlacedVote;
+import com.rechain.dao.voting.box.meeting.RemoteCalls;
 import com.rechain.dao.voting.meeting.floor.FieldProblems;
 import com.rechain.dao.voting.meeting.floor.FloorMetrics;
 import com.rechain.dao.voting.meeting.floor.FloorPhase;
@@ -80,7 +81,7 @@ class ChairService {
         requireNoOtherVote(floor, opening.subjectId());
         registers.require(floor, "excluded", opening.excluded());
         outcomes.report(floor);
-        MeetingsApi.Opened opened = meetings.open(floor.id(), opening);
+        MeetingsApi.Opened opened = RemoteCalls.ask(() -> meetings.open(floor.id(), opening));
         opener.open(opened.publication());
         floors.store(opened.meeting());
         if (!opening.subjectId().equals(floor.subjectId())) {
@@ -103,7 +104,9 @@ class ChairService {
         }
         List<Box> all = open.stream().map(vote -> boxes.find(vote.id()).orElseThrow()).toList();
         VoteEnds.requireLater(all.getFirst(), floor.meeting().details().endsAt(), endsAt);
-        Meeting extended = meetings.extend(floor.id(), new MeetingsApi.Extension(by, endsAt));
+        Meeting extended =
+                RemoteCalls.ask(
+                        () -> meetings.extend(floor.id(), new MeetingsApi.Extension(by, endsAt)));
         all.forEach(box -> ends.extend(box, by, extended.details().endsAt()));
         floors.store(extended);
     }
@@ -111,7 +114,7 @@ class ChairService {
     void end(FloorState floor, UUID by) {
         requireNoOtherVote(floor, null);
         outcomes.report(floor);
-        floors.store(meetings.end(floor.id(), new MeetingsApi.Act(by)));
+        floors.store(RemoteCalls.ask(() -> meetings.end(floor.id(), new MeetingsApi.Act(by))));
     }
 
     private static void requireLive(FloorState floor) {
