@@ -113,6 +113,55 @@ components:
           type:
           - string
           - "null"
+    NoticeDelivery:
+      type: object
+      required:
+      - complete
+      - recipients
+      - sent
+      - waiting
+      - lastSentAt
+      - unreached
+      properties:
+        complete:
+          type: boolean
+          description: Whether the notice is queued for the whole register.
+        recipients:
+          type: integer
+          format: int32
+          description: The members and invitees at the time of the notice.
+        sent:
+          type: integer
+          format: int32
+          description: The mails that the SMTP server has accepted.
+        waiting:
+          type: integer
+          format: int32
+          description: The mails that wait for their turn.
+        lastSentAt:
+          type:
+          - string
+          - "null"
+          anyOf:
+          - $ref: "#/components/schemas/Instant"
+          - type: "null"
+        unreached:
+          type: array
+          items:
+            $ref: "#/components/schemas/UnreachedRecipient"
+          description: "The first 5,000 people whose mail is not sent, or not yet.\
+            \ Empty but for officers and admins."
+    NoticeState:
+      type: string
+      enum:
+      - WAITING
+      - SENT
+      - NO_ADDRESS
+      - DELAYED
+      - REFUSED
+      - GIVEN_UP
+      - DROPPED
+      - TURNED_OFF
     Notification:
       type: object
       required:
@@ -360,6 +409,18 @@ components:
       type: string
       format: uuid
       pattern: "[a-fA-F0-9]{8}-[a-fA-F0-9]{4}-[a-fA-F0-9]{4}-[a-fA-F0-9]{4}-[a-fA-F0-9]{12}"
+    UnreachedRecipient:
+      type: object
+      required:
+      - id
+      - state
+      properties:
+        id:
+          $ref: "#/components/schemas/UUID"
+          type: string
+          description: "An account, or the invitation of an invitee."
+        state:
+          $ref: "#/components/schemas/NoticeState"
     UnsubscribeRequest:
       type: object
       required:
@@ -903,10 +964,54 @@ components:
       schema:
         $ref: "#/components/schemas/UUID"
 tags:
+- name: meetings
 - name: notifications
 - name: turnout
 - name: webhooks
 paths:
+  /api/v1/meetings/{id}/notice-delivery:
+    get:
+      summary: Whom the notice has reached by mail
+      description: "Members get the numbers for the minutes. Officers, admins and\
+        \ owners also get the people who need a letter."
+      operationId: getNoticeDelivery
+      tags:
+      - meetings
+      parameters:
+      - $ref: "#/components/parameters/Id"
+      responses:
+        "200":
+          description: OK
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/NoticeDelivery"
+        "400":
+          $ref: "#/components/responses/MalformedRequest"
+        "401":
+          $ref: "#/components/responses/Unauthenticated"
+        "403":
+          $ref: "#/components/responses/Forbidden"
+          description: "forbidden: only members may"
+        "404":
+          $ref: "#/components/responses/NotFound"
+          description: "not-found: no such meeting, its notice is not sent, or you\
+            \ may not see it"
+        "503":
+          description: membership-unknown; unavailable
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                membership-unknown:
+                  $ref: "#/components/examples/MembershipUnknown"
+                unavailable:
+                  $ref: "#/components/examples/Unavailable"
+        default:
+          $ref: "#/components/responses/OtherError"
+      security:
+      - accessToken: []
   /api/v1/notifications:
     get:
       summary: "Lists my notifications, the newest first, with the number of unread\
@@ -1207,7 +1312,8 @@ paths:
             \ it"
         "409":
           $ref: "#/components/responses/StateConflict"
-          description: "state-conflict: voting is not open"
+          description: "state-conflict: voting is not open, or the vote belongs to\
+            \ a meeting"
         "429":
           $ref: "#/components/responses/TooManyRequests"
           description: "too-many-requests: the last reminder was less than four hours\

@@ -50,6 +50,67 @@ components:
       - PENDING
       - DONE
       - FAILED
+    AmendmentDecision:
+      type: string
+      enum:
+      - ADMIT
+      - REFUSE
+      - ADOPT
+    AmendmentDecisionRequest:
+      type: object
+      required:
+      - decision
+      - textHash
+      properties:
+        decision:
+          $ref: "#/components/schemas/AmendmentDecision"
+        textHash:
+          type: string
+          description: The hash of the amendment's text that the chair has read.
+        reason:
+          type: string
+          maxLength: 5000
+          description: Public. Required to refuse.
+    AmendmentRequest:
+      type: object
+      required:
+      - baseHash
+      properties:
+        itemId:
+          $ref: "#/components/schemas/UUID"
+          type: string
+          description: Required for a new amendment.
+        baseHash:
+          type: string
+          description: The hash of the item's text that the mover has read.
+        title:
+          type: string
+          minLength: 1
+          maxLength: 200
+        body:
+          type: string
+          maxLength: 50000
+        choices:
+          type: array
+          maxItems: 500
+          items:
+            type: string
+        moverId:
+          $ref: "#/components/schemas/UUID"
+          type: string
+          description: "The member for whom the chair or the secretary enters a new\
+            \ amendment. By default, the caller."
+    AmendmentState:
+      type: string
+      enum:
+      - PROPOSED
+      - ADMITTED
+      - VOTING
+      - ADOPTED
+      - REJECTED
+      - REFUSED
+      - OUTDATED
+      - WITHDRAWN
     ApprovalRule:
       type: object
       required:
@@ -66,6 +127,7 @@ components:
           - FOR_AGAINST
           - CAST
           - ELIGIBLE
+          - PRESENT_WEIGHT
         comparison:
           type: string
           enum:
@@ -375,6 +437,10 @@ components:
           pattern: "^[0-8]$"
         cap:
           $ref: "#/components/schemas/DelegationCap"
+        mostOwners:
+          type: string
+          pattern: "^(0|[1-9][0-9]{0,37})$"
+          description: The most members whom one delegate may represent. Only in meetings.
     Discussion:
       type: object
       required:
@@ -571,6 +637,10 @@ components:
           type: boolean
           description: Whether the vote ends as soon as no further ballot can change
             its outcome.
+        chair:
+          type: boolean
+          description: "Whether the chair can close and extend the vote. Outside a\
+            \ meeting, admins can."
     ExecutedAction:
       type: object
       required:
@@ -643,6 +713,582 @@ components:
       format: date-time
       examples:
       - 2022-03-10T16:15:50Z
+    Meeting:
+      type: object
+      required:
+      - id
+      - spaceId
+      - state
+      - details
+      - officers
+      - items
+      - steps
+      - notes
+      - cancelReason
+      - noticedEndsAt
+      - weightDecimals
+      - weightUnit
+      - version
+      - textVersion
+      properties:
+        id:
+          $ref: "#/components/schemas/UUID"
+        spaceId:
+          $ref: "#/components/schemas/UUID"
+        state:
+          $ref: "#/components/schemas/MeetingState"
+        details:
+          $ref: "#/components/schemas/MeetingDetails"
+        officers:
+          $ref: "#/components/schemas/MeetingOfficers"
+        items:
+          type: array
+          items:
+            $ref: "#/components/schemas/MeetingItem"
+        steps:
+          type: array
+          items:
+            $ref: "#/components/schemas/MeetingStep"
+          description: Its history from the notice on. Steps are only appended.
+        notes:
+          type: string
+          description: For the minutes.
+        cancelReason:
+          type:
+          - string
+          - "null"
+        noticedEndsAt:
+          description: The end that the notice has named.
+          anyOf:
+          - $ref: "#/components/schemas/Instant"
+            type: string
+          - type: "null"
+        weightDecimals:
+          type: integer
+          format: int32
+          description: The decimals of the amounts in its rules.
+        weightUnit:
+          type:
+          - string
+          - "null"
+        version:
+          type: integer
+          format: int64
+          description: "Counts the changes, from 1."
+        textVersion:
+          type: integer
+          format: int64
+          description: The last version that did more than open or decide a vote.
+    MeetingAmendment:
+      type: object
+      required:
+      - id
+      - moverId
+      - movedAt
+      - state
+      - baseHash
+      - text
+      - voting
+      - reason
+      - votes
+      properties:
+        id:
+          $ref: "#/components/schemas/UUID"
+        moverId:
+          $ref: "#/components/schemas/UUID"
+        movedAt:
+          $ref: "#/components/schemas/Instant"
+        state:
+          $ref: "#/components/schemas/AmendmentState"
+        baseHash:
+          type: string
+          description: The hash of the text that it changes.
+        text:
+          $ref: "#/components/schemas/MeetingText"
+        voting:
+          $ref: "#/components/schemas/MeetingRules"
+        reason:
+          type:
+          - string
+          - "null"
+          description: Why the chair has refused it.
+        votes:
+          type: array
+          items:
+            $ref: "#/components/schemas/MeetingVote"
+    MeetingDetails:
+      type: object
+      required:
+      - title
+      - form
+      - startsAt
+      - endsAt
+      - place
+      - joining
+      - proxyLimit
+      - paper
+      - quorum
+      properties:
+        title:
+          type: string
+        form:
+          $ref: "#/components/schemas/MeetingForm"
+        startsAt:
+          $ref: "#/components/schemas/Instant"
+        endsAt:
+          $ref: "#/components/schemas/Instant"
+        place:
+          type:
+          - string
+          - "null"
+        joining:
+          type:
+          - string
+          - "null"
+          description: How to join online. Only members are told.
+        proxyLimit:
+          type:
+          - integer
+          - "null"
+          format: int32
+          description: "The most proxies of one holder. Null: any number."
+        paper:
+          type: boolean
+          description: Whether tellers may enter paper ballots and shows of hands.
+        quorum:
+          description: The quorum of items that name none.
+          anyOf:
+          - $ref: "#/components/schemas/QuorumRule"
+          - type: "null"
+    MeetingForm:
+      type: string
+      enum:
+      - HALL
+      - ONLINE
+      - HYBRID
+      - POSTAL
+    MeetingItem:
+      type: object
+      required:
+      - id
+      - text
+      - original
+      - voting
+      - inNotice
+      - note
+      - amendments
+      - votes
+      properties:
+        id:
+          $ref: "#/components/schemas/UUID"
+        text:
+          $ref: "#/components/schemas/MeetingText"
+        original:
+          description: "The text before the first adopted amendment, if there is one."
+          anyOf:
+          - $ref: "#/components/schemas/MeetingText"
+            type: object
+          - type: "null"
+        voting:
+          description: Null for a heading.
+          anyOf:
+          - $ref: "#/components/schemas/MeetingRules"
+            type: object
+          - type: "null"
+        inNotice:
+          type: boolean
+          description: False if it was added after the notice.
+        note:
+          type: string
+          description: For the minutes.
+        amendments:
+          type: array
+          items:
+            $ref: "#/components/schemas/MeetingAmendment"
+        votes:
+          type: array
+          items:
+            $ref: "#/components/schemas/MeetingVote"
+    MeetingItemRequest:
+      type: object
+      required:
+      - title
+      properties:
+        title:
+          type: string
+          minLength: 1
+          maxLength: 200
+        body:
+          type:
+          - string
+          - "null"
+          maxLength: 50000
+          description: Markdown.
+        heading:
+          type: boolean
+          description: "A heading is not voted on. Its system, choices and rules are\
+            \ ignored."
+        system:
+          type: string
+          examples:
+          - basic
+          description: "The voting system, as in a proposal. By default, basic."
+        choices:
+          type: array
+          maxItems: 500
+          items:
+            type: string
+        rules:
+          $ref: "#/components/schemas/Rules"
+          description: "As in a proposal, but the meeting decides on visibility, ending,\
+            \ invitees, proxies and paper."
+    MeetingMotion:
+      type: object
+      required:
+      - text
+      - voting
+      properties:
+        text:
+          $ref: "#/components/schemas/MeetingText"
+        voting:
+          $ref: "#/components/schemas/MeetingRules"
+    MeetingNotesRequest:
+      type: object
+      properties:
+        notes:
+          type: string
+          maxLength: 20000
+        items:
+          type: object
+          additionalProperties:
+            type: string
+          description: "Notes by the ids of items, up to 5,000 characters each."
+        declarations:
+          type: object
+          additionalProperties:
+            type: string
+          description: "The chair's declarations by the ids of proposals, up to 1,000\
+            \ characters each."
+    MeetingOfficers:
+      type: object
+      required:
+      - chairId
+      - secretaryId
+      - tellerIds
+      properties:
+        chairId:
+          $ref: "#/components/schemas/UUID"
+        secretaryId:
+          $ref: "#/components/schemas/UUID"
+        tellerIds:
+          type: array
+          items:
+            type: string
+            format: uuid
+            pattern: "[a-fA-F0-9]{8}-[a-fA-F0-9]{4}-[a-fA-F0-9]{4}-[a-fA-F0-9]{4}-[a-fA-F0-9]{12}"
+    MeetingOfficersRequest:
+      type: object
+      properties:
+        chairId:
+          $ref: "#/components/schemas/UUID"
+          type: string
+          description: "By default, the caller."
+        secretaryId:
+          $ref: "#/components/schemas/UUID"
+          type: string
+          description: "By default, the caller."
+        tellerIds:
+          type: array
+          maxItems: 20
+          items:
+            type: string
+            format: uuid
+            pattern: "[a-fA-F0-9]{8}-[a-fA-F0-9]{4}-[a-fA-F0-9]{4}-[a-fA-F0-9]{4}-[a-fA-F0-9]{12}"
+    MeetingPage:
+      type: object
+      required:
+      - items
+      - nextCursor
+      properties:
+        items:
+          type: array
+          items:
+            $ref: "#/components/schemas/MeetingSummary"
+        nextCursor:
+          type:
+          - string
+          - "null"
+    MeetingPart:
+      type: object
+      required:
+      - meetingId
+      - itemId
+      - amendmentId
+      - kind
+      - form
+      - inNotice
+      - heldAt
+      - excluded
+      properties:
+        meetingId:
+          $ref: "#/components/schemas/UUID"
+        itemId:
+          $ref: "#/components/schemas/UUID"
+        amendmentId:
+          anyOf:
+          - $ref: "#/components/schemas/UUID"
+          - type: "null"
+        kind:
+          $ref: "#/components/schemas/VoteKind"
+        form:
+          $ref: "#/components/schemas/MeetingForm"
+        inNotice:
+          type: boolean
+          description: False if the item was added after the notice.
+        heldAt:
+          description: "When the vote was held, if it was entered afterwards."
+          anyOf:
+          - $ref: "#/components/schemas/Instant"
+            type: string
+          - type: "null"
+        excluded:
+          type: array
+          items:
+            type: string
+            format: uuid
+            pattern: "[a-fA-F0-9]{8}-[a-fA-F0-9]{4}-[a-fA-F0-9]{4}-[a-fA-F0-9]{4}-[a-fA-F0-9]{12}"
+          description: The members who may not vote in it.
+    MeetingRequest:
+      type: object
+      required:
+      - title
+      - form
+      - items
+      properties:
+        spaceId:
+          $ref: "#/components/schemas/UUID"
+          type: string
+          description: Required for a new meeting. It never changes.
+        title:
+          type: string
+          minLength: 1
+          maxLength: 200
+        form:
+          $ref: "#/components/schemas/MeetingForm"
+        startsAt:
+          type:
+          - string
+          - "null"
+          description: "Only a postal meeting can leave it out, and then starts with\
+            \ its notice."
+          anyOf:
+          - $ref: "#/components/schemas/Instant"
+          - type: "null"
+        endsAt:
+          type:
+          - string
+          - "null"
+          description: "Required for a postal meeting. Otherwise it is for calendars,\
+            \ and three hours after the start by default."
+          anyOf:
+          - $ref: "#/components/schemas/Instant"
+          - type: "null"
+        place:
+          type:
+          - string
+          - "null"
+          maxLength: 500
+          description: Required for HALL and HYBRID.
+        joining:
+          type:
+          - string
+          - "null"
+          maxLength: 2000
+          description: How to join. Required for ONLINE and HYBRID.
+        proxyLimit:
+          type:
+          - integer
+          - "null"
+          format: int32
+          description: "The most proxies of one holder. Null: any number."
+          maximum: 1000
+          minimum: 0
+        paper:
+          type: boolean
+          description: Whether tellers may enter paper ballots. It takes two officers.
+        quorum:
+          $ref: "#/components/schemas/QuorumRule"
+          description: "The quorum of items that name none. By default, that of the\
+            \ space."
+        officers:
+          $ref: "#/components/schemas/MeetingOfficersRequest"
+        items:
+          type: array
+          maxItems: 50
+          minItems: 1
+          items:
+            $ref: "#/components/schemas/MeetingItemRequest"
+    MeetingRules:
+      type: object
+      required:
+      - system
+      - rules
+      - rulesHash
+      properties:
+        system:
+          type: string
+          examples:
+          - basic
+        rules:
+          $ref: "#/components/schemas/Rules"
+          description: "In a draft, the rules that were chosen. From the notice on,\
+            \ the complete ones."
+        rulesHash:
+          type:
+          - string
+          - "null"
+          description: Null in a draft.
+    MeetingState:
+      type: string
+      enum:
+      - DRAFT
+      - NOTICED
+      - ENDED
+      - FINISHED
+      - CANCELED
+    MeetingStep:
+      type: object
+      required:
+      - kind
+      - at
+      - by
+      - subjectId
+      - officers
+      properties:
+        kind:
+          $ref: "#/components/schemas/StepKind"
+        at:
+          $ref: "#/components/schemas/Instant"
+        by:
+          description: Null if a vote has adopted an amendment.
+          anyOf:
+          - $ref: "#/components/schemas/UUID"
+            type: string
+          - type: "null"
+        subjectId:
+          description: "The added item, the adopted amendment or the opened proposal."
+          anyOf:
+          - $ref: "#/components/schemas/UUID"
+            type: string
+          - type: "null"
+        officers:
+          description: "The officers from this step on, if it names them."
+          anyOf:
+          - $ref: "#/components/schemas/MeetingOfficers"
+            type: object
+          - type: "null"
+    MeetingSummary:
+      type: object
+      required:
+      - id
+      - spaceId
+      - state
+      - title
+      - form
+      - startsAt
+      - endsAt
+      - place
+      properties:
+        id:
+          $ref: "#/components/schemas/UUID"
+        spaceId:
+          $ref: "#/components/schemas/UUID"
+        state:
+          $ref: "#/components/schemas/MeetingState"
+        title:
+          type: string
+        form:
+          $ref: "#/components/schemas/MeetingForm"
+        startsAt:
+          $ref: "#/components/schemas/Instant"
+        endsAt:
+          $ref: "#/components/schemas/Instant"
+        place:
+          type:
+          - string
+          - "null"
+    MeetingText:
+      type: object
+      required:
+      - title
+      - body
+      - choices
+      - hash
+      properties:
+        title:
+          type: string
+        body:
+          type: string
+          description: Markdown.
+        choices:
+          type: array
+          items:
+            type: string
+        hash:
+          type: string
+          description: "SHA-256 of the canonical JSON of bodyHash, choices and title."
+    MeetingVote:
+      type: object
+      required:
+      - proposalId
+      - kind
+      - textHash
+      - openedAt
+      - heldAt
+      - excluded
+      - outcome
+      - secondRound
+      - declaration
+      properties:
+        proposalId:
+          $ref: "#/components/schemas/UUID"
+        kind:
+          $ref: "#/components/schemas/VoteKind"
+        textHash:
+          type: string
+          description: "The hash of the text of the item, the amendment or the second\
+            \ round."
+        openedAt:
+          $ref: "#/components/schemas/Instant"
+        heldAt:
+          description: "When it was held, if it was entered afterwards."
+          anyOf:
+          - $ref: "#/components/schemas/Instant"
+            type: string
+          - type: "null"
+        excluded:
+          type: array
+          items:
+            type: string
+            format: uuid
+            pattern: "[a-fA-F0-9]{8}-[a-fA-F0-9]{4}-[a-fA-F0-9]{4}-[a-fA-F0-9]{4}-[a-fA-F0-9]{12}"
+          description: The members who may not vote in it.
+        outcome:
+          type:
+          - string
+          - "null"
+          examples:
+          - SUCCEEDED
+          description: "The outcome of the proposal, or CANCELED. Null until then."
+        secondRound:
+          description: The second round that the chair can open after it.
+          anyOf:
+          - $ref: "#/components/schemas/MeetingMotion"
+            type: object
+          - type: "null"
+        declaration:
+          type: string
+          description: "The chair's declaration, for the minutes."
     Method:
       type: object
       description: "The options of the voting system. Each system has its own, and\
@@ -1181,6 +1827,10 @@ components:
           anyOf:
           - $ref: "#/components/schemas/UUID"
           - type: "null"
+        meeting:
+          $ref: "#/components/schemas/MeetingPart"
+          type: object
+          description: Its place in a meeting. Missing in other proposals.
         revision:
           type: integer
           format: int32
@@ -1296,6 +1946,10 @@ components:
           anyOf:
           - $ref: "#/components/schemas/Instant"
           - type: "null"
+        meeting:
+          $ref: "#/components/schemas/MeetingPart"
+          type: object
+          description: Its place in a meeting. Missing in other proposals.
     ProposalVersion:
       type: object
       required:
@@ -1394,6 +2048,8 @@ components:
           - AGAINST
           - TURNOUT
           - PRESENT_OR_REPRESENTED
+          - PRESENT
+          - PRESENT_WEIGHT
         comparison:
           type: string
           enum:
@@ -1534,6 +2190,9 @@ components:
           pattern: "^(0|[1-9][0-9]{0,37})$"
           description: "The number of secret ballots below which nothing is decrypted,\
             \ from 1 to 100,000; 1 if it is missing."
+        paper:
+          type: boolean
+          description: Whether tellers may enter paper ballots. Only in meetings.
         edition:
           type: string
           enum:
@@ -1579,6 +2238,18 @@ components:
       - AUTHOR
       - MEMBER
       - GUARDIAN
+    StepKind:
+      type: string
+      enum:
+      - NOTICE
+      - OFFICERS
+      - ITEM_ADDED
+      - AMENDED
+      - OPENED
+      - EXTENDED
+      - ENDED
+      - FINISHED
+      - CANCELED
     SupportRule:
       type: object
       required:
@@ -1696,6 +2367,12 @@ components:
         denominator:
           type: string
           pattern: "^(0|[1-9][0-9]{0,37})$"
+    VoteKind:
+      type: string
+      enum:
+      - FIRST
+      - AGAIN
+      - SECOND_ROUND
     WebhookKey:
       type: object
       required:
@@ -1736,6 +2413,8 @@ components:
           enum:
           - action-not-open
           - action-unfit
+          - amendment-decided
+          - amendment-undecided
           - bad-gateway
           - default-rules-unfit
           - discussion-closed
@@ -1745,10 +2424,14 @@ components:
           - headers-too-large
           - idempotency-key-reused
           - internal-error
+          - item-voted
           - malformed-request
+          - meeting-full
+          - meeting-state
           - membership-unknown
           - method-not-allowed
           - muted
+          - no-second-round
           - not-acceptable
           - not-found
           - own-proposal
@@ -1762,14 +2445,17 @@ components:
           - space-closed
           - space-limit-reached
           - state-conflict
+          - text-changed
           - text-unfit
           - too-heavy-for-secret
+          - too-many-amendments
           - too-many-proposals
           - too-many-requests
           - unauthenticated
           - unavailable
           - unsupported-media-type
           - uri-too-long
+          - vote-undecided
           - weights-do-not-fit
           description: "The stable code of the error, for programs"
         traceId:
@@ -1829,6 +2515,15 @@ components:
           examples:
             malformed-request:
               $ref: "#/components/examples/MalformedRequest"
+    MeetingState:
+      description: meeting-state
+      content:
+        application/problem+json:
+          schema:
+            $ref: "#/components/schemas/Problem"
+          examples:
+            meeting-state:
+              $ref: "#/components/examples/MeetingState"
     MembershipUnknown:
       description: membership-unknown
       content:
@@ -1933,6 +2628,14 @@ components:
         detail: Explains what is wrong with this request.
         code: action-unfit
         traceId: 0af7651916cd43dd8448eb211c80319c
+    AmendmentDecided:
+      value:
+        type: urn:rechain-dao:problem:amendment-decided
+        title: The amendment is no longer open
+        status: 409
+        detail: Explains what is wrong with this request.
+        code: amendment-decided
+        traceId: 0af7651916cd43dd8448eb211c80319c
     DefaultRulesUnfit:
       value:
         type: urn:rechain-dao:problem:default-rules-unfit
@@ -1974,6 +2677,14 @@ components:
         detail: Explains what is wrong with this request.
         code: idempotency-key-reused
         traceId: 0af7651916cd43dd8448eb211c80319c
+    ItemVoted:
+      value:
+        type: urn:rechain-dao:problem:item-voted
+        title: The item has been put to the vote
+        status: 409
+        detail: Explains what is wrong with this request.
+        code: item-voted
+        traceId: 0af7651916cd43dd8448eb211c80319c
     MalformedRequest:
       value:
         type: urn:rechain-dao:problem:malformed-request
@@ -1981,6 +2692,22 @@ components:
         status: 400
         detail: Explains what is wrong with this request.
         code: malformed-request
+        traceId: 0af7651916cd43dd8448eb211c80319c
+    MeetingFull:
+      value:
+        type: urn:rechain-dao:problem:meeting-full
+        title: The meeting has reached one of its limits
+        status: 409
+        detail: Explains what is wrong with this request.
+        code: meeting-full
+        traceId: 0af7651916cd43dd8448eb211c80319c
+    MeetingState:
+      value:
+        type: urn:rechain-dao:problem:meeting-state
+        title: The state of the meeting does not allow this
+        status: 409
+        detail: Explains what is wrong with this request.
+        code: meeting-state
         traceId: 0af7651916cd43dd8448eb211c80319c
     MembershipUnknown:
       value:
@@ -2086,6 +2813,14 @@ components:
         detail: Explains what is wrong with this request.
         code: state-conflict
         traceId: 0af7651916cd43dd8448eb211c80319c
+    TextChanged:
+      value:
+        type: urn:rechain-dao:problem:text-changed
+        title: The text has changed since you read it
+        status: 409
+        detail: Explains what is wrong with this request.
+        code: text-changed
+        traceId: 0af7651916cd43dd8448eb211c80319c
     TextUnfit:
       value:
         type: urn:rechain-dao:problem:text-unfit
@@ -2101,6 +2836,14 @@ components:
         status: 409
         detail: Explains what is wrong with this request.
         code: too-heavy-for-secret
+        traceId: 0af7651916cd43dd8448eb211c80319c
+    TooManyAmendments:
+      value:
+        type: urn:rechain-dao:problem:too-many-amendments
+        title: You have reached the limit of amendments
+        status: 409
+        detail: Explains what is wrong with this request.
+        code: too-many-amendments
         traceId: 0af7651916cd43dd8448eb211c80319c
     TooManyProposals:
       value:
@@ -2126,6 +2869,14 @@ components:
         detail: Explains what is wrong with this request.
         code: unsupported-media-type
         traceId: 0af7651916cd43dd8448eb211c80319c
+    VoteUndecided:
+      value:
+        type: urn:rechain-dao:problem:vote-undecided
+        title: A vote of the meeting has no result yet
+        status: 409
+        detail: Explains what is wrong with this request.
+        code: vote-undecided
+        traceId: 0af7651916cd43dd8448eb211c80319c
     WeightsDoNotFit:
       value:
         type: urn:rechain-dao:problem:weights-do-not-fit
@@ -2135,6 +2886,12 @@ components:
         code: weights-do-not-fit
         traceId: 0af7651916cd43dd8448eb211c80319c
   parameters:
+    AmendmentId:
+      name: amendmentId
+      in: path
+      required: true
+      schema:
+        $ref: "#/components/schemas/UUID"
     CommentId:
       name: commentId
       in: path
@@ -2168,10 +2925,13 @@ components:
       schema:
         type: string
     Limit:
+      schema:
+        type: integer
+        default: 20
+        maximum: 100
+        minimum: 1
       name: limit
       in: query
-      schema:
-        type: string
     SpaceId:
       name: spaceId
       in: query
@@ -2185,8 +2945,752 @@ components:
         $ref: "#/components/schemas/UUID"
 tags:
 - name: comments
+- name: meetings
 - name: proposals
 paths:
+  /api/v1/meetings:
+    post:
+      summary: Creates the draft of a meeting
+      description: For admins. Only they see it until its notice is sent.
+      operationId: createMeeting
+      tags:
+      - meetings
+      parameters:
+      - $ref: "#/components/parameters/IdempotencyKey"
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/MeetingRequest"
+        required: true
+      responses:
+        "201":
+          description: The draft
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/Meeting"
+        "400":
+          $ref: "#/components/responses/MalformedRequest"
+        "401":
+          $ref: "#/components/responses/Unauthenticated"
+        "403":
+          $ref: "#/components/responses/Forbidden"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "409":
+          description: meeting-full; space-closed; space-limit-reached
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                meeting-full:
+                  $ref: "#/components/examples/MeetingFull"
+                space-closed:
+                  $ref: "#/components/examples/SpaceClosed"
+                space-limit-reached:
+                  $ref: "#/components/examples/SpaceLimitReached"
+        "413":
+          $ref: "#/components/responses/PayloadTooLarge"
+        "415":
+          $ref: "#/components/responses/UnsupportedMediaType"
+        "422":
+          $ref: "#/components/responses/IdempotencyKeyReused"
+        "503":
+          $ref: "#/components/responses/MembershipUnknown"
+        default:
+          $ref: "#/components/responses/OtherError"
+      security:
+      - accessToken: []
+    get:
+      summary: "Lists meetings, the newest first"
+      description: "With spaceId, those of a space; admins also get its drafts. With\
+        \ mine=true, those of my spaces that lie ahead or are under way."
+      operationId: listMeetings
+      tags:
+      - meetings
+      parameters:
+      - $ref: "#/components/parameters/Cursor"
+      - $ref: "#/components/parameters/Limit"
+      - name: mine
+        in: query
+        schema:
+          type: boolean
+      - $ref: "#/components/parameters/SpaceId"
+      responses:
+        "200":
+          description: One page
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/MeetingPage"
+        "400":
+          $ref: "#/components/responses/MalformedRequest"
+        "401":
+          $ref: "#/components/responses/Unauthenticated"
+          description: "unauthenticated: sign in to list your own"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "503":
+          $ref: "#/components/responses/MembershipUnknown"
+        default:
+          $ref: "#/components/responses/OtherError"
+  /api/v1/meetings/{id}:
+    put:
+      summary: Replaces the content of a draft meeting
+      description: For admins. Its items get new ids. If-Match is optional.
+      operationId: replaceMeeting
+      tags:
+      - meetings
+      parameters:
+      - $ref: "#/components/parameters/Id"
+      - $ref: "#/components/parameters/IfMatch"
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/MeetingRequest"
+        required: true
+      responses:
+        "200":
+          description: The meeting
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/Meeting"
+        "400":
+          $ref: "#/components/responses/MalformedRequest"
+        "401":
+          $ref: "#/components/responses/Unauthenticated"
+        "403":
+          $ref: "#/components/responses/Forbidden"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "409":
+          description: meeting-state; meeting-full; space-closed
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                meeting-state:
+                  $ref: "#/components/examples/MeetingState"
+                meeting-full:
+                  $ref: "#/components/examples/MeetingFull"
+                space-closed:
+                  $ref: "#/components/examples/SpaceClosed"
+        "412":
+          $ref: "#/components/responses/PreconditionFailed"
+        "413":
+          $ref: "#/components/responses/PayloadTooLarge"
+        "415":
+          $ref: "#/components/responses/UnsupportedMediaType"
+        "503":
+          $ref: "#/components/responses/MembershipUnknown"
+        default:
+          $ref: "#/components/responses/OtherError"
+      security:
+      - accessToken: []
+    delete:
+      summary: Deletes a draft meeting
+      description: For admins.
+      operationId: discardMeeting
+      tags:
+      - meetings
+      parameters:
+      - $ref: "#/components/parameters/Id"
+      responses:
+        "204":
+          description: The draft was deleted
+        "400":
+          $ref: "#/components/responses/MalformedRequest"
+        "401":
+          $ref: "#/components/responses/Unauthenticated"
+        "403":
+          $ref: "#/components/responses/Forbidden"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "409":
+          $ref: "#/components/responses/MeetingState"
+          description: "meeting-state: the notice is sent; call the meeting off instead"
+        "503":
+          $ref: "#/components/responses/MembershipUnknown"
+        default:
+          $ref: "#/components/responses/OtherError"
+      security:
+      - accessToken: []
+    get:
+      summary: Shows a meeting with its agenda
+      description: "Send the version that the meeting's stream has named, to get no\
+        \ older one."
+      operationId: getMeeting
+      tags:
+      - meetings
+      parameters:
+      - $ref: "#/components/parameters/Id"
+      - name: version
+        in: query
+        schema:
+          type: integer
+          format: int32
+      - $ref: "#/components/parameters/IfNoneMatch"
+      responses:
+        "200":
+          description: The meeting
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/Meeting"
+        "304":
+          description: The meeting with that ETag is still current
+        "400":
+          $ref: "#/components/responses/MalformedRequest"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "503":
+          $ref: "#/components/responses/MembershipUnknown"
+        default:
+          $ref: "#/components/responses/OtherError"
+  /api/v1/meetings/{id}/amendments:
+    post:
+      summary: Proposes a new text for an item
+      description: "For members, from the notice until the item is put to the vote.\
+        \ It becomes the item's last amendment."
+      operationId: proposeAmendment
+      tags:
+      - meetings
+      parameters:
+      - $ref: "#/components/parameters/Id"
+      - $ref: "#/components/parameters/IdempotencyKey"
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/AmendmentRequest"
+        required: true
+      responses:
+        "200":
+          description: The meeting
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/Meeting"
+        "400":
+          $ref: "#/components/responses/MalformedRequest"
+        "401":
+          $ref: "#/components/responses/Unauthenticated"
+        "403":
+          description: forbidden; muted
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                forbidden:
+                  $ref: "#/components/examples/Forbidden"
+                muted:
+                  $ref: "#/components/examples/Muted"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "409":
+          description: meeting-state; text-changed; item-voted; too-many-amendments;
+            meeting-full; space-closed
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                meeting-state:
+                  $ref: "#/components/examples/MeetingState"
+                text-changed:
+                  $ref: "#/components/examples/TextChanged"
+                item-voted:
+                  $ref: "#/components/examples/ItemVoted"
+                too-many-amendments:
+                  $ref: "#/components/examples/TooManyAmendments"
+                meeting-full:
+                  $ref: "#/components/examples/MeetingFull"
+                space-closed:
+                  $ref: "#/components/examples/SpaceClosed"
+        "413":
+          $ref: "#/components/responses/PayloadTooLarge"
+        "415":
+          $ref: "#/components/responses/UnsupportedMediaType"
+        "422":
+          $ref: "#/components/responses/IdempotencyKeyReused"
+        "503":
+          $ref: "#/components/responses/MembershipUnknown"
+        default:
+          $ref: "#/components/responses/OtherError"
+      security:
+      - accessToken: []
+  /api/v1/meetings/{id}/amendments/{amendmentId}:
+    delete:
+      summary: "Withdraws an amendment, and erases its text"
+      description: "For its mover, the chair and the secretary."
+      operationId: withdrawAmendment
+      tags:
+      - meetings
+      parameters:
+      - $ref: "#/components/parameters/AmendmentId"
+      - $ref: "#/components/parameters/Id"
+      responses:
+        "200":
+          description: The meeting
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/Meeting"
+        "400":
+          $ref: "#/components/responses/MalformedRequest"
+        "401":
+          $ref: "#/components/responses/Unauthenticated"
+        "403":
+          $ref: "#/components/responses/Forbidden"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "409":
+          description: meeting-state; amendment-decided
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                meeting-state:
+                  $ref: "#/components/examples/MeetingState"
+                amendment-decided:
+                  $ref: "#/components/examples/AmendmentDecided"
+        "503":
+          $ref: "#/components/responses/MembershipUnknown"
+        default:
+          $ref: "#/components/responses/OtherError"
+      security:
+      - accessToken: []
+    put:
+      summary: Rewords an amendment
+      description: "For its mover, the chair and the secretary. The chair must admit\
+        \ it anew."
+      operationId: rewordAmendment
+      tags:
+      - meetings
+      parameters:
+      - $ref: "#/components/parameters/AmendmentId"
+      - $ref: "#/components/parameters/Id"
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/AmendmentRequest"
+        required: true
+      responses:
+        "200":
+          description: The meeting
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/Meeting"
+        "400":
+          $ref: "#/components/responses/MalformedRequest"
+        "401":
+          $ref: "#/components/responses/Unauthenticated"
+        "403":
+          description: forbidden; muted
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                forbidden:
+                  $ref: "#/components/examples/Forbidden"
+                muted:
+                  $ref: "#/components/examples/Muted"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "409":
+          description: meeting-state; text-changed; amendment-decided; meeting-full;
+            space-closed
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                meeting-state:
+                  $ref: "#/components/examples/MeetingState"
+                text-changed:
+                  $ref: "#/components/examples/TextChanged"
+                amendment-decided:
+                  $ref: "#/components/examples/AmendmentDecided"
+                meeting-full:
+                  $ref: "#/components/examples/MeetingFull"
+                space-closed:
+                  $ref: "#/components/examples/SpaceClosed"
+        "413":
+          $ref: "#/components/responses/PayloadTooLarge"
+        "415":
+          $ref: "#/components/responses/UnsupportedMediaType"
+        "503":
+          $ref: "#/components/responses/MembershipUnknown"
+        default:
+          $ref: "#/components/responses/OtherError"
+      security:
+      - accessToken: []
+  /api/v1/meetings/{id}/amendments/{amendmentId}/decision:
+    post:
+      summary: "Admits, refuses or adopts an amendment"
+      description: "For the chair. After an adoption, the item's other open amendments\
+        \ must be reworded or refused."
+      operationId: decideAmendment
+      tags:
+      - meetings
+      parameters:
+      - $ref: "#/components/parameters/AmendmentId"
+      - $ref: "#/components/parameters/Id"
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/AmendmentDecisionRequest"
+        required: true
+      responses:
+        "200":
+          description: The meeting
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/Meeting"
+        "400":
+          $ref: "#/components/responses/MalformedRequest"
+        "401":
+          $ref: "#/components/responses/Unauthenticated"
+        "403":
+          $ref: "#/components/responses/Forbidden"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "409":
+          description: meeting-state; text-changed; amendment-decided; vote-undecided
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                meeting-state:
+                  $ref: "#/components/examples/MeetingState"
+                text-changed:
+                  $ref: "#/components/examples/TextChanged"
+                amendment-decided:
+                  $ref: "#/components/examples/AmendmentDecided"
+                vote-undecided:
+                  $ref: "#/components/examples/VoteUndecided"
+        "413":
+          $ref: "#/components/responses/PayloadTooLarge"
+        "415":
+          $ref: "#/components/responses/UnsupportedMediaType"
+        "503":
+          $ref: "#/components/responses/MembershipUnknown"
+        default:
+          $ref: "#/components/responses/OtherError"
+      security:
+      - accessToken: []
+  /api/v1/meetings/{id}/calendar:
+    get:
+      summary: The calendar entry of a meeting
+      description: An iCalendar object with the same UID as in the calendar of the
+        space.
+      operationId: getMeetingCalendar
+      tags:
+      - meetings
+      parameters:
+      - $ref: "#/components/parameters/Id"
+      responses:
+        "200":
+          description: The entry
+          content:
+            text/calendar:
+              schema:
+                type: string
+        "400":
+          $ref: "#/components/responses/MalformedRequest"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "503":
+          $ref: "#/components/responses/MembershipUnknown"
+        default:
+          $ref: "#/components/responses/OtherError"
+  /api/v1/meetings/{id}/cancel:
+    post:
+      summary: Calls a meeting off
+      description: "For the chair and admins, until the first vote. A postal meeting\
+        \ can be called off until its end, which cancels its votes."
+      operationId: cancelMeeting
+      tags:
+      - meetings
+      parameters:
+      - $ref: "#/components/parameters/Id"
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/CancelRequest"
+        required: true
+      responses:
+        "200":
+          description: The meeting
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/Meeting"
+        "400":
+          $ref: "#/components/responses/MalformedRequest"
+        "401":
+          $ref: "#/components/responses/Unauthenticated"
+        "403":
+          $ref: "#/components/responses/Forbidden"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "409":
+          description: meeting-state; item-voted
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                meeting-state:
+                  $ref: "#/components/examples/MeetingState"
+                item-voted:
+                  $ref: "#/components/examples/ItemVoted"
+        "413":
+          $ref: "#/components/responses/PayloadTooLarge"
+        "415":
+          $ref: "#/components/responses/UnsupportedMediaType"
+        "503":
+          $ref: "#/components/responses/MembershipUnknown"
+        default:
+          $ref: "#/components/responses/OtherError"
+      security:
+      - accessToken: []
+  /api/v1/meetings/{id}/items:
+    post:
+      summary: Adds an item that is not in the notice
+      description: For the chair and the secretary. It becomes the last item. A postal
+        meeting takes none.
+      operationId: addMeetingItem
+      tags:
+      - meetings
+      parameters:
+      - $ref: "#/components/parameters/Id"
+      - $ref: "#/components/parameters/IdempotencyKey"
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/MeetingItemRequest"
+        required: true
+      responses:
+        "200":
+          description: The meeting
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/Meeting"
+        "400":
+          $ref: "#/components/responses/MalformedRequest"
+        "401":
+          $ref: "#/components/responses/Unauthenticated"
+        "403":
+          $ref: "#/components/responses/Forbidden"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "409":
+          description: meeting-state; meeting-full; default-rules-unfit; weights-do-not-fit;
+            too-heavy-for-secret; space-closed
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                meeting-state:
+                  $ref: "#/components/examples/MeetingState"
+                meeting-full:
+                  $ref: "#/components/examples/MeetingFull"
+                default-rules-unfit:
+                  $ref: "#/components/examples/DefaultRulesUnfit"
+                weights-do-not-fit:
+                  $ref: "#/components/examples/WeightsDoNotFit"
+                too-heavy-for-secret:
+                  $ref: "#/components/examples/TooHeavyForSecret"
+                space-closed:
+                  $ref: "#/components/examples/SpaceClosed"
+        "413":
+          $ref: "#/components/responses/PayloadTooLarge"
+        "415":
+          $ref: "#/components/responses/UnsupportedMediaType"
+        "422":
+          $ref: "#/components/responses/IdempotencyKeyReused"
+        "503":
+          $ref: "#/components/responses/MembershipUnknown"
+        default:
+          $ref: "#/components/responses/OtherError"
+      security:
+      - accessToken: []
+  /api/v1/meetings/{id}/notes:
+    patch:
+      summary: Writes notes and declarations for the minutes
+      description: "For the chair and the secretary, until the minutes are finished.\
+        \ All who see the meeting can read them."
+      operationId: writeMeetingNotes
+      tags:
+      - meetings
+      parameters:
+      - $ref: "#/components/parameters/Id"
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/MeetingNotesRequest"
+          application/merge-patch+json:
+            schema:
+              $ref: "#/components/schemas/MeetingNotesRequest"
+        required: true
+      responses:
+        "200":
+          description: The meeting
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/Meeting"
+        "400":
+          $ref: "#/components/responses/MalformedRequest"
+        "401":
+          $ref: "#/components/responses/Unauthenticated"
+        "403":
+          $ref: "#/components/responses/Forbidden"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "409":
+          description: meeting-state; space-closed
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                meeting-state:
+                  $ref: "#/components/examples/MeetingState"
+                space-closed:
+                  $ref: "#/components/examples/SpaceClosed"
+        "413":
+          $ref: "#/components/responses/PayloadTooLarge"
+        "415":
+          $ref: "#/components/responses/UnsupportedMediaType"
+        "503":
+          $ref: "#/components/responses/MembershipUnknown"
+        default:
+          $ref: "#/components/responses/OtherError"
+      security:
+      - accessToken: []
+  /api/v1/meetings/{id}/notice:
+    post:
+      summary: Sends the notice of a meeting
+      description: For admins. It completes the rules of all items and locks the agenda.
+        A postal meeting publishes all its votes. If-Match is optional.
+      operationId: sendNotice
+      tags:
+      - meetings
+      parameters:
+      - $ref: "#/components/parameters/Id"
+      - $ref: "#/components/parameters/IdempotencyKey"
+      - $ref: "#/components/parameters/IfMatch"
+      responses:
+        "200":
+          description: The meeting
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/Meeting"
+        "400":
+          $ref: "#/components/responses/MalformedRequest"
+          description: "malformed-request: an officer is no longer a member"
+        "401":
+          $ref: "#/components/responses/Unauthenticated"
+        "403":
+          $ref: "#/components/responses/Forbidden"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "409":
+          description: meeting-state; schedule-passed; default-rules-unfit; weights-do-not-fit;
+            too-heavy-for-secret; space-closed; space-limit-reached
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                meeting-state:
+                  $ref: "#/components/examples/MeetingState"
+                schedule-passed:
+                  $ref: "#/components/examples/SchedulePassed"
+                default-rules-unfit:
+                  $ref: "#/components/examples/DefaultRulesUnfit"
+                weights-do-not-fit:
+                  $ref: "#/components/examples/WeightsDoNotFit"
+                too-heavy-for-secret:
+                  $ref: "#/components/examples/TooHeavyForSecret"
+                space-closed:
+                  $ref: "#/components/examples/SpaceClosed"
+                space-limit-reached:
+                  $ref: "#/components/examples/SpaceLimitReached"
+        "412":
+          $ref: "#/components/responses/PreconditionFailed"
+        "422":
+          $ref: "#/components/responses/IdempotencyKeyReused"
+        "503":
+          $ref: "#/components/responses/MembershipUnknown"
+        default:
+          $ref: "#/components/responses/OtherError"
+      security:
+      - accessToken: []
+  /api/v1/meetings/{id}/officers:
+    put:
+      summary: Replaces the officers of a meeting
+      description: "For the chair and admins, from the notice until the minutes are\
+        \ finished. The public log records it."
+      operationId: appointOfficers
+      tags:
+      - meetings
+      parameters:
+      - $ref: "#/components/parameters/Id"
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/MeetingOfficersRequest"
+        required: true
+      responses:
+        "200":
+          description: The meeting
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/Meeting"
+        "400":
+          $ref: "#/components/responses/MalformedRequest"
+        "401":
+          $ref: "#/components/responses/Unauthenticated"
+        "403":
+          $ref: "#/components/responses/Forbidden"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "409":
+          $ref: "#/components/responses/MeetingState"
+        "413":
+          $ref: "#/components/responses/PayloadTooLarge"
+        "415":
+          $ref: "#/components/responses/UnsupportedMediaType"
+        "503":
+          $ref: "#/components/responses/MembershipUnknown"
+        default:
+          $ref: "#/components/responses/OtherError"
+      security:
+      - accessToken: []
   /api/v1/proposals:
     post:
       summary: Creates a draft that only its author can see
@@ -2252,13 +3756,7 @@ paths:
         in: query
         schema:
           type: string
-      - schema:
-          type: integer
-          default: 20
-          maximum: 100
-          minimum: 1
-        name: limit
-        in: query
+      - $ref: "#/components/parameters/Limit"
       - description: "Finds proposals with all these words in title or body. The beginning\
           \ of a word is enough. In Chinese, Japanese, Korean and Thai, any part of\
           \ a sentence is enough."
@@ -2417,7 +3915,10 @@ paths:
       - comments
       parameters:
       - $ref: "#/components/parameters/Cursor"
-      - $ref: "#/components/parameters/Limit"
+      - name: limit
+        in: query
+        schema:
+          type: string
       - $ref: "#/components/parameters/SpaceId"
       responses:
         "200":
@@ -2444,7 +3945,10 @@ paths:
       - comments
       parameters:
       - $ref: "#/components/parameters/Cursor"
-      - $ref: "#/components/parameters/Limit"
+      - name: limit
+        in: query
+        schema:
+          type: string
       - $ref: "#/components/parameters/SpaceId"
       responses:
         "200":
@@ -2552,7 +4056,10 @@ paths:
       - comments
       parameters:
       - $ref: "#/components/parameters/Cursor"
-      - $ref: "#/components/parameters/Limit"
+      - name: limit
+        in: query
+        schema:
+          type: string
       - $ref: "#/components/parameters/SpaceId"
       responses:
         "200":
@@ -2854,13 +4361,7 @@ paths:
       parameters:
       - $ref: "#/components/parameters/Id"
       - $ref: "#/components/parameters/Cursor"
-      - schema:
-          type: integer
-          default: 20
-          maximum: 100
-          minimum: 1
-        name: limit
-        in: query
+      - $ref: "#/components/parameters/Limit"
       - $ref: "#/components/parameters/IfNoneMatch"
       responses:
         "200":
@@ -3624,13 +5125,7 @@ paths:
       parameters:
       - $ref: "#/components/parameters/Id"
       - $ref: "#/components/parameters/Cursor"
-      - schema:
-          type: integer
-          default: 20
-          maximum: 100
-          minimum: 1
-        name: limit
-        in: query
+      - $ref: "#/components/parameters/Limit"
       - $ref: "#/components/parameters/IfNoneMatch"
       responses:
         "200":

@@ -90,6 +90,48 @@ components:
           type: string
           examples:
           - ada@example.org
+    AddresslessDetails:
+      type: object
+      required:
+      - name
+      properties:
+        name:
+          type: string
+          examples:
+          - Eva Lind
+          maxLength: 100
+        sharedAddress:
+          type:
+          - string
+          - "null"
+          description: The address of a member or invitee; null for a person who gets
+            letters
+    AddresslessMemberRequest:
+      type: object
+      required:
+      - name
+      properties:
+        name:
+          type: string
+          examples:
+          - Finn Berg
+          maxLength: 100
+        weight:
+          type: string
+          examples:
+          - "1"
+          pattern: "^(0|[1-9][0-9]{0,37})$"
+          description: "By default the space gives it. With 0, the person can only\
+            \ hold proxies"
+        sharedAddress:
+          type: string
+          description: "The address of a member or invitee, to which this person's\
+            \ mails go too"
+        locale:
+          type: string
+          examples:
+          - de
+          description: "The language of mails and letters, as a BCP 47 tag"
     AdmitRequest:
       type: object
       description: "For the usual role and weight, send {}."
@@ -404,6 +446,8 @@ components:
           type: string
           examples:
           - "5"
+          description: "For ADDRESSLESS: ADDED, FROM_INVITATION, RENAMED, READDRESSED\
+            \ or ERASED. For LETTER_CODE: PRINTED or REPRINTED"
         weightDecimals:
           type: integer
           format: int32
@@ -441,6 +485,8 @@ components:
       - VISIBILITY
       - JOINING
       - INVITATION
+      - ADDRESSLESS
+      - LETTER_CODE
     ChangePasswordRequest:
       type: object
       required:
@@ -805,6 +851,19 @@ components:
           type: array
           items:
             $ref: "#/components/schemas/DelegationSet"
+    DeskAdmissionRequest:
+      type: object
+      required:
+      - invitationId
+      properties:
+        invitationId:
+          $ref: "#/components/schemas/UUID"
+        name:
+          type: string
+          examples:
+          - Finn Berg
+          maxLength: 100
+          description: Needed and used only if the invitation has none
     ElectorateSize:
       type: object
       required:
@@ -1060,6 +1119,12 @@ components:
           examples:
           - 298
           description: New invitations that were sent
+        added:
+          type: integer
+          format: int32
+          examples:
+          - 4
+          description: New members without an address of their own; only with addressless
         alreadyInvited:
           type: integer
           format: int32
@@ -1324,6 +1389,73 @@ components:
           $ref: "#/components/schemas/ListCell"
           type: object
           description: "The cell with the mistake, to send back among corrections"
+    LetterCode:
+      type: object
+      required:
+      - memberId
+      - code
+      properties:
+        memberId:
+          $ref: "#/components/schemas/UUID"
+        code:
+          type: string
+          examples:
+          - 7K2M-9QXD-4TBW-H3RC
+    LetterCodeCounts:
+      type: object
+      required:
+      - members
+      - reprints
+      - used
+      properties:
+        members:
+          type: integer
+          format: int32
+          description: Members who got a code
+        reprints:
+          type: integer
+          format: int32
+          description: Codes that have replaced another
+        used:
+          type: integer
+          format: int64
+          description: Members whose code was used
+    LetterCodeRequest:
+      type: object
+      required:
+      - code
+      properties:
+        code:
+          type: string
+          examples:
+          - 7K2M-9QXD-4TBW-H3RC
+          maxLength: 100
+          description: "Case, blanks and hyphens do not matter"
+    LetterCodes:
+      type: object
+      required:
+      - items
+      properties:
+        items:
+          type: array
+          items:
+            $ref: "#/components/schemas/LetterCode"
+    LetterCodesRequest:
+      type: object
+      required:
+      - memberIds
+      properties:
+        memberIds:
+          type: array
+          maxItems: 1000
+          minItems: 1
+          items:
+            type: string
+            format: uuid
+            pattern: "[a-fA-F0-9]{8}-[a-fA-F0-9]{4}-[a-fA-F0-9]{4}-[a-fA-F0-9]{4}-[a-fA-F0-9]{12}"
+        reprint:
+          type: boolean
+          description: "Needed if one of them has a code, which then ends"
     Limits:
       type: object
       required:
@@ -1657,7 +1789,7 @@ components:
         people:
           type: integer
           format: int32
-          description: "How many people would be invited, or get a new weight"
+          description: "How many people would be invited or added, or get a new weight"
         rows:
           type: array
           items:
@@ -1762,6 +1894,10 @@ components:
         weightBefore:
           type: string
           description: "For weights: the present one"
+        addressless:
+          type: boolean
+          description: "True if the person becomes a member without an address of\
+            \ their own. Then person is the shared address, or empty"
     ListWeightChange:
       type: object
       required:
@@ -1816,6 +1952,53 @@ components:
       properties:
         offered:
           type: boolean
+    MeetingAccess:
+      type: object
+      required:
+      - accessToken
+      - tokenType
+      - expiresIn
+      - voter
+      - spaceId
+      - space
+      - readOnly
+      properties:
+        accessToken:
+          type: string
+          description: "Takes part in this meeting as a member, and does nothing else"
+        tokenType:
+          type: string
+          examples:
+          - Bearer
+        expiresIn:
+          type: integer
+          format: int64
+          examples:
+          - 600
+          description: Seconds
+        voter:
+          $ref: "#/components/schemas/LinkVoter"
+        spaceId:
+          $ref: "#/components/schemas/UUID"
+        space:
+          $ref: "#/components/schemas/LinkSpace"
+        readOnly:
+          type: boolean
+          description: "The meeting is over: the token reads only its agenda and results"
+    MeetingLink:
+      type: object
+      required:
+      - meetingId
+      - token
+      properties:
+        meetingId:
+          $ref: "#/components/schemas/UUID"
+        token:
+          type: string
+          examples:
+          - the-token-from-the-mail
+          maxLength: 100
+          description: "What follows the # in the link"
     Member:
       type: object
       required:
@@ -1853,6 +2036,10 @@ components:
           pattern: "^(0|[1-9][0-9]{0,37})$"
         joinedAt:
           $ref: "#/components/schemas/Instant"
+        addressless:
+          type: boolean
+          description: "True for a member without an address of their own, who cannot\
+            \ sign in; missing for all others"
     NewAuthenticatorApp:
       type: object
       required:
@@ -2830,6 +3017,83 @@ components:
             type: string
           description: Keep them where you find them without your devices. Empty if
             you still have some
+    Register:
+      type: object
+      required:
+      - items
+      - nextCursor
+      - weightDecimals
+      - weightUnit
+      properties:
+        items:
+          type: array
+          items:
+            $ref: "#/components/schemas/RegisterEntry"
+        nextCursor:
+          type:
+          - string
+          - "null"
+        weightDecimals:
+          type: integer
+          format: int32
+        weightUnit:
+          type:
+          - string
+          - "null"
+    RegisterEntry:
+      type: object
+      required:
+      - id
+      - name
+      - handle
+      - weight
+      - invited
+      - signsIn
+      - byMail
+      - locale
+      - codeIssuedAt
+      - codeUsed
+      properties:
+        id:
+          $ref: "#/components/schemas/UUID"
+          type: string
+          description: "Of the member, or of the invitation"
+        name:
+          type: string
+          examples:
+          - Ada Lovelace
+          description: "For an invitation without a name, the first part of its address"
+        handle:
+          type:
+          - string
+          - "null"
+          description: Null for people who cannot sign in
+        weight:
+          type: string
+          examples:
+          - "1"
+          pattern: "^(0|[1-9][0-9]{0,37})$"
+        invited:
+          type: boolean
+        signsIn:
+          type: boolean
+          description: "False for invitees, and for members without an address of\
+            \ their own"
+        byMail:
+          type: boolean
+          description: Whether mails reach the person. Others need a letter
+        locale:
+          type:
+          - string
+          - "null"
+        codeIssuedAt:
+          description: When the newest code for this meeting was printed
+          anyOf:
+          - $ref: "#/components/schemas/Instant"
+            type: string
+          - type: "null"
+        codeUsed:
+          type: boolean
     RegisterRequest:
       type: object
       required:
@@ -3649,8 +3913,10 @@ components:
           - last-operator
           - last-owner
           - last-sign-in-method
+          - letter-code-exists
           - link-closed
           - malformed-request
+          - member-without-address
           - method-not-allowed
           - no-second-factor
           - not-acceptable
@@ -4232,6 +4498,14 @@ components:
         detail: Explains what is wrong with this request.
         code: last-sign-in-method
         traceId: 0af7651916cd43dd8448eb211c80319c
+    LetterCodeExists:
+      value:
+        type: urn:rechain-dao:problem:letter-code-exists
+        title: A member has a letter with a code already
+        status: 409
+        detail: Explains what is wrong with this request.
+        code: letter-code-exists
+        traceId: 0af7651916cd43dd8448eb211c80319c
     LinkClosed:
       value:
         type: urn:rechain-dao:problem:link-closed
@@ -4247,6 +4521,14 @@ components:
         status: 400
         detail: Explains what is wrong with this request.
         code: malformed-request
+        traceId: 0af7651916cd43dd8448eb211c80319c
+    MemberWithoutAddress:
+      value:
+        type: urn:rechain-dao:problem:member-without-address
+        title: A member without an address can have no other role or space
+        status: 409
+        detail: Explains what is wrong with this request.
+        code: member-without-address
         traceId: 0af7651916cd43dd8448eb211c80319c
     NoSecondFactor:
       value:
@@ -4497,6 +4779,13 @@ components:
         code: wrong-password
         traceId: 0af7651916cd43dd8448eb211c80319c
   parameters:
+    Addressless:
+      description: "In a list of invitations: a row with a name, and with no address\
+        \ or that of another row, becomes a member at once"
+      schema:
+        type: boolean
+      name: addressless
+      in: query
     Column:
       description: "The number of a column and its ColumnMeaning, such as 3:WEIGHT.\
         \ 0:WEIGHT says that no column has weights. Can be repeated; a later one replaces\
@@ -4601,6 +4890,12 @@ components:
       schema:
         type: integer
         format: int32
+    MeetingId:
+      name: meetingId
+      in: path
+      required: true
+      schema:
+        $ref: "#/components/schemas/UUID"
     Repeated:
       description: "For a person in several rows: add the weights, use the first row,\
         \ or refuse the others"
@@ -5906,6 +6201,41 @@ paths:
           $ref: "#/components/responses/OtherError"
       security:
       - accessToken: []
+  /api/v1/letter-codes:
+    post:
+      summary: Get the link that the code of a letter stands for
+      description: This changes nothing.
+      operationId: redeemLetterCode
+      tags:
+      - links
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/LetterCodeRequest"
+        required: true
+      responses:
+        "200":
+          description: OK
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/MeetingLink"
+        "400":
+          $ref: "#/components/responses/MalformedRequest"
+        "404":
+          $ref: "#/components/responses/NotFound"
+          description: "not-found: no letter has this code"
+        "410":
+          $ref: "#/components/responses/LinkClosed"
+          description: "link-closed: the letter was printed again, or the membership\
+            \ has ended"
+        "413":
+          $ref: "#/components/responses/PayloadTooLarge"
+        "415":
+          $ref: "#/components/responses/UnsupportedMediaType"
+        default:
+          $ref: "#/components/responses/OtherError"
   /api/v1/links/{token}:
     post:
       summary: Use a link from a mail
@@ -5970,6 +6300,45 @@ paths:
         "410":
           $ref: "#/components/responses/LinkClosed"
           description: "link-closed, with state and kind"
+        default:
+          $ref: "#/components/responses/OtherError"
+  /api/v1/meeting-links:
+    post:
+      summary: Get an access token for one meeting
+      description: "Takes a personal link, as often as needed. The member is told\
+        \ of its first use. For 90 days after the meeting, the token reads the results."
+      operationId: openMeetingLink
+      tags:
+      - links
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/MeetingLink"
+        required: true
+      responses:
+        "200":
+          description: OK
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/MeetingAccess"
+        "400":
+          $ref: "#/components/responses/MalformedRequest"
+        "403":
+          $ref: "#/components/responses/FullSignInRequired"
+          description: "full-sign-in-required: the space requires it, or the account\
+            \ has a second factor"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "410":
+          $ref: "#/components/responses/LinkClosed"
+          description: "link-closed, with state: EXPIRED if the meeting is long over,\
+            \ else REVOKED"
+        "413":
+          $ref: "#/components/responses/PayloadTooLarge"
+        "415":
+          $ref: "#/components/responses/UnsupportedMediaType"
         default:
           $ref: "#/components/responses/OtherError"
   /api/v1/operator/accounts:
@@ -6648,6 +7017,161 @@ paths:
           description: "not-found: no space that I may see"
         default:
           $ref: "#/components/responses/OtherError"
+  /api/v1/spaces/{idOrSlug}/addressless-members:
+    post:
+      summary: Add a member without an address of their own
+      description: "The person is a member at once, and cannot sign in. They vote\
+        \ on paper, with the code of a letter, or with links that go to a shared address."
+      operationId: addAddresslessMember
+      tags:
+      - spaces
+      parameters:
+      - $ref: "#/components/parameters/IdOrSlug"
+      - $ref: "#/components/parameters/IdempotencyKey"
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/AddresslessMemberRequest"
+        required: true
+      responses:
+        "201":
+          description: The new member
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/Member"
+        "400":
+          $ref: "#/components/responses/MalformedRequest"
+        "401":
+          $ref: "#/components/responses/Unauthenticated"
+        "403":
+          $ref: "#/components/responses/Forbidden"
+          description: "forbidden: only owners and admins may"
+        "404":
+          $ref: "#/components/responses/NotFound"
+          description: "not-found: no space that I may see, or no such member without\
+            \ an address"
+        "409":
+          description: space-closed; space-limit-reached
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                space-closed:
+                  $ref: "#/components/examples/SpaceClosed"
+                space-limit-reached:
+                  $ref: "#/components/examples/SpaceLimitReached"
+        "413":
+          $ref: "#/components/responses/PayloadTooLarge"
+        "415":
+          $ref: "#/components/responses/UnsupportedMediaType"
+        "422":
+          $ref: "#/components/responses/IdempotencyKeyReused"
+        default:
+          $ref: "#/components/responses/OtherError"
+      security:
+      - accessToken: []
+  /api/v1/spaces/{idOrSlug}/addressless-members/{userId}:
+    delete:
+      summary: Close the account of such a member
+      description: "Ends the membership, and erases name and address. Ballots stay.\
+        \ It works for a former member too."
+      operationId: eraseAddresslessMember
+      tags:
+      - spaces
+      parameters:
+      - $ref: "#/components/parameters/IdOrSlug"
+      - $ref: "#/components/parameters/UserId"
+      responses:
+        "204":
+          description: Erased
+        "400":
+          $ref: "#/components/responses/MalformedRequest"
+        "401":
+          $ref: "#/components/responses/Unauthenticated"
+        "403":
+          $ref: "#/components/responses/Forbidden"
+          description: "forbidden: only owners and admins may"
+        "404":
+          $ref: "#/components/responses/NotFound"
+          description: "not-found: no space that I may see, or no such member without\
+            \ an address"
+        "409":
+          $ref: "#/components/responses/StateConflict"
+          description: "state-conflict: the account is suspended"
+        default:
+          $ref: "#/components/responses/OtherError"
+      security:
+      - accessToken: []
+    get:
+      summary: The name and shared address of such a member
+      operationId: getAddresslessMember
+      tags:
+      - spaces
+      parameters:
+      - $ref: "#/components/parameters/IdOrSlug"
+      - $ref: "#/components/parameters/UserId"
+      responses:
+        "200":
+          description: OK
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/AddresslessDetails"
+        "400":
+          $ref: "#/components/responses/MalformedRequest"
+        "401":
+          $ref: "#/components/responses/Unauthenticated"
+        "403":
+          $ref: "#/components/responses/Forbidden"
+          description: "forbidden: only owners and admins may"
+        "404":
+          $ref: "#/components/responses/NotFound"
+          description: "not-found: no space that I may see, or no such member without\
+            \ an address"
+        default:
+          $ref: "#/components/responses/OtherError"
+      security:
+      - accessToken: []
+    put:
+      summary: Correct the name and shared address of such a member
+      description: Another address ends the links that were mailed to the old one.
+      operationId: correctAddresslessMember
+      tags:
+      - spaces
+      parameters:
+      - $ref: "#/components/parameters/IdOrSlug"
+      - $ref: "#/components/parameters/UserId"
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/AddresslessDetails"
+        required: true
+      responses:
+        "204":
+          description: Corrected
+        "400":
+          $ref: "#/components/responses/MalformedRequest"
+        "401":
+          $ref: "#/components/responses/Unauthenticated"
+        "403":
+          $ref: "#/components/responses/Forbidden"
+          description: "forbidden: only owners and admins may"
+        "404":
+          $ref: "#/components/responses/NotFound"
+          description: "not-found: no space that I may see, or no such member without\
+            \ an address"
+        "413":
+          $ref: "#/components/responses/PayloadTooLarge"
+        "415":
+          $ref: "#/components/responses/UnsupportedMediaType"
+        default:
+          $ref: "#/components/responses/OtherError"
+      security:
+      - accessToken: []
   /api/v1/spaces/{idOrSlug}/bans:
     get:
       summary: "Who is banned from a space, oldest first"
@@ -6984,6 +7508,7 @@ paths:
       - invitations
       parameters:
       - $ref: "#/components/parameters/IdOrSlug"
+      - $ref: "#/components/parameters/Addressless"
       - $ref: "#/components/parameters/Column"
       - $ref: "#/components/parameters/ConfirmRoles"
       - $ref: "#/components/parameters/DecimalMark"
@@ -7070,6 +7595,7 @@ paths:
       - invitations
       parameters:
       - $ref: "#/components/parameters/IdOrSlug"
+      - $ref: "#/components/parameters/Addressless"
       - $ref: "#/components/parameters/Column"
       - $ref: "#/components/parameters/ConfirmRoles"
       - $ref: "#/components/parameters/DecimalMark"
@@ -7731,6 +8257,189 @@ paths:
           $ref: "#/components/responses/OtherError"
       security:
       - accessToken: []
+  /api/v1/spaces/{idOrSlug}/meetings/{meetingId}/admissions:
+    post:
+      summary: Make an invitee a member without an address
+      description: "The member gets the weight of the invitation and its place in\
+        \ running votes, with the role MEMBER. An invited account joins as itself.\
+        \ If the invitation was accepted before, the answer has that member."
+      operationId: admitInvitee
+      tags:
+      - spaces
+      parameters:
+      - $ref: "#/components/parameters/IdOrSlug"
+      - $ref: "#/components/parameters/MeetingId"
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/DeskAdmissionRequest"
+        required: true
+      responses:
+        "200":
+          description: OK
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/Member"
+        "400":
+          $ref: "#/components/responses/MalformedRequest"
+        "401":
+          $ref: "#/components/responses/Unauthenticated"
+        "403":
+          $ref: "#/components/responses/Forbidden"
+          description: "forbidden: only owners, admins and the officers of the meeting\
+            \ may"
+        "404":
+          $ref: "#/components/responses/NotFound"
+          description: "not-found: no such space, meeting or invitation that I may\
+            \ see"
+        "409":
+          description: "invitation-closed; space-closed; space-limit-reached; state-conflict:\
+            \ the notice is not sent, or the meeting is over"
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                invitation-closed:
+                  $ref: "#/components/examples/InvitationClosed"
+                space-closed:
+                  $ref: "#/components/examples/SpaceClosed"
+                space-limit-reached:
+                  $ref: "#/components/examples/SpaceLimitReached"
+                state-conflict:
+                  $ref: "#/components/examples/StateConflict"
+        "413":
+          $ref: "#/components/responses/PayloadTooLarge"
+        "415":
+          $ref: "#/components/responses/UnsupportedMediaType"
+        default:
+          $ref: "#/components/responses/OtherError"
+      security:
+      - accessToken: []
+  /api/v1/spaces/{idOrSlug}/meetings/{meetingId}/letter-codes:
+    post:
+      summary: Get the codes for the letters of a meeting
+      description: "For owners, admins, the chair and the secretary. A code does what\
+        \ the link to the meeting does. Members who can sign in get none, and are\
+        \ left out. Each code is in the log of the space."
+      operationId: issueLetterCodes
+      tags:
+      - spaces
+      parameters:
+      - $ref: "#/components/parameters/IdOrSlug"
+      - $ref: "#/components/parameters/MeetingId"
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/LetterCodesRequest"
+        required: true
+      responses:
+        "200":
+          description: OK
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/LetterCodes"
+        "400":
+          $ref: "#/components/responses/MalformedRequest"
+        "401":
+          $ref: "#/components/responses/Unauthenticated"
+        "403":
+          $ref: "#/components/responses/Forbidden"
+          description: "forbidden: my role and office do not allow this"
+        "404":
+          $ref: "#/components/responses/NotFound"
+          description: "not-found: no such space or meeting that I may see"
+        "409":
+          description: "letter-code-exists; space-closed; state-conflict: the notice\
+            \ is not sent, or the meeting is over"
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                letter-code-exists:
+                  $ref: "#/components/examples/LetterCodeExists"
+                space-closed:
+                  $ref: "#/components/examples/SpaceClosed"
+                state-conflict:
+                  $ref: "#/components/examples/StateConflict"
+        "413":
+          $ref: "#/components/responses/PayloadTooLarge"
+        "415":
+          $ref: "#/components/responses/UnsupportedMediaType"
+        default:
+          $ref: "#/components/responses/OtherError"
+      security:
+      - accessToken: []
+    get:
+      summary: How many codes were printed and used
+      description: For members.
+      operationId: countLetterCodes
+      tags:
+      - spaces
+      parameters:
+      - $ref: "#/components/parameters/IdOrSlug"
+      - $ref: "#/components/parameters/MeetingId"
+      responses:
+        "200":
+          description: OK
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/LetterCodeCounts"
+        "400":
+          $ref: "#/components/responses/MalformedRequest"
+        "401":
+          $ref: "#/components/responses/Unauthenticated"
+        "403":
+          $ref: "#/components/responses/Forbidden"
+          description: "forbidden: my role and office do not allow this"
+        "404":
+          $ref: "#/components/responses/NotFound"
+          description: "not-found: no such space or meeting that I may see"
+        default:
+          $ref: "#/components/responses/OtherError"
+      security:
+      - accessToken: []
+  /api/v1/spaces/{idOrSlug}/meetings/{meetingId}/register:
+    get:
+      summary: "The members and invitees, for the officers of a meeting"
+      description: "A page has up to 1,000 members, sorted by id. The last page has\
+        \ the invitees too."
+      operationId: getRegister
+      tags:
+      - spaces
+      parameters:
+      - $ref: "#/components/parameters/IdOrSlug"
+      - $ref: "#/components/parameters/MeetingId"
+      - $ref: "#/components/parameters/Cursor"
+      responses:
+        "200":
+          description: OK
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/Register"
+        "400":
+          $ref: "#/components/responses/MalformedRequest"
+        "401":
+          $ref: "#/components/responses/Unauthenticated"
+        "403":
+          $ref: "#/components/responses/Forbidden"
+          description: "forbidden: only owners, admins and the officers of the meeting\
+            \ may"
+        "404":
+          $ref: "#/components/responses/NotFound"
+          description: "not-found: no such space, meeting or invitation that I may\
+            \ see"
+        default:
+          $ref: "#/components/responses/OtherError"
+      security:
+      - accessToken: []
   /api/v1/spaces/{idOrSlug}/members:
     get:
       summary: "The members of a space, by id"
@@ -7870,13 +8579,15 @@ paths:
           $ref: "#/components/responses/NotFound"
           description: "not-found: no such space that I may see, or no such user"
         "409":
-          description: "last-owner: name another owner first; user-banned: lift the\
-            \ ban first; space-closed; space-limit-reached"
+          description: "member-without-address; last-owner: name another owner first;\
+            \ user-banned: lift the ban first; space-closed; space-limit-reached"
           content:
             application/problem+json:
               schema:
                 $ref: "#/components/schemas/Problem"
               examples:
+                member-without-address:
+                  $ref: "#/components/examples/MemberWithoutAddress"
                 last-owner:
                   $ref: "#/components/examples/LastOwner"
                 user-banned:
@@ -8119,6 +8830,7 @@ paths:
       - spaces
       parameters:
       - $ref: "#/components/parameters/IdOrSlug"
+      - $ref: "#/components/parameters/Addressless"
       - $ref: "#/components/parameters/Column"
       - $ref: "#/components/parameters/ConfirmRoles"
       - $ref: "#/components/parameters/DecimalMark"
@@ -8196,6 +8908,7 @@ paths:
       - spaces
       parameters:
       - $ref: "#/components/parameters/IdOrSlug"
+      - $ref: "#/components/parameters/Addressless"
       - $ref: "#/components/parameters/Column"
       - $ref: "#/components/parameters/ConfirmRoles"
       - $ref: "#/components/parameters/DecimalMark"

@@ -36,6 +36,17 @@ components:
       - $ref: "#/components/schemas/Ranking"
       - $ref: "#/components/schemas/Points"
       - $ref: "#/components/schemas/EncryptedChoice"
+      - $ref: "#/components/schemas/UrnChoice"
+    UrnChoice:
+      type: object
+      required:
+      - paper
+      description: Stands for the choice of a ballot that tellers have counted without
+        names
+      properties:
+        paper:
+          $ref: "#/components/schemas/Sha256"
+          description: Of the record with their totals
     EncryptedChoice:
       type: object
       required:
@@ -224,6 +235,18 @@ components:
               $ref: "#/components/schemas/WholeNumber"
               description: "Ballots of proxies without own weight, who are not among\
                 \ the voters. Missing if there are none."
+            present:
+              type: object
+              required:
+              - voters
+              - weight
+              description: The voters who attended in person or by proxy. Only in
+                a meeting.
+              properties:
+                voters:
+                  $ref: "#/components/schemas/WholeNumber"
+                weight:
+                  $ref: "#/components/schemas/WholeNumber"
             withdrawn:
               type: array
               items:
@@ -486,9 +509,13 @@ components:
       - ELIGIBLE
       - TURNOUT
       - PRESENT_OR_REPRESENTED
+      - PRESENT
+      - PRESENT_WEIGHT
       description: "What a bar measures: weight cast, in favour, against, for or abstaining,\
         \ for or against, all that is eligible; or the number of voters (TURNOUT),\
-        \ also with those whose weight a delegate has cast (PRESENT_OR_REPRESENTED)"
+        \ also with those whose weight a delegate has cast (PRESENT_OR_REPRESENTED);\
+        \ in a meeting those who attend in person or by proxy (PRESENT), or their\
+        \ weight (PRESENT_WEIGHT)"
     Comparison:
       type: string
       enum:
@@ -573,6 +600,10 @@ components:
         eligibleWeight:
           $ref: "#/components/schemas/WholeNumber"
         represented:
+          $ref: "#/components/schemas/WholeNumber"
+        presentVoters:
+          $ref: "#/components/schemas/WholeNumber"
+        presentWeight:
           $ref: "#/components/schemas/WholeNumber"
     ScoreStep:
       type: object
@@ -880,6 +911,16 @@ components:
           type: string
         outcome:
           $ref: "#/components/schemas/Outcome"
+    Attendee:
+      type: object
+      required:
+      - memberId
+      - weight
+      properties:
+        memberId:
+          $ref: "#/components/schemas/UUID"
+        weight:
+          $ref: "#/components/schemas/WholeNumber"
     AuditorLink:
       type: object
       required:
@@ -942,6 +983,7 @@ components:
           - NO_WEIGHT_LEFT
           - ALREADY_VOTED
           - NOT_OPEN
+          - NOT_PRESENT
           description: "FIRST, REPLACE or REPEAT if the ballot would be accepted;\
             \ otherwise the reason why not"
         weight:
@@ -1013,6 +1055,17 @@ components:
           description: The required value on the same scale
         reached:
           type: boolean
+    CallItemRequest:
+      type: object
+      properties:
+        subjectId:
+          type:
+          - string
+          - "null"
+          description: An item or an amendment; null for none
+          anyOf:
+          - $ref: "#/components/schemas/UUID"
+          - type: "null"
     CeremonyRequest:
       type: object
       required:
@@ -1031,6 +1084,19 @@ components:
       - CERTIFICATE
       - POLYNOMIAL
       - SHARE
+    CloseVoteRequest:
+      type: object
+      properties:
+        seconds:
+          type: integer
+          format: int32
+          description: "The time that is left. It is at least 5 seconds, and 20 in\
+            \ a secret vote"
+          maximum: 3600
+          minimum: 0
+        paper:
+          type: boolean
+          description: "Whether the tellers' sheet follows. If not, it is waived"
     DecidedBy:
       type: string
       enum:
@@ -1056,6 +1122,52 @@ components:
         decryption:
           type: string
           description: "The partial decryption of Belenios 3.3.0, byte for byte"
+    Desk:
+      type: object
+      required:
+      - journal
+      - present
+      - proxies
+      - attendance
+      properties:
+        journal:
+          type: integer
+          format: int32
+        present:
+          type: array
+          items:
+            type: string
+            format: uuid
+            pattern: "[a-fA-F0-9]{8}-[a-fA-F0-9]{4}-[a-fA-F0-9]{4}-[a-fA-F0-9]{4}-[a-fA-F0-9]{12}"
+        proxies:
+          type: array
+          items:
+            $ref: "#/components/schemas/DeskProxy"
+        attendance:
+          anyOf:
+          - $ref: "#/components/schemas/FloorAttendance"
+          - type: "null"
+    DeskProxy:
+      type: object
+      required:
+      - number
+      - memberId
+      - holderId
+      - enteredBy
+      - confirmed
+      properties:
+        number:
+          type: integer
+          format: int32
+          description: Names it in a confirmation
+        memberId:
+          $ref: "#/components/schemas/UUID"
+        holderId:
+          $ref: "#/components/schemas/UUID"
+        enteredBy:
+          $ref: "#/components/schemas/UUID"
+        confirmed:
+          type: boolean
     Electorate:
       type: object
       required:
@@ -1107,6 +1219,289 @@ components:
           - type: "null"
         ready:
           type: boolean
+    ExtendVoteRequest:
+      type: object
+      properties:
+        endsAt:
+          $ref: "#/components/schemas/Instant"
+          type: string
+          description: "If it is missing: the published end, but at least two hours\
+            \ from now"
+    Floor:
+      type: object
+      required:
+      - meetingId
+      - serverTime
+      - state
+      - version
+      - textVersion
+      - canJoin
+      - itemId
+      - subjectId
+      - vote
+      - votes
+      - attendance
+      - journal
+      - marks
+      properties:
+        meetingId:
+          $ref: "#/components/schemas/UUID"
+        serverTime:
+          $ref: "#/components/schemas/Instant"
+          type: string
+          description: Count down to a vote's end from this time
+        state:
+          type: string
+          enum:
+          - NOTICED
+          - ENDED
+          - FINISHED
+          - CANCELED
+        version:
+          type: integer
+          format: int64
+          description: The meeting's version
+        textVersion:
+          type: integer
+          format: int64
+          description: Read the meeting's texts again when this has grown
+        canJoin:
+          type: boolean
+          description: Whether members can check themselves in now
+        itemId:
+          description: The current item
+          anyOf:
+          - $ref: "#/components/schemas/UUID"
+            type: string
+          - type: "null"
+        subjectId:
+          description: "That item, or the amendment of it that is before the meeting"
+          anyOf:
+          - $ref: "#/components/schemas/UUID"
+            type: string
+          - type: "null"
+        vote:
+          description: The last vote on that subject
+          anyOf:
+          - $ref: "#/components/schemas/FloorVote"
+            type: object
+          - type: "null"
+        votes:
+          type: array
+          items:
+            $ref: "#/components/schemas/FloorVoteState"
+          description: "All votes, in the order of their opening"
+        attendance:
+          description: "Null for a postal meeting, and while the members cannot be\
+            \ looked up"
+          anyOf:
+          - $ref: "#/components/schemas/FloorAttendance"
+            type: object
+          - type: "null"
+        journal:
+          type: integer
+          format: int32
+          description: Grows with each change of attendance or proxies
+        marks:
+          type: array
+          items:
+            type: integer
+            format: int32
+          description: "For each group of members, the value of journal at its last\
+            \ change. /me names the caller's group"
+    FloorAttendance:
+      type: object
+      required:
+      - people
+      - inPerson
+      - represented
+      - weight
+      - members
+      - totalWeight
+      - weightDecimals
+      - weightUnit
+      - quorumReached
+      properties:
+        people:
+          type: integer
+          format: int64
+          description: The members who are present or represented
+        inPerson:
+          type: integer
+          format: int64
+        represented:
+          type: integer
+          format: int64
+        weight:
+          $ref: "#/components/schemas/WholeNumber"
+        members:
+          type: integer
+          format: int64
+          description: "All who may vote, including invitees"
+        totalWeight:
+          $ref: "#/components/schemas/WholeNumber"
+        weightDecimals:
+          type: integer
+          format: int32
+        weightUnit:
+          type:
+          - string
+          - "null"
+        quorumReached:
+          type:
+          - boolean
+          - "null"
+          description: Whether they are enough for the meeting's quorum; null if it
+            has none
+    FloorJournal:
+      type: object
+      required:
+      - lines
+      properties:
+        lines:
+          type: array
+          items:
+            $ref: "#/components/schemas/FloorJournalLine"
+    FloorJournalLine:
+      type: object
+      required:
+      - kind
+      - memberId
+      - holderId
+      - at
+      - heldAt
+      - by
+      - confirmedBy
+      properties:
+        kind:
+          $ref: "#/components/schemas/JournalKind"
+        memberId:
+          $ref: "#/components/schemas/UUID"
+        holderId:
+          anyOf:
+          - $ref: "#/components/schemas/UUID"
+          - type: "null"
+        at:
+          $ref: "#/components/schemas/Instant"
+          type: string
+          description: When it was entered
+        heldAt:
+          description: "When it happened, if it was entered afterwards"
+          anyOf:
+          - $ref: "#/components/schemas/Instant"
+            type: string
+          - type: "null"
+        by:
+          $ref: "#/components/schemas/UUID"
+        confirmedBy:
+          anyOf:
+          - $ref: "#/components/schemas/UUID"
+          - type: "null"
+    FloorPhase:
+      type: string
+      enum:
+      - PENDING
+      - ACTIVE
+      - PAPER
+      - TALLYING
+      - CLOSED
+      - HELD
+      - CANCELED
+    FloorVote:
+      type: object
+      required:
+      - proposalId
+      - itemId
+      - amendmentId
+      - kind
+      - textHash
+      - phase
+      - outcome
+      - startsAt
+      - endsAt
+      - heldAt
+      - closing
+      - paper
+      - excluded
+      - voted
+      - of
+      properties:
+        proposalId:
+          $ref: "#/components/schemas/UUID"
+        itemId:
+          $ref: "#/components/schemas/UUID"
+        amendmentId:
+          anyOf:
+          - $ref: "#/components/schemas/UUID"
+          - type: "null"
+        kind:
+          type: string
+          enum:
+          - FIRST
+          - AGAIN
+          - SECOND_ROUND
+        textHash:
+          $ref: "#/components/schemas/Sha256"
+        phase:
+          $ref: "#/components/schemas/FloorPhase"
+        outcome:
+          anyOf:
+          - $ref: "#/components/schemas/Outcome"
+          - type: "null"
+        startsAt:
+          $ref: "#/components/schemas/Instant"
+        endsAt:
+          $ref: "#/components/schemas/Instant"
+        heldAt:
+          description: "When it was held, if it was entered afterwards"
+          anyOf:
+          - $ref: "#/components/schemas/Instant"
+            type: string
+          - type: "null"
+        closing:
+          type: boolean
+          description: "Whether it is open, and the chair has set a near end"
+        paper:
+          type: boolean
+          description: Whether the tellers' sheet follows its end
+        excluded:
+          type: array
+          items:
+            type: string
+            format: uuid
+            pattern: "[a-fA-F0-9]{8}-[a-fA-F0-9]{4}-[a-fA-F0-9]{4}-[a-fA-F0-9]{4}-[a-fA-F0-9]{12}"
+          description: The members who may not vote in it
+        voted:
+          type: integer
+          format: int64
+          description: "The members who have voted, in person or by proxy"
+        of:
+          type: integer
+          format: int64
+          description: The members who are present or represented in this vote
+    FloorVoteState:
+      type: object
+      required:
+      - proposalId
+      - itemId
+      - amendmentId
+      - phase
+      - outcome
+      properties:
+        proposalId:
+          $ref: "#/components/schemas/UUID"
+        itemId:
+          $ref: "#/components/schemas/UUID"
+        amendmentId:
+          anyOf:
+          - $ref: "#/components/schemas/UUID"
+          - type: "null"
+        phase:
+          $ref: "#/components/schemas/FloorPhase"
+        outcome:
+          anyOf:
+          - $ref: "#/components/schemas/Outcome"
+          - type: "null"
     Flow:
       type: object
       required:
@@ -1201,6 +1596,31 @@ components:
       format: date-time
       examples:
       - 2022-03-10T16:15:50Z
+    JournalKind:
+      type: string
+      enum:
+      - IN
+      - OUT
+      - PROXY
+      - PROXY_ENDED
+    JournalRequest:
+      type: object
+      required:
+      - kind
+      - memberId
+      properties:
+        kind:
+          $ref: "#/components/schemas/JournalKind"
+        memberId:
+          $ref: "#/components/schemas/UUID"
+        holderId:
+          $ref: "#/components/schemas/UUID"
+          type: string
+          description: Required for PROXY
+        heldAt:
+          $ref: "#/components/schemas/Instant"
+          type: string
+          description: "When it happened, if it is entered afterwards"
     KeyHolder:
       type: object
       required:
@@ -1211,6 +1631,35 @@ components:
           $ref: "#/components/schemas/UUID"
         hasOpened:
           type: boolean
+    LetterChoice:
+      type: object
+      required:
+      - proposalId
+      - choice
+      - setAside
+      - editable
+      properties:
+        proposalId:
+          $ref: "#/components/schemas/UUID"
+        choice:
+          anyOf:
+          - $ref: "#/components/schemas/Choice"
+          - type: "null"
+        setAside:
+          type: boolean
+          description: "Whether the member has a ballot of their own, which counts\
+            \ instead"
+        editable:
+          type: boolean
+    LetterChoiceRequest:
+      type: object
+      required:
+      - proposalId
+      properties:
+        proposalId:
+          $ref: "#/components/schemas/UUID"
+        choice:
+          $ref: "#/components/schemas/Choice"
     ListedVoter:
       type: object
       required:
@@ -1249,6 +1698,130 @@ components:
           items:
             $ref: "#/components/schemas/PublishedKey"
           description: "Those that sign or have signed receipts, oldest first"
+    MeetingExtensionRequest:
+      type: object
+      required:
+      - endsAt
+      properties:
+        endsAt:
+          $ref: "#/components/schemas/Instant"
+    MeetingRecord:
+      type: object
+      required:
+      - meetingId
+      - minutes
+      - attendees
+      - weightDecimals
+      - weightUnit
+      - votes
+      properties:
+        meetingId:
+          $ref: "#/components/schemas/UUID"
+        minutes:
+          description: Null until the minutes are finished
+          anyOf:
+          - $ref: "#/components/schemas/MinutesSeal"
+            type: object
+          - type: "null"
+        attendees:
+          type: array
+          items:
+            $ref: "#/components/schemas/Attendee"
+          description: The voters who are in the journal or have attended a vote
+        weightDecimals:
+          type: integer
+          format: int32
+          description: Of the attendees' weights
+        weightUnit:
+          type:
+          - string
+          - "null"
+        votes:
+          type: array
+          items:
+            $ref: "#/components/schemas/MeetingVoteRecord"
+    MeetingVoteRecord:
+      type: object
+      required:
+      - proposalId
+      - outcome
+      - resultHash
+      - startsAt
+      - endsAt
+      - heldAt
+      - excluded
+      - present
+      - paper
+      properties:
+        proposalId:
+          $ref: "#/components/schemas/UUID"
+        outcome:
+          type:
+          - string
+          - "null"
+          description: "As in its result, or CANCELED; null until then"
+        resultHash:
+          anyOf:
+          - $ref: "#/components/schemas/Sha256"
+          - type: "null"
+        startsAt:
+          $ref: "#/components/schemas/Instant"
+        endsAt:
+          $ref: "#/components/schemas/Instant"
+        heldAt:
+          description: "When it was held, if it was entered afterwards"
+          anyOf:
+          - $ref: "#/components/schemas/Instant"
+            type: string
+          - type: "null"
+        excluded:
+          type: array
+          items:
+            type: string
+            format: uuid
+            pattern: "[a-fA-F0-9]{8}-[a-fA-F0-9]{4}-[a-fA-F0-9]{4}-[a-fA-F0-9]{4}-[a-fA-F0-9]{12}"
+        present:
+          description: Null until its ballots are final
+          anyOf:
+          - $ref: "#/components/schemas/VoteAttendance"
+            type: object
+          - type: "null"
+        paper:
+          description: "Null without a confirmed sheet, and until the outcome"
+          anyOf:
+          - $ref: "#/components/schemas/PaperCount"
+            type: object
+          - type: "null"
+    MinutesSeal:
+      type: object
+      required:
+      - journalHash
+      - notesHash
+      - recordHash
+      - finishedAt
+      - finishedBy
+      properties:
+        journalHash:
+          $ref: "#/components/schemas/Sha256"
+        notesHash:
+          $ref: "#/components/schemas/Sha256"
+        recordHash:
+          $ref: "#/components/schemas/Sha256"
+        finishedAt:
+          $ref: "#/components/schemas/Instant"
+        finishedBy:
+          $ref: "#/components/schemas/UUID"
+    MissingVoters:
+      type: object
+      required:
+      - memberIds
+      properties:
+        memberIds:
+          type: array
+          items:
+            type: string
+            format: uuid
+            pattern: "[a-fA-F0-9]{8}-[a-fA-F0-9]{4}-[a-fA-F0-9]{4}-[a-fA-F0-9]{4}-[a-fA-F0-9]{12}"
     MyBallot:
       type: object
       required:
@@ -1303,6 +1876,40 @@ components:
           - "null"
           description: The fingerprint of the log's key; null for a ballot from before
             the log
+    MyFloor:
+      type: object
+      required:
+      - present
+      - weight
+      - proxy
+      - holds
+      - journal
+      - mark
+      properties:
+        present:
+          type: boolean
+        weight:
+          $ref: "#/components/schemas/WholeNumber"
+          description: The member's own weight
+        proxy:
+          description: The holder of the member's proxy
+          anyOf:
+          - $ref: "#/components/schemas/ProxyPartner"
+            type: object
+          - type: "null"
+        holds:
+          type: array
+          items:
+            $ref: "#/components/schemas/ProxyPartner"
+          description: The members whose proxies the member holds
+        journal:
+          type: integer
+          format: int32
+        mark:
+          type: integer
+          format: int32
+          description: "Read this again when the floor's marks[mark] is greater than\
+            \ journal"
     MyVote:
       type: object
       required:
@@ -1340,6 +1947,36 @@ components:
           $ref: "#/components/schemas/VoteState"
         endsAt:
           $ref: "#/components/schemas/Instant"
+    OpenVoteRequest:
+      type: object
+      required:
+      - subjectId
+      properties:
+        subjectId:
+          $ref: "#/components/schemas/UUID"
+          type: string
+          description: "An item, or an admitted amendment"
+        textHash:
+          type: string
+          maxLength: 64
+          description: The hash of the text that the chair sees; required for a first
+            vote
+        kind:
+          $ref: "#/components/schemas/VoteKind"
+          type: string
+          description: FIRST if it is missing
+        excluded:
+          type: array
+          maxItems: 200
+          items:
+            type: string
+            format: uuid
+            pattern: "[a-fA-F0-9]{8}-[a-fA-F0-9]{4}-[a-fA-F0-9]{4}-[a-fA-F0-9]{4}-[a-fA-F0-9]{12}"
+          description: The members who may not vote in it
+        heldAt:
+          $ref: "#/components/schemas/Instant"
+          type: string
+          description: "When it was held on paper, if it is entered afterwards"
     PageFlow:
       type: object
       required:
@@ -1424,6 +2061,71 @@ components:
           type:
           - string
           - "null"
+    PaperCount:
+      type: object
+      required:
+      - way
+      - urn
+      - enteredBy
+      - confirmedBy
+      - confirmedAt
+      - ballots
+      - weight
+      - setAside
+      properties:
+        way:
+          $ref: "#/components/schemas/PaperWay"
+        urn:
+          description: Null for a sheet with a choice for each voter
+          anyOf:
+          - $ref: "#/components/schemas/UrnTotals"
+            type: object
+          - type: "null"
+        enteredBy:
+          $ref: "#/components/schemas/UUID"
+        confirmedBy:
+          $ref: "#/components/schemas/UUID"
+        confirmedAt:
+          $ref: "#/components/schemas/Instant"
+        ballots:
+          type: integer
+          format: int64
+        weight:
+          $ref: "#/components/schemas/WholeNumber"
+        setAside:
+          type: array
+          items:
+            type: string
+            format: uuid
+            pattern: "[a-fA-F0-9]{8}-[a-fA-F0-9]{4}-[a-fA-F0-9]{4}-[a-fA-F0-9]{4}-[a-fA-F0-9]{12}"
+          description: The voters on the sheet whose own ballot counts instead
+    PaperLetter:
+      type: object
+      required:
+      - memberId
+      - choices
+      properties:
+        memberId:
+          $ref: "#/components/schemas/UUID"
+        choices:
+          type: array
+          items:
+            $ref: "#/components/schemas/LetterChoice"
+    PaperLetterRequest:
+      type: object
+      required:
+      - choices
+      properties:
+        choices:
+          type: array
+          maxItems: 200
+          items:
+            $ref: "#/components/schemas/LetterChoiceRequest"
+    PaperWay:
+      type: string
+      enum:
+      - PAPER
+      - HANDS
     PendingVote:
       type: object
       required:
@@ -1464,6 +2166,43 @@ components:
           examples:
           - shares
           description: What the weight is called
+    ProxyConfirmationRequest:
+      type: object
+      required:
+      - numbers
+      properties:
+        numbers:
+          type: array
+          maxItems: 1000
+          minItems: 1
+          items:
+            type: integer
+            format: int32
+            minimum: 1
+    ProxyPartner:
+      type: object
+      required:
+      - id
+      - name
+      - weight
+      - confirmed
+      properties:
+        id:
+          $ref: "#/components/schemas/UUID"
+        name:
+          type: string
+        weight:
+          $ref: "#/components/schemas/WholeNumber"
+        confirmed:
+          type: boolean
+          description: False while it waits for a second officer
+    ProxyRequest:
+      type: object
+      required:
+      - holderId
+      properties:
+        holderId:
+          $ref: "#/components/schemas/UUID"
     PublicBallot:
       type: object
       required:
@@ -1592,6 +2331,10 @@ components:
           description: "With explain=true: a sentence for each step of the arithmetic"
         steps:
           $ref: "#/components/schemas/Steps"
+        paper:
+          $ref: "#/components/schemas/PaperCount"
+          type: object
+          description: Only if tellers have entered ballots
     Score:
       type: object
       required:
@@ -1654,6 +2397,166 @@ components:
           $ref: "#/components/schemas/Instant"
           type: string
           description: The vote is canceled if its result is not opened by then
+    Sheet:
+      type: object
+      required:
+      - proposalId
+      - state
+      - version
+      - awaited
+      - dueAt
+      - hands
+      - urnOnly
+      - urnPossible
+      - enteredBy
+      - confirmedBy
+      - missing
+      - rows
+      - weight
+      - urn
+      - fewVoters
+      properties:
+        proposalId:
+          $ref: "#/components/schemas/UUID"
+        state:
+          $ref: "#/components/schemas/SheetState"
+        version:
+          type: integer
+          format: int32
+          description: "Counts the edits, from 0"
+        awaited:
+          type: boolean
+          description: Whether the vote has ended and waits for it
+        dueAt:
+          description: When the vote is canceled if it still waits
+          anyOf:
+          - $ref: "#/components/schemas/Instant"
+            type: string
+          - type: "null"
+        hands:
+          type: boolean
+          description: Whether it is a show of hands
+        urnOnly:
+          type: boolean
+          description: "Whether the vote is secret, so that rows have no choice"
+        urnPossible:
+          type: boolean
+          description: Whether totals can decide the vote
+        enteredBy:
+          anyOf:
+          - $ref: "#/components/schemas/UUID"
+          - type: "null"
+        confirmedBy:
+          anyOf:
+          - $ref: "#/components/schemas/UUID"
+          - type: "null"
+        missing:
+          type: array
+          items:
+            $ref: "#/components/schemas/SheetVoter"
+          description: "The voters in the hall without a ballot of their own; by post,\
+            \ all without one"
+        rows:
+          type: array
+          items:
+            $ref: "#/components/schemas/SheetRow"
+        weight:
+          $ref: "#/components/schemas/WholeNumber"
+          description: Of all rows that count
+        urn:
+          anyOf:
+          - $ref: "#/components/schemas/UrnTotals"
+          - type: "null"
+        fewVoters:
+          type: boolean
+          description: Whether the urn has so few voters that its totals give choices
+            away
+    SheetRequest:
+      type: object
+      required:
+      - version
+      properties:
+        version:
+          type: integer
+          format: int32
+          description: The version that you have edited
+        rows:
+          type: array
+          items:
+            $ref: "#/components/schemas/SheetRowRequest"
+          description: Replaces all rows. Without it they stay
+        urn:
+          $ref: "#/components/schemas/UrnTotals"
+          type: object
+          description: "Makes it an urn, whose rows have no choice"
+        hands:
+          type: boolean
+          description: Whether it is a show of hands
+    SheetRow:
+      type: object
+      required:
+      - voterId
+      - choice
+      - weight
+      - setAside
+      properties:
+        voterId:
+          $ref: "#/components/schemas/UUID"
+        choice:
+          anyOf:
+          - $ref: "#/components/schemas/Choice"
+          - type: "null"
+        weight:
+          $ref: "#/components/schemas/WholeNumber"
+        setAside:
+          type: boolean
+          description: "Whether the voter has a ballot of their own, which counts\
+            \ instead"
+    SheetRowRequest:
+      type: object
+      required:
+      - voterId
+      properties:
+        voterId:
+          $ref: "#/components/schemas/UUID"
+        choice:
+          $ref: "#/components/schemas/Choice"
+    SheetState:
+      type: string
+      enum:
+      - DRAFT
+      - HANDED_OVER
+      - CONFIRMED
+      - WAIVED
+    SheetVersion:
+      type: object
+      required:
+      - version
+      properties:
+        version:
+          type: integer
+          format: int32
+    SheetVoter:
+      type: object
+      required:
+      - voterId
+      - weight
+      - holderId
+      - ownWeight
+      properties:
+        voterId:
+          $ref: "#/components/schemas/UUID"
+        weight:
+          $ref: "#/components/schemas/WholeNumber"
+          description: With the proxies of givers who have no ballot of their own
+        holderId:
+          description: "Who has this voter's own weight, unless the voter gets a row"
+          anyOf:
+          - $ref: "#/components/schemas/UUID"
+            type: string
+          - type: "null"
+        ownWeight:
+          $ref: "#/components/schemas/WholeNumber"
     TallyView:
       type: object
       required:
@@ -1829,6 +2732,62 @@ components:
       type: string
       format: uuid
       pattern: "[a-fA-F0-9]{8}-[a-fA-F0-9]{4}-[a-fA-F0-9]{4}-[a-fA-F0-9]{4}-[a-fA-F0-9]{12}"
+    UrnTotals:
+      type: object
+      required:
+      - totals
+      - blank
+      properties:
+        totals:
+          type: array
+          items:
+            type: string
+            pattern: "^[0-9]{1,60}$"
+          description: One for each option
+        blank:
+          type: string
+          examples:
+          - "0"
+          pattern: "^[0-9]{1,60}$"
+          description: Blank and spoiled slips
+    VoteAttendance:
+      type: object
+      required:
+      - voters
+      - weight
+      - inPerson
+      - represented
+      properties:
+        voters:
+          type: integer
+          format: int64
+        weight:
+          $ref: "#/components/schemas/WholeNumber"
+        inPerson:
+          type: integer
+          format: int64
+        represented:
+          type: integer
+          format: int64
+    VoteEnd:
+      type: object
+      required:
+      - proposalId
+      - endsAt
+      - serverTime
+      properties:
+        proposalId:
+          $ref: "#/components/schemas/UUID"
+        endsAt:
+          $ref: "#/components/schemas/Instant"
+        serverTime:
+          $ref: "#/components/schemas/Instant"
+    VoteKind:
+      type: string
+      enum:
+      - FIRST
+      - AGAIN
+      - SECOND_ROUND
     VoteOverview:
       type: object
       required:
@@ -1845,7 +2804,8 @@ components:
           type: array
           items:
             $ref: "#/components/schemas/MyVote"
-          description: The first page of /users/me/votes
+          description: "The first page of /users/me/votes, without the open votes\
+            \ of meetings"
         ineligible:
           type:
           - array
@@ -2032,6 +2992,8 @@ components:
           type: string
           enum:
           - already-voted
+          - amendment-decided
+          - amendment-undecided
           - bad-gateway
           - forbidden
           - gateway-timeout
@@ -2039,27 +3001,48 @@ components:
           - idempotency-key-reused
           - internal-error
           - invalid-ballot
+          - invalid-sheet
           - invalid-trustee-message
+          - item-voted
+          - join-closed
+          - journal-full
           - malformed-request
+          - meeting-full
+          - meeting-state
           - method-not-allowed
           - no-result
+          - no-second-round
           - no-weight-left
           - not-acceptable
           - not-eligible
           - not-found
+          - not-present
           - payload-too-large
           - precondition-failed
           - precondition-required
+          - proxy-chain
+          - proxy-changed
+          - proxy-limit
           - request-timeout
           - result-not-ready
           - result-sealed
+          - second-officer-needed
           - secret-vote
+          - sheet-changed
+          - sheet-closed
+          - sheet-not-due
+          - sheet-not-empty
+          - sheet-not-handed-over
+          - space-closed
           - state-conflict
+          - text-changed
           - too-many-requests
           - unauthenticated
           - unavailable
           - unsupported-media-type
           - uri-too-long
+          - vote-open
+          - vote-undecided
           - withdrawal-not-allowed
           description: "The stable code of the error, for programs"
         traceId:
@@ -2119,6 +3102,15 @@ components:
           examples:
             invalid-ballot:
               $ref: "#/components/examples/InvalidBallot"
+    InvalidSheet:
+      description: invalid-sheet
+      content:
+        application/problem+json:
+          schema:
+            $ref: "#/components/schemas/Problem"
+          examples:
+            invalid-sheet:
+              $ref: "#/components/examples/InvalidSheet"
     InvalidTrusteeMessage:
       description: invalid-trustee-message
       content:
@@ -2137,6 +3129,15 @@ components:
           examples:
             malformed-request:
               $ref: "#/components/examples/MalformedRequest"
+    MeetingState:
+      description: meeting-state
+      content:
+        application/problem+json:
+          schema:
+            $ref: "#/components/schemas/Problem"
+          examples:
+            meeting-state:
+              $ref: "#/components/examples/MeetingState"
     NotEligible:
       description: not-eligible
       content:
@@ -2188,6 +3189,15 @@ components:
           examples:
             secret-vote:
               $ref: "#/components/examples/SecretVote"
+    SheetClosed:
+      description: sheet-closed
+      content:
+        application/problem+json:
+          schema:
+            $ref: "#/components/schemas/Problem"
+          examples:
+            sheet-closed:
+              $ref: "#/components/examples/SheetClosed"
     StateConflict:
       description: state-conflict
       content:
@@ -2251,6 +3261,22 @@ components:
         detail: Explains what is wrong with this request.
         code: already-voted
         traceId: 0af7651916cd43dd8448eb211c80319c
+    AmendmentDecided:
+      value:
+        type: urn:rechain-dao:problem:amendment-decided
+        title: The amendment is no longer open
+        status: 409
+        detail: Explains what is wrong with this request.
+        code: amendment-decided
+        traceId: 0af7651916cd43dd8448eb211c80319c
+    AmendmentUndecided:
+      value:
+        type: urn:rechain-dao:problem:amendment-undecided
+        title: An amendment must be decided first
+        status: 409
+        detail: Explains what is wrong with this request.
+        code: amendment-undecided
+        traceId: 0af7651916cd43dd8448eb211c80319c
     Forbidden:
       value:
         type: urn:rechain-dao:problem:forbidden
@@ -2283,6 +3309,14 @@ components:
         detail: Explains what is wrong with this request.
         code: invalid-ballot
         traceId: 0af7651916cd43dd8448eb211c80319c
+    InvalidSheet:
+      value:
+        type: urn:rechain-dao:problem:invalid-sheet
+        title: The sheet does not fit the vote
+        status: 422
+        detail: Explains what is wrong with this request.
+        code: invalid-sheet
+        traceId: 0af7651916cd43dd8448eb211c80319c
     InvalidTrusteeMessage:
       value:
         type: urn:rechain-dao:problem:invalid-trustee-message
@@ -2290,6 +3324,30 @@ components:
         status: 422
         detail: Explains what is wrong with this request.
         code: invalid-trustee-message
+        traceId: 0af7651916cd43dd8448eb211c80319c
+    ItemVoted:
+      value:
+        type: urn:rechain-dao:problem:item-voted
+        title: The item has been put to the vote
+        status: 409
+        detail: Explains what is wrong with this request.
+        code: item-voted
+        traceId: 0af7651916cd43dd8448eb211c80319c
+    JoinClosed:
+      value:
+        type: urn:rechain-dao:problem:join-closed
+        title: You cannot check yourself in now
+        status: 409
+        detail: Explains what is wrong with this request.
+        code: join-closed
+        traceId: 0af7651916cd43dd8448eb211c80319c
+    JournalFull:
+      value:
+        type: urn:rechain-dao:problem:journal-full
+        title: The journal of the meeting takes no more entries
+        status: 409
+        detail: Explains what is wrong with this request.
+        code: journal-full
         traceId: 0af7651916cd43dd8448eb211c80319c
     MalformedRequest:
       value:
@@ -2299,6 +3357,22 @@ components:
         detail: Explains what is wrong with this request.
         code: malformed-request
         traceId: 0af7651916cd43dd8448eb211c80319c
+    MeetingFull:
+      value:
+        type: urn:rechain-dao:problem:meeting-full
+        title: The meeting has reached one of its limits
+        status: 409
+        detail: Explains what is wrong with this request.
+        code: meeting-full
+        traceId: 0af7651916cd43dd8448eb211c80319c
+    MeetingState:
+      value:
+        type: urn:rechain-dao:problem:meeting-state
+        title: The state of the meeting does not allow this
+        status: 409
+        detail: Explains what is wrong with this request.
+        code: meeting-state
+        traceId: 0af7651916cd43dd8448eb211c80319c
     NoResult:
       value:
         type: urn:rechain-dao:problem:no-result
@@ -2306,6 +3380,14 @@ components:
         status: 404
         detail: Explains what is wrong with this request.
         code: no-result
+        traceId: 0af7651916cd43dd8448eb211c80319c
+    NoSecondRound:
+      value:
+        type: urn:rechain-dao:problem:no-second-round
+        title: The result does not call for a second round
+        status: 409
+        detail: Explains what is wrong with this request.
+        code: no-second-round
         traceId: 0af7651916cd43dd8448eb211c80319c
     NoWeightLeft:
       value:
@@ -2331,6 +3413,14 @@ components:
         detail: Explains what is wrong with this request.
         code: not-found
         traceId: 0af7651916cd43dd8448eb211c80319c
+    NotPresent:
+      value:
+        type: urn:rechain-dao:problem:not-present
+        title: You are not checked in at the meeting
+        status: 403
+        detail: Explains what is wrong with this request.
+        code: not-present
+        traceId: 0af7651916cd43dd8448eb211c80319c
     PayloadTooLarge:
       value:
         type: urn:rechain-dao:problem:payload-too-large
@@ -2338,6 +3428,30 @@ components:
         status: 413
         detail: Explains what is wrong with this request.
         code: payload-too-large
+        traceId: 0af7651916cd43dd8448eb211c80319c
+    ProxyChain:
+      value:
+        type: urn:rechain-dao:problem:proxy-chain
+        title: The holder has given their own proxy
+        status: 409
+        detail: Explains what is wrong with this request.
+        code: proxy-chain
+        traceId: 0af7651916cd43dd8448eb211c80319c
+    ProxyChanged:
+      value:
+        type: urn:rechain-dao:problem:proxy-changed
+        title: The proxy no longer waits for a confirmation
+        status: 409
+        detail: Explains what is wrong with this request.
+        code: proxy-changed
+        traceId: 0af7651916cd43dd8448eb211c80319c
+    ProxyLimit:
+      value:
+        type: urn:rechain-dao:problem:proxy-limit
+        title: The holder cannot take another proxy
+        status: 409
+        detail: Explains what is wrong with this request.
+        code: proxy-limit
         traceId: 0af7651916cd43dd8448eb211c80319c
     ResultNotReady:
       value:
@@ -2355,6 +3469,14 @@ components:
         detail: Explains what is wrong with this request.
         code: result-sealed
         traceId: 0af7651916cd43dd8448eb211c80319c
+    SecondOfficerNeeded:
+      value:
+        type: urn:rechain-dao:problem:second-officer-needed
+        title: Another officer must confirm this
+        status: 403
+        detail: Explains what is wrong with this request.
+        code: second-officer-needed
+        traceId: 0af7651916cd43dd8448eb211c80319c
     SecretVote:
       value:
         type: urn:rechain-dao:problem:secret-vote
@@ -2363,6 +3485,54 @@ components:
         detail: Explains what is wrong with this request.
         code: secret-vote
         traceId: 0af7651916cd43dd8448eb211c80319c
+    SheetChanged:
+      value:
+        type: urn:rechain-dao:problem:sheet-changed
+        title: The sheet has changed since you read it
+        status: 409
+        detail: Explains what is wrong with this request.
+        code: sheet-changed
+        traceId: 0af7651916cd43dd8448eb211c80319c
+    SheetClosed:
+      value:
+        type: urn:rechain-dao:problem:sheet-closed
+        title: The vote takes no paper
+        status: 409
+        detail: Explains what is wrong with this request.
+        code: sheet-closed
+        traceId: 0af7651916cd43dd8448eb211c80319c
+    SheetNotDue:
+      value:
+        type: urn:rechain-dao:problem:sheet-not-due
+        title: The vote does not wait for its sheet yet
+        status: 409
+        detail: Explains what is wrong with this request.
+        code: sheet-not-due
+        traceId: 0af7651916cd43dd8448eb211c80319c
+    SheetNotEmpty:
+      value:
+        type: urn:rechain-dao:problem:sheet-not-empty
+        title: A sheet with rows cannot be waived
+        status: 409
+        detail: Explains what is wrong with this request.
+        code: sheet-not-empty
+        traceId: 0af7651916cd43dd8448eb211c80319c
+    SheetNotHandedOver:
+      value:
+        type: urn:rechain-dao:problem:sheet-not-handed-over
+        title: The sheet has not been handed over
+        status: 409
+        detail: Explains what is wrong with this request.
+        code: sheet-not-handed-over
+        traceId: 0af7651916cd43dd8448eb211c80319c
+    SpaceClosed:
+      value:
+        type: urn:rechain-dao:problem:space-closed
+        title: The space is closed
+        status: 409
+        detail: Explains what is wrong with this request.
+        code: space-closed
+        traceId: 0af7651916cd43dd8448eb211c80319c
     StateConflict:
       value:
         type: urn:rechain-dao:problem:state-conflict
@@ -2370,6 +3540,14 @@ components:
         status: 409
         detail: Explains what is wrong with this request.
         code: state-conflict
+        traceId: 0af7651916cd43dd8448eb211c80319c
+    TextChanged:
+      value:
+        type: urn:rechain-dao:problem:text-changed
+        title: The text has changed since you read it
+        status: 409
+        detail: Explains what is wrong with this request.
+        code: text-changed
         traceId: 0af7651916cd43dd8448eb211c80319c
     TooManyRequests:
       value:
@@ -2402,6 +3580,22 @@ components:
         status: 415
         detail: Explains what is wrong with this request.
         code: unsupported-media-type
+        traceId: 0af7651916cd43dd8448eb211c80319c
+    VoteOpen:
+      value:
+        type: urn:rechain-dao:problem:vote-open
+        title: Another vote of the meeting is open
+        status: 409
+        detail: Explains what is wrong with this request.
+        code: vote-open
+        traceId: 0af7651916cd43dd8448eb211c80319c
+    VoteUndecided:
+      value:
+        type: urn:rechain-dao:problem:vote-undecided
+        title: A vote of the meeting has no result yet
+        status: 409
+        detail: Explains what is wrong with this request.
+        code: vote-undecided
         traceId: 0af7651916cd43dd8448eb211c80319c
     WithdrawalNotAllowed:
       value:
@@ -2449,6 +3643,12 @@ components:
       schema:
         type: integer
         format: int32
+    MemberId:
+      name: memberId
+      in: path
+      required: true
+      schema:
+        $ref: "#/components/schemas/UUID"
     Names:
       description: Whether the last column has the present names of the voters. By
         default true for XLSX and false for CSV.
@@ -2456,6 +3656,21 @@ components:
       in: query
       schema:
         type: boolean
+    ProposalId:
+      name: proposalId
+      in: path
+      required: true
+      schema:
+        $ref: "#/components/schemas/UUID"
+    Since:
+      description: The size of an earlier checkpoint. The archive then proves that
+        the log continues it.
+      name: since
+      in: query
+      schema:
+        type: integer
+        format: int64
+        minimum: 0
     SpaceId:
       name: spaceId
       in: path
@@ -2470,9 +3685,1145 @@ components:
         $ref: "#/components/schemas/UUID"
 tags:
 - name: log
+- name: meetings
 - name: trustees
 - name: votes
 paths:
+  /api/v1/meetings/{id}/floor:
+    get:
+      summary: "The current item, the votes and the attendance of a meeting"
+      description: "To follow a meeting, use its stream."
+      operationId: getFloor
+      tags:
+      - meetings
+      parameters:
+      - $ref: "#/components/parameters/Id"
+      responses:
+        "200":
+          description: The floor
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/Floor"
+        "400":
+          $ref: "#/components/responses/MalformedRequest"
+        "404":
+          $ref: "#/components/responses/NotFound"
+          description: "not-found: no such meeting, or you may not see it"
+        default:
+          $ref: "#/components/responses/OtherError"
+  /api/v1/meetings/{id}/floor/archive:
+    get:
+      summary: "All that is needed to verify a meeting, as one file"
+      description: "Its records from the notice to the minutes, the journal, the notes\
+        \ and the archive of each vote. `./dao verify` checks it. docs/formats/meeting.md\
+        \ describes it."
+      operationId: exportMeetingArchive
+      tags:
+      - meetings
+      parameters:
+      - $ref: "#/components/parameters/Id"
+      - $ref: "#/components/parameters/Since"
+      responses:
+        "200":
+          description: The archive
+          content:
+            application/zip:
+              schema:
+                type: string
+                format: binary
+        "400":
+          $ref: "#/components/responses/MalformedRequest"
+        "404":
+          $ref: "#/components/responses/NotFound"
+          description: "not-found: no such meeting, or you may not see it"
+        "409":
+          $ref: "#/components/responses/MeetingState"
+          description: "meeting-state: the minutes are not finished"
+        "503":
+          $ref: "#/components/responses/Unavailable"
+          description: "unavailable: the minutes are not in the log yet; repeat the\
+            \ request after Retry-After"
+        default:
+          $ref: "#/components/responses/OtherError"
+  /api/v1/meetings/{id}/floor/confirmations:
+    post:
+      summary: Confirms proxies that another officer has entered
+      description: "Confirms all of them, or none."
+      operationId: confirmProxies
+      tags:
+      - meetings
+      parameters:
+      - $ref: "#/components/parameters/Id"
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/ProxyConfirmationRequest"
+        required: true
+      responses:
+        "200":
+          description: The desk
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/Desk"
+        "400":
+          $ref: "#/components/responses/MalformedRequest"
+        "401":
+          $ref: "#/components/responses/Unauthenticated"
+        "403":
+          description: "forbidden: you are no officer; second-officer-needed: you\
+            \ have entered one of them"
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                forbidden:
+                  $ref: "#/components/examples/Forbidden"
+                second-officer-needed:
+                  $ref: "#/components/examples/SecondOfficerNeeded"
+        "404":
+          $ref: "#/components/responses/NotFound"
+          description: "not-found: no such meeting, or you may not see it"
+        "409":
+          description: "meeting-state: it is over; proxy-changed; proxy-limit, with\
+            \ limit; journal-full"
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                meeting-state:
+                  $ref: "#/components/examples/MeetingState"
+                proxy-changed:
+                  $ref: "#/components/examples/ProxyChanged"
+                proxy-limit:
+                  $ref: "#/components/examples/ProxyLimit"
+                journal-full:
+                  $ref: "#/components/examples/JournalFull"
+        "413":
+          $ref: "#/components/responses/PayloadTooLarge"
+        "415":
+          $ref: "#/components/responses/UnsupportedMediaType"
+        default:
+          $ref: "#/components/responses/OtherError"
+      security:
+      - accessToken: []
+  /api/v1/meetings/{id}/floor/desk:
+    get:
+      summary: "The members who are in, and all proxies"
+      operationId: getDesk
+      tags:
+      - meetings
+      parameters:
+      - $ref: "#/components/parameters/Id"
+      responses:
+        "200":
+          description: The desk
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/Desk"
+        "400":
+          $ref: "#/components/responses/MalformedRequest"
+        "401":
+          $ref: "#/components/responses/Unauthenticated"
+        "403":
+          $ref: "#/components/responses/Forbidden"
+          description: "forbidden: you are no officer, owner or admin"
+        "404":
+          $ref: "#/components/responses/NotFound"
+          description: "not-found: no such meeting, or you may not see it"
+        default:
+          $ref: "#/components/responses/OtherError"
+      security:
+      - accessToken: []
+  /api/v1/meetings/{id}/floor/end:
+    post:
+      summary: Ends the meeting
+      description: "Until the minutes are finished, officers can still enter what\
+        \ happened on paper."
+      operationId: endMeeting
+      tags:
+      - meetings
+      parameters:
+      - $ref: "#/components/parameters/Id"
+      responses:
+        "200":
+          description: The floor
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/Floor"
+        "400":
+          $ref: "#/components/responses/MalformedRequest"
+        "401":
+          $ref: "#/components/responses/Unauthenticated"
+        "403":
+          $ref: "#/components/responses/Forbidden"
+          description: "forbidden: you are neither the chair nor the secretary"
+        "404":
+          $ref: "#/components/responses/NotFound"
+          description: "not-found: no such meeting, or you may not see it"
+        "409":
+          description: "meeting-state: it was called off; vote-undecided: a postal\
+            \ vote has no outcome yet; vote-open, with proposalId"
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                meeting-state:
+                  $ref: "#/components/examples/MeetingState"
+                vote-undecided:
+                  $ref: "#/components/examples/VoteUndecided"
+                vote-open:
+                  $ref: "#/components/examples/VoteOpen"
+        default:
+          $ref: "#/components/responses/OtherError"
+      security:
+      - accessToken: []
+  /api/v1/meetings/{id}/floor/extension:
+    post:
+      summary: Gives all votes of a postal meeting a later end
+      operationId: extendMeeting
+      tags:
+      - meetings
+      parameters:
+      - $ref: "#/components/parameters/Id"
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/MeetingExtensionRequest"
+        required: true
+      responses:
+        "200":
+          description: The floor
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/Floor"
+        "400":
+          $ref: "#/components/responses/MalformedRequest"
+        "401":
+          $ref: "#/components/responses/Unauthenticated"
+        "403":
+          $ref: "#/components/responses/Forbidden"
+          description: "forbidden: you are not the chair"
+        "404":
+          $ref: "#/components/responses/NotFound"
+          description: "not-found: no such meeting, or you may not see it"
+        "409":
+          description: "meeting-state: it is not postal, or its votes are not open;\
+            \ state-conflict: a vote has just ended"
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                meeting-state:
+                  $ref: "#/components/examples/MeetingState"
+                state-conflict:
+                  $ref: "#/components/examples/StateConflict"
+        "413":
+          $ref: "#/components/responses/PayloadTooLarge"
+        "415":
+          $ref: "#/components/responses/UnsupportedMediaType"
+        default:
+          $ref: "#/components/responses/OtherError"
+      security:
+      - accessToken: []
+  /api/v1/meetings/{id}/floor/finish:
+    post:
+      summary: Finishes the minutes
+      description: "The public log commits to the journal and the notes, and members\
+        \ get the results by mail. Nothing can be entered afterwards."
+      operationId: finishMeeting
+      tags:
+      - meetings
+      parameters:
+      - $ref: "#/components/parameters/Id"
+      responses:
+        "200":
+          description: The record
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/MeetingRecord"
+        "400":
+          $ref: "#/components/responses/MalformedRequest"
+        "401":
+          $ref: "#/components/responses/Unauthenticated"
+        "403":
+          $ref: "#/components/responses/Forbidden"
+          description: "forbidden: you are neither chair nor secretary"
+        "404":
+          $ref: "#/components/responses/NotFound"
+          description: "not-found: no such meeting, or you may not see it"
+        "409":
+          description: "vote-undecided: a vote has no outcome yet; meeting-state:\
+            \ it was called off"
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                vote-undecided:
+                  $ref: "#/components/examples/VoteUndecided"
+                meeting-state:
+                  $ref: "#/components/examples/MeetingState"
+        default:
+          $ref: "#/components/responses/OtherError"
+      security:
+      - accessToken: []
+  /api/v1/meetings/{id}/floor/item:
+    put:
+      summary: Puts an item or an amendment before the meeting
+      operationId: callItem
+      tags:
+      - meetings
+      parameters:
+      - $ref: "#/components/parameters/Id"
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/CallItemRequest"
+        required: true
+      responses:
+        "200":
+          description: The floor
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/Floor"
+        "400":
+          $ref: "#/components/responses/MalformedRequest"
+        "401":
+          $ref: "#/components/responses/Unauthenticated"
+        "403":
+          $ref: "#/components/responses/Forbidden"
+          description: "forbidden: you are neither the chair nor the secretary"
+        "404":
+          $ref: "#/components/responses/NotFound"
+          description: "not-found: no such meeting, or you may not see it"
+        "409":
+          description: "meeting-state: it is over, or postal; vote-open, with proposalId"
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                meeting-state:
+                  $ref: "#/components/examples/MeetingState"
+                vote-open:
+                  $ref: "#/components/examples/VoteOpen"
+        "413":
+          $ref: "#/components/responses/PayloadTooLarge"
+        "415":
+          $ref: "#/components/responses/UnsupportedMediaType"
+        default:
+          $ref: "#/components/responses/OtherError"
+      security:
+      - accessToken: []
+  /api/v1/meetings/{id}/floor/journal:
+    get:
+      summary: "All arrivals, departures and proxies of a meeting"
+      operationId: getJournal
+      tags:
+      - meetings
+      parameters:
+      - $ref: "#/components/parameters/Id"
+      responses:
+        "200":
+          description: The journal
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/FloorJournal"
+        "400":
+          $ref: "#/components/responses/MalformedRequest"
+        "401":
+          $ref: "#/components/responses/Unauthenticated"
+        "403":
+          $ref: "#/components/responses/Forbidden"
+          description: "forbidden: you are no member"
+        "404":
+          $ref: "#/components/responses/NotFound"
+          description: "not-found: no such meeting, or you may not see it"
+        default:
+          $ref: "#/components/responses/OtherError"
+      security:
+      - accessToken: []
+    post:
+      summary: "Checks a member in or out, or enters or ends a proxy"
+      description: "Checking in ends the member's proxy. A proxy counts once a second\
+        \ officer has confirmed it, and then checks its giver out. Repeating a request\
+        \ changes nothing."
+      operationId: enterInJournal
+      tags:
+      - meetings
+      parameters:
+      - $ref: "#/components/parameters/Id"
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/JournalRequest"
+        required: true
+      responses:
+        "200":
+          description: The desk
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/Desk"
+        "400":
+          $ref: "#/components/responses/MalformedRequest"
+        "401":
+          $ref: "#/components/responses/Unauthenticated"
+        "403":
+          $ref: "#/components/responses/Forbidden"
+          description: "forbidden: you are no officer"
+        "404":
+          $ref: "#/components/responses/NotFound"
+          description: "not-found: no such meeting, or you may not see it"
+        "409":
+          description: "meeting-state: it is over or postal, or has ended and heldAt\
+            \ is missing; proxy-limit, with limit; proxy-chain; journal-full"
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                meeting-state:
+                  $ref: "#/components/examples/MeetingState"
+                proxy-limit:
+                  $ref: "#/components/examples/ProxyLimit"
+                proxy-chain:
+                  $ref: "#/components/examples/ProxyChain"
+                journal-full:
+                  $ref: "#/components/examples/JournalFull"
+        "413":
+          $ref: "#/components/responses/PayloadTooLarge"
+        "415":
+          $ref: "#/components/responses/UnsupportedMediaType"
+        default:
+          $ref: "#/components/responses/OtherError"
+      security:
+      - accessToken: []
+  /api/v1/meetings/{id}/floor/letters/{memberId}:
+    put:
+      summary: Enters a member's letter on the sheets of all items
+      description: For officers. It counts once each sheet is handed over and confirmed.
+        Secret items take an urn on their sheet instead.
+      operationId: savePaperLetter
+      tags:
+      - meetings
+      parameters:
+      - $ref: "#/components/parameters/Id"
+      - $ref: "#/components/parameters/MemberId"
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/PaperLetterRequest"
+        required: true
+      responses:
+        "200":
+          description: The letter
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/PaperLetter"
+        "400":
+          $ref: "#/components/responses/MalformedRequest"
+        "401":
+          $ref: "#/components/responses/Unauthenticated"
+        "403":
+          $ref: "#/components/responses/Forbidden"
+          description: "forbidden: you are no officer"
+        "404":
+          $ref: "#/components/responses/NotFound"
+          description: "not-found: no such meeting, or you may not see it"
+        "409":
+          $ref: "#/components/responses/SheetClosed"
+          description: "sheet-closed: the meeting is not postal, or has no paper"
+        "413":
+          $ref: "#/components/responses/PayloadTooLarge"
+        "415":
+          $ref: "#/components/responses/UnsupportedMediaType"
+        "422":
+          $ref: "#/components/responses/InvalidSheet"
+        default:
+          $ref: "#/components/responses/OtherError"
+      security:
+      - accessToken: []
+    get:
+      summary: "A member's letter, as officers have entered it"
+      description: For officers and admins.
+      operationId: getPaperLetter
+      tags:
+      - meetings
+      parameters:
+      - $ref: "#/components/parameters/Id"
+      - $ref: "#/components/parameters/MemberId"
+      responses:
+        "200":
+          description: The letter
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/PaperLetter"
+        "400":
+          $ref: "#/components/responses/MalformedRequest"
+        "401":
+          $ref: "#/components/responses/Unauthenticated"
+        "403":
+          $ref: "#/components/responses/Forbidden"
+          description: "forbidden: you are no officer"
+        "404":
+          $ref: "#/components/responses/NotFound"
+          description: "not-found: no such meeting, or you may not see it"
+        "409":
+          $ref: "#/components/responses/SheetClosed"
+          description: "sheet-closed: the meeting is not postal, or has no paper"
+        default:
+          $ref: "#/components/responses/OtherError"
+      security:
+      - accessToken: []
+  /api/v1/meetings/{id}/floor/me:
+    get:
+      summary: "My presence, and the proxies that I have given or hold"
+      operationId: getMyFloor
+      tags:
+      - meetings
+      parameters:
+      - $ref: "#/components/parameters/Id"
+      responses:
+        "200":
+          description: My state
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/MyFloor"
+        "400":
+          $ref: "#/components/responses/MalformedRequest"
+        "401":
+          $ref: "#/components/responses/Unauthenticated"
+        "403":
+          $ref: "#/components/responses/Forbidden"
+          description: "forbidden: you are no member"
+        "404":
+          $ref: "#/components/responses/NotFound"
+          description: "not-found: no such meeting, or you may not see it"
+        default:
+          $ref: "#/components/responses/OtherError"
+      security:
+      - accessToken: []
+  /api/v1/meetings/{id}/floor/me/presence:
+    delete:
+      summary: Checks me out
+      description: My ballots still count.
+      operationId: leaveMeeting
+      tags:
+      - meetings
+      parameters:
+      - $ref: "#/components/parameters/Id"
+      responses:
+        "200":
+          description: My state
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/MyFloor"
+        "400":
+          $ref: "#/components/responses/MalformedRequest"
+        "401":
+          $ref: "#/components/responses/Unauthenticated"
+        "403":
+          $ref: "#/components/responses/Forbidden"
+          description: "forbidden: you are no member"
+        "404":
+          $ref: "#/components/responses/NotFound"
+          description: "not-found: no such meeting, or you may not see it"
+        "409":
+          description: "meeting-state: it has ended, or is postal; journal-full"
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                meeting-state:
+                  $ref: "#/components/examples/MeetingState"
+                journal-full:
+                  $ref: "#/components/examples/JournalFull"
+        default:
+          $ref: "#/components/responses/OtherError"
+      security:
+      - accessToken: []
+    put:
+      summary: Checks me in
+      description: It ends my proxy for later votes.
+      operationId: joinMeeting
+      tags:
+      - meetings
+      parameters:
+      - $ref: "#/components/parameters/Id"
+      responses:
+        "200":
+          description: My state
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/MyFloor"
+        "400":
+          $ref: "#/components/responses/MalformedRequest"
+        "401":
+          $ref: "#/components/responses/Unauthenticated"
+        "403":
+          $ref: "#/components/responses/Forbidden"
+          description: "forbidden: you are no member"
+        "404":
+          $ref: "#/components/responses/NotFound"
+          description: "not-found: no such meeting, or you may not see it"
+        "409":
+          description: join-closed; journal-full
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                join-closed:
+                  $ref: "#/components/examples/JoinClosed"
+                journal-full:
+                  $ref: "#/components/examples/JournalFull"
+        default:
+          $ref: "#/components/responses/OtherError"
+      security:
+      - accessToken: []
+  /api/v1/meetings/{id}/floor/me/proxy:
+    put:
+      summary: Gives my proxy to another member
+      description: "It counts from the next vote on, replaces an earlier one, and\
+        \ checks me out."
+      operationId: giveMeetingProxy
+      tags:
+      - meetings
+      parameters:
+      - $ref: "#/components/parameters/Id"
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/ProxyRequest"
+        required: true
+      responses:
+        "200":
+          description: My state
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/MyFloor"
+        "400":
+          $ref: "#/components/responses/MalformedRequest"
+        "401":
+          $ref: "#/components/responses/Unauthenticated"
+        "403":
+          $ref: "#/components/responses/Forbidden"
+          description: "forbidden: you are no member"
+        "404":
+          $ref: "#/components/responses/NotFound"
+          description: "not-found: no such meeting, or you may not see it"
+        "409":
+          description: "meeting-state: it has ended, or is postal and has begun; proxy-limit,\
+            \ with limit; proxy-chain; journal-full"
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                meeting-state:
+                  $ref: "#/components/examples/MeetingState"
+                proxy-limit:
+                  $ref: "#/components/examples/ProxyLimit"
+                proxy-chain:
+                  $ref: "#/components/examples/ProxyChain"
+                journal-full:
+                  $ref: "#/components/examples/JournalFull"
+        "413":
+          $ref: "#/components/responses/PayloadTooLarge"
+        "415":
+          $ref: "#/components/responses/UnsupportedMediaType"
+        default:
+          $ref: "#/components/responses/OtherError"
+      security:
+      - accessToken: []
+    delete:
+      summary: Ends my proxy for later votes
+      operationId: endMeetingProxy
+      tags:
+      - meetings
+      parameters:
+      - $ref: "#/components/parameters/Id"
+      responses:
+        "200":
+          description: My state
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/MyFloor"
+        "400":
+          $ref: "#/components/responses/MalformedRequest"
+        "401":
+          $ref: "#/components/responses/Unauthenticated"
+        "403":
+          $ref: "#/components/responses/Forbidden"
+          description: "forbidden: you are no member"
+        "404":
+          $ref: "#/components/responses/NotFound"
+          description: "not-found: no such meeting, or you may not see it"
+        "409":
+          description: "meeting-state: it has ended, or is postal and has begun; journal-full"
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                meeting-state:
+                  $ref: "#/components/examples/MeetingState"
+                journal-full:
+                  $ref: "#/components/examples/JournalFull"
+        default:
+          $ref: "#/components/responses/OtherError"
+      security:
+      - accessToken: []
+  /api/v1/meetings/{id}/floor/missing:
+    get:
+      summary: The members who are in and have no ballot in the current vote
+      operationId: getMissingVoters
+      tags:
+      - meetings
+      parameters:
+      - $ref: "#/components/parameters/Id"
+      responses:
+        "200":
+          description: The members
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/MissingVoters"
+        "400":
+          $ref: "#/components/responses/MalformedRequest"
+        "401":
+          $ref: "#/components/responses/Unauthenticated"
+        "403":
+          $ref: "#/components/responses/Forbidden"
+          description: "forbidden: you are no officer, owner or admin"
+        "404":
+          $ref: "#/components/responses/NotFound"
+          description: "not-found: no such meeting, or you may not see it"
+        default:
+          $ref: "#/components/responses/OtherError"
+      security:
+      - accessToken: []
+  /api/v1/meetings/{id}/floor/record:
+    get:
+      summary: "How the votes of a meeting were held, for its minutes"
+      description: "Attendance, exclusions and paper of each vote, and the weights\
+        \ of those who attended."
+      operationId: getMeetingRecord
+      tags:
+      - meetings
+      parameters:
+      - $ref: "#/components/parameters/Id"
+      responses:
+        "200":
+          description: The record
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/MeetingRecord"
+        "400":
+          $ref: "#/components/responses/MalformedRequest"
+        "401":
+          $ref: "#/components/responses/Unauthenticated"
+        "403":
+          $ref: "#/components/responses/Forbidden"
+          description: "forbidden: you are no member"
+        "404":
+          $ref: "#/components/responses/NotFound"
+          description: "not-found: no such meeting, or you may not see it"
+        default:
+          $ref: "#/components/responses/OtherError"
+      security:
+      - accessToken: []
+  /api/v1/meetings/{id}/floor/sheets/{proposalId}:
+    get:
+      summary: The tellers' sheet of a vote
+      description: For officers and admins. It also lists who has no ballot.
+      operationId: getSheet
+      tags:
+      - meetings
+      parameters:
+      - $ref: "#/components/parameters/Id"
+      - $ref: "#/components/parameters/ProposalId"
+      responses:
+        "200":
+          description: The sheet
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/Sheet"
+        "400":
+          $ref: "#/components/responses/MalformedRequest"
+        "401":
+          $ref: "#/components/responses/Unauthenticated"
+        "403":
+          $ref: "#/components/responses/Forbidden"
+          description: "forbidden: you do not hold the office"
+        "404":
+          $ref: "#/components/responses/NotFound"
+          description: "not-found: no such meeting or vote, or you may not see it"
+        "409":
+          $ref: "#/components/responses/SheetClosed"
+          description: "sheet-closed: the meeting has no paper"
+        default:
+          $ref: "#/components/responses/OtherError"
+      security:
+      - accessToken: []
+    put:
+      summary: Enters paper ballots or a show of hands
+      description: "For officers, from the opening of the vote until the sheet is\
+        \ confirmed. An edit voids a hand-over. A sheet has at most 5,000 rows, and\
+        \ a request at most 128 KB."
+      operationId: saveSheet
+      tags:
+      - meetings
+      parameters:
+      - $ref: "#/components/parameters/Id"
+      - $ref: "#/components/parameters/ProposalId"
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/SheetRequest"
+        required: true
+      responses:
+        "200":
+          description: The sheet
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/Sheet"
+        "400":
+          $ref: "#/components/responses/MalformedRequest"
+        "401":
+          $ref: "#/components/responses/Unauthenticated"
+        "403":
+          $ref: "#/components/responses/Forbidden"
+          description: "forbidden: you do not hold the office"
+        "404":
+          $ref: "#/components/responses/NotFound"
+          description: "not-found: no such meeting or vote, or you may not see it"
+        "409":
+          description: "sheet-changed, with version; sheet-not-due; sheet-closed"
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                sheet-changed:
+                  $ref: "#/components/examples/SheetChanged"
+                sheet-not-due:
+                  $ref: "#/components/examples/SheetNotDue"
+                sheet-closed:
+                  $ref: "#/components/examples/SheetClosed"
+        "413":
+          $ref: "#/components/responses/PayloadTooLarge"
+        "415":
+          $ref: "#/components/responses/UnsupportedMediaType"
+        "422":
+          $ref: "#/components/responses/InvalidSheet"
+        default:
+          $ref: "#/components/responses/OtherError"
+      security:
+      - accessToken: []
+  /api/v1/meetings/{id}/floor/sheets/{proposalId}/confirmation:
+    post:
+      summary: "Confirms a sheet, so that the vote is counted"
+      description: "It goes into the public log, and cannot be undone. Each row becomes\
+        \ a ballot, unless its voter has cast one."
+      operationId: confirmSheet
+      tags:
+      - meetings
+      parameters:
+      - $ref: "#/components/parameters/Id"
+      - $ref: "#/components/parameters/ProposalId"
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/SheetVersion"
+        required: true
+      responses:
+        "200":
+          description: The sheet
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/Sheet"
+        "400":
+          $ref: "#/components/responses/MalformedRequest"
+        "401":
+          $ref: "#/components/responses/Unauthenticated"
+        "403":
+          description: "forbidden: you are no officer; second-officer-needed: you\
+            \ have handed it over"
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                forbidden:
+                  $ref: "#/components/examples/Forbidden"
+                second-officer-needed:
+                  $ref: "#/components/examples/SecondOfficerNeeded"
+        "404":
+          $ref: "#/components/responses/NotFound"
+          description: "not-found: no such meeting or vote, or you may not see it"
+        "409":
+          description: "sheet-changed, with version; sheet-not-handed-over; sheet-closed"
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                sheet-changed:
+                  $ref: "#/components/examples/SheetChanged"
+                sheet-not-handed-over:
+                  $ref: "#/components/examples/SheetNotHandedOver"
+                sheet-closed:
+                  $ref: "#/components/examples/SheetClosed"
+        "413":
+          $ref: "#/components/responses/PayloadTooLarge"
+        "415":
+          $ref: "#/components/responses/UnsupportedMediaType"
+        "422":
+          $ref: "#/components/responses/InvalidSheet"
+        default:
+          $ref: "#/components/responses/OtherError"
+      security:
+      - accessToken: []
+  /api/v1/meetings/{id}/floor/sheets/{proposalId}/handover:
+    post:
+      summary: Hands a sheet over to a second officer
+      description: "For officers, once the vote has closed. The log will name you\
+        \ as the one who entered it."
+      operationId: handOverSheet
+      tags:
+      - meetings
+      parameters:
+      - $ref: "#/components/parameters/Id"
+      - $ref: "#/components/parameters/ProposalId"
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/SheetVersion"
+        required: true
+      responses:
+        "200":
+          description: The sheet
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/Sheet"
+        "400":
+          $ref: "#/components/responses/MalformedRequest"
+        "401":
+          $ref: "#/components/responses/Unauthenticated"
+        "403":
+          $ref: "#/components/responses/Forbidden"
+          description: "forbidden: you do not hold the office"
+        "404":
+          $ref: "#/components/responses/NotFound"
+          description: "not-found: no such meeting or vote, or you may not see it"
+        "409":
+          description: "sheet-changed, with version; sheet-not-due; sheet-closed"
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                sheet-changed:
+                  $ref: "#/components/examples/SheetChanged"
+                sheet-not-due:
+                  $ref: "#/components/examples/SheetNotDue"
+                sheet-closed:
+                  $ref: "#/components/examples/SheetClosed"
+        "413":
+          $ref: "#/components/responses/PayloadTooLarge"
+        "415":
+          $ref: "#/components/responses/UnsupportedMediaType"
+        "422":
+          $ref: "#/components/responses/InvalidSheet"
+        default:
+          $ref: "#/components/responses/OtherError"
+      security:
+      - accessToken: []
+  /api/v1/meetings/{id}/floor/sheets/{proposalId}/waiver:
+    post:
+      summary: Counts a closed vote without paper
+      description: For the chair and the secretary.
+      operationId: waiveSheet
+      tags:
+      - meetings
+      parameters:
+      - $ref: "#/components/parameters/Id"
+      - $ref: "#/components/parameters/ProposalId"
+      responses:
+        "200":
+          description: The sheet
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/Sheet"
+        "400":
+          $ref: "#/components/responses/MalformedRequest"
+        "401":
+          $ref: "#/components/responses/Unauthenticated"
+        "403":
+          $ref: "#/components/responses/Forbidden"
+          description: "forbidden: you do not hold the office"
+        "404":
+          $ref: "#/components/responses/NotFound"
+          description: "not-found: no such meeting or vote, or you may not see it"
+        "409":
+          description: sheet-not-empty; sheet-not-due; sheet-closed
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                sheet-not-empty:
+                  $ref: "#/components/examples/SheetNotEmpty"
+                sheet-not-due:
+                  $ref: "#/components/examples/SheetNotDue"
+                sheet-closed:
+                  $ref: "#/components/examples/SheetClosed"
+        default:
+          $ref: "#/components/responses/OtherError"
+      security:
+      - accessToken: []
+  /api/v1/meetings/{id}/floor/stream:
+    get:
+      summary: Follow a meeting
+      description: "Server-sent events, each with the whole floor. The first one comes\
+        \ at once, and so does every act of the chair. Counts come at most once a\
+        \ second. The stream ends after the state FINISHED or CANCELED. If it ends\
+        \ earlier, connect again after the time in the field retry."
+      operationId: streamFloor
+      tags:
+      - meetings
+      parameters:
+      - $ref: "#/components/parameters/Id"
+      responses:
+        "200":
+          description: The stream
+          content:
+            text/event-stream:
+              schema:
+                $ref: "#/components/schemas/Floor"
+        "400":
+          $ref: "#/components/responses/MalformedRequest"
+        "404":
+          $ref: "#/components/responses/NotFound"
+          description: "not-found: no such meeting, or you may not see it"
+        "429":
+          $ref: "#/components/responses/TooManyRequests"
+          description: "too-many-requests: you have too many streams open"
+        "503":
+          $ref: "#/components/responses/Unavailable"
+          description: "unavailable: there are too many streams; try again after Retry-After"
+        default:
+          $ref: "#/components/responses/OtherError"
+  /api/v1/meetings/{id}/floor/votes:
+    post:
+      summary: Opens the vote on an item or an amendment
+      description: "Publishes it as a proposal, and freezes its electorate with the\
+        \ meeting's proxies. It is open for two hours, or until the chair closes it.\
+        \ A vote with heldAt takes only the tellers' sheet. While the subject's last\
+        \ vote has no outcome, the response has that vote."
+      operationId: openMeetingVote
+      tags:
+      - meetings
+      parameters:
+      - $ref: "#/components/parameters/Id"
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/OpenVoteRequest"
+        required: true
+      responses:
+        "200":
+          description: The floor
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/Floor"
+        "400":
+          $ref: "#/components/responses/MalformedRequest"
+        "401":
+          $ref: "#/components/responses/Unauthenticated"
+        "403":
+          $ref: "#/components/responses/Forbidden"
+          description: "forbidden: you are not the chair; with heldAt, you are no\
+            \ officer"
+        "404":
+          $ref: "#/components/responses/NotFound"
+          description: "not-found: no such meeting, or you may not see it"
+        "409":
+          description: "meeting-state: it has ended, or is postal; vote-open, with\
+            \ proposalId; text-changed; amendment-undecided; amendment-decided; item-voted;\
+            \ vote-undecided; no-second-round; meeting-full; space-closed"
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                meeting-state:
+                  $ref: "#/components/examples/MeetingState"
+                vote-open:
+                  $ref: "#/components/examples/VoteOpen"
+                text-changed:
+                  $ref: "#/components/examples/TextChanged"
+                amendment-undecided:
+                  $ref: "#/components/examples/AmendmentUndecided"
+                amendment-decided:
+                  $ref: "#/components/examples/AmendmentDecided"
+                item-voted:
+                  $ref: "#/components/examples/ItemVoted"
+                vote-undecided:
+                  $ref: "#/components/examples/VoteUndecided"
+                no-second-round:
+                  $ref: "#/components/examples/NoSecondRound"
+                meeting-full:
+                  $ref: "#/components/examples/MeetingFull"
+                space-closed:
+                  $ref: "#/components/examples/SpaceClosed"
+        "413":
+          $ref: "#/components/responses/PayloadTooLarge"
+        "415":
+          $ref: "#/components/responses/UnsupportedMediaType"
+        default:
+          $ref: "#/components/responses/OtherError"
+      security:
+      - accessToken: []
   /api/v1/proposals/{id}/auditor-link:
     get:
       summary: Whether a vote has a link for an auditor
@@ -2743,8 +5094,17 @@ paths:
         "401":
           $ref: "#/components/responses/Unauthenticated"
         "403":
-          $ref: "#/components/responses/NotEligible"
-          description: "not-eligible: no weight in the frozen electorate"
+          description: "not-eligible: no weight in the frozen electorate; not-present:\
+            \ you are not checked in at the meeting of this vote"
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                not-eligible:
+                  $ref: "#/components/examples/NotEligible"
+                not-present:
+                  $ref: "#/components/examples/NotPresent"
         "404":
           $ref: "#/components/responses/NotFound"
           description: "not-found: no such proposal, or you may not see it"
@@ -2830,7 +5190,7 @@ paths:
       summary: What would happen if I cast this ballot now
       description: "Writes nothing, and the result may change. The outcome is FIRST,\
         \ REPLACE or REPEAT if the ballot would be accepted; otherwise NOT_ELIGIBLE,\
-        \ NO_WEIGHT_LEFT, ALREADY_VOTED or NOT_OPEN."
+        \ NO_WEIGHT_LEFT, ALREADY_VOTED, NOT_OPEN or NOT_PRESENT."
       operationId: previewBallot
       tags:
       - votes
@@ -2935,7 +5295,8 @@ paths:
       summary: "All ballots of a proposal as a table, for spreadsheets"
       description: "One row for each voter, sorted by their ids. The SHA-256 of the\
         \ file follows it in the trailer Repr-Digest. In CSV, an apostrophe is put\
-        \ before text that a spreadsheet would calculate."
+        \ before text that a spreadsheet would calculate. A vote that allows paper\
+        \ has the column onPaper."
       operationId: exportBallots
       tags:
       - votes
@@ -2976,14 +5337,7 @@ paths:
       - votes
       parameters:
       - $ref: "#/components/parameters/Id"
-      - description: The size of an earlier checkpoint. The archive then proves that
-          the log continues it.
-        name: since
-        in: query
-        schema:
-          type: integer
-          format: int64
-          minimum: 0
+      - $ref: "#/components/parameters/Since"
       - description: "What follows the # in an auditor's link. It takes the place\
           \ of a sign-in."
         name: Auditor-Link
@@ -3136,6 +5490,60 @@ paths:
             \ yet"
         default:
           $ref: "#/components/responses/OtherError"
+  /api/v1/proposals/{id}/close:
+    post:
+      summary: Ends a vote in a few seconds
+      description: For votes with the rule ending.chair. It never makes the end later.
+        The move goes into the public log.
+      operationId: closeVote
+      tags:
+      - votes
+      parameters:
+      - $ref: "#/components/parameters/Id"
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/CloseVoteRequest"
+        required: true
+      responses:
+        "200":
+          description: The new end
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/VoteEnd"
+        "400":
+          $ref: "#/components/responses/MalformedRequest"
+        "401":
+          $ref: "#/components/responses/Unauthenticated"
+        "403":
+          $ref: "#/components/responses/Forbidden"
+          description: "forbidden: you are not the chair of its meeting; without a\
+            \ meeting, you are no owner or admin"
+        "404":
+          $ref: "#/components/responses/NotFound"
+          description: "not-found: no such proposal, or you are no member of its space"
+        "409":
+          description: "state-conflict: the vote is not open, or lacks the rule; meeting-state:\
+            \ its meeting is postal"
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                state-conflict:
+                  $ref: "#/components/examples/StateConflict"
+                meeting-state:
+                  $ref: "#/components/examples/MeetingState"
+        "413":
+          $ref: "#/components/responses/PayloadTooLarge"
+        "415":
+          $ref: "#/components/responses/UnsupportedMediaType"
+        default:
+          $ref: "#/components/responses/OtherError"
+      security:
+      - accessToken: []
   /api/v1/proposals/{id}/electorate:
     get:
       summary: "How many may vote, and with what total weight"
@@ -3241,6 +5649,60 @@ paths:
           description: "not-found: no such proposal, or you may not see it"
         default:
           $ref: "#/components/responses/OtherError"
+  /api/v1/proposals/{id}/extension:
+    post:
+      summary: Gives an open vote a later end
+      description: For votes with the rule ending.chair. It also undoes a close before
+        its end. The move goes into the public log.
+      operationId: extendVote
+      tags:
+      - votes
+      parameters:
+      - $ref: "#/components/parameters/Id"
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/ExtendVoteRequest"
+        required: true
+      responses:
+        "200":
+          description: The new end
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/VoteEnd"
+        "400":
+          $ref: "#/components/responses/MalformedRequest"
+        "401":
+          $ref: "#/components/responses/Unauthenticated"
+        "403":
+          $ref: "#/components/responses/Forbidden"
+          description: "forbidden: you are not the chair of its meeting; without a\
+            \ meeting, you are no owner or admin"
+        "404":
+          $ref: "#/components/responses/NotFound"
+          description: "not-found: no such proposal, or you are no member of its space"
+        "409":
+          description: "state-conflict: the vote is not open, or lacks the rule; meeting-state:\
+            \ its meeting is postal"
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                state-conflict:
+                  $ref: "#/components/examples/StateConflict"
+                meeting-state:
+                  $ref: "#/components/examples/MeetingState"
+        "413":
+          $ref: "#/components/responses/PayloadTooLarge"
+        "415":
+          $ref: "#/components/responses/UnsupportedMediaType"
+        default:
+          $ref: "#/components/responses/OtherError"
+      security:
+      - accessToken: []
   /api/v1/proposals/{id}/result:
     get:
       summary: The certified result
@@ -4040,8 +6502,8 @@ paths:
   /api/v1/proposals/{id}/result/export:
     get:
       summary: "The certified result as a table, for spreadsheets"
-      description: One row for each option. The SHA-256 of the file follows it in
-        the trailer Repr-Digest.
+      description: One row for each option. A vote of a meeting also has its attendance.
+        The SHA-256 of the file follows it in the trailer Repr-Digest.
       operationId: exportResult
       tags:
       - votes
