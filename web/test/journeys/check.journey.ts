@@ -4,7 +4,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { pathToFileURL } from "node:url";
 import { expect, it } from "vitest";
-import { MEETING_ARCHIVE, readCase } from "../unit/verify/stand-in";
+import { MEETING_ARCHIVE, PROPOSAL, readCase } from "../unit/verify/stand-in";
 import { expectAccessible, journey } from "./harness";
 
 const { open, mock } = journey();
@@ -102,6 +102,12 @@ it("checks an archive from the disk without an account, and also offline with th
   await press(page, "Compare the key");
   await page.getByText("Verified: the platform has signed this vote").waitFor();
   await page.getByText("This is the key that has signed the archive.").waitFor();
+
+  const { answers } = await readCase("meeting-honest-hands");
+  await page
+    .getByLabel("The archive of the vote")
+    .setInputFiles({ name: "meeting.zip", mimeType: "application/zip", buffer: answers[MEETING_ARCHIVE] });
+  await page.getByRole("heading", { name: "General meeting" }).waitFor();
 });
 
 it("checks the archive of a meeting, and says what rests on the tellers", async () => {
@@ -124,6 +130,18 @@ it("checks the archive of a meeting, and says what rests on the tellers", async 
   await page.reload();
   await pick("meeting-fee-of-55");
   await page.getByText("A text or a rule is not that of the notice").waitFor();
+});
+
+it("refuses a single vote that is sent for a meeting of the same id", async () => {
+  const { answers } = await readCase("auditor-honest-chair");
+  const page = await open("/verify");
+  await page.route("**/floor/archive*", (route) =>
+    route.fulfill({ contentType: "application/zip", body: Buffer.from(answers[`${PROPOSAL}/ballots/export/archive`]) }),
+  );
+
+  await page.goto(`${page.url()}?meeting=${PROPOSAL.split("/").at(-1)}`);
+
+  await page.getByText("are not those that were published").waitFor();
 });
 
 it("lists who could vote below the result", async () => {

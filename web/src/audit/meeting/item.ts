@@ -25,16 +25,29 @@ export class Item {
   /** The vote and the new text of an amendment that has won, which must be the item's next step. */
   private accepted: string | null = null;
 
-  /** @param noticed null for an item that was added in the meeting */
+  /**
+   * @param noticed null for an item that was added in the meeting
+   * @param number its place on the agenda of the notice, from 1
+   */
   constructor(
     private readonly noticed: Fields | null,
     private readonly findings: Findings,
+    readonly number: number | null = null,
   ) {
     this.textHash = noticed && String(noticed.textHash);
     this.rulesHash = noticed && String(noticed.rulesHash);
     if (noticed === null) {
       this.notes.add("unannounced");
     }
+  }
+
+  get isDecided(): boolean {
+    return this.decided.size > 0;
+  }
+
+  /** Whether the totals of its last vote stayed encrypted. */
+  get isSealed(): boolean {
+    return [...this.decided.values()].every(({ result }) => !!result.sealed);
   }
 
   /** Takes a vote that has a result. */
@@ -62,10 +75,10 @@ export class Item {
     this.questions.add(question);
   }
 
-  amended({ oldHash, newHash, voteId, by }: Fields, chairs: ReadonlySet<unknown>): void {
+  amended({ oldHash, newHash, voteId, by }: Fields, chair: unknown): void {
     this.requireText(String(oldHash));
     this.require(this.decided.size === 0 && this.accepted === (voteId ? `${voteId} ${newHash}` : null));
-    this.findings.require(!!voteId || chairs.has(by), "officers");
+    this.findings.require(!!voteId || (!!by && by === chair), "officers");
     this.notes.add(voteId ? "amended" : "by-chair");
     this.accepted = null;
     this.textHash = String(newHash);
@@ -80,12 +93,20 @@ export class Item {
   private async motion(vote: ShownVote): Promise<void> {
     const { rules, result } = vote;
     this.requireText(await textHashOf(vote, vote.choices));
+    if (this.noticed && !this.notes.has("amended") && !this.notes.has("by-chair")) {
+      this.require(
+        this.noticed.title === vote.title &&
+          canonicalJson(textsOf(this.noticed.choices)) === canonicalJson(vote.choices),
+      );
+    }
     this.rulesHash ??= result.rulesHash;
     this.require(this.rulesHash === result.rulesHash);
     for (const amendment of this.ofAmendments) {
       this.require(agreeIn(["oneMemberOneVote", "delegation"], amendment, rules));
       this.require(agreeIn(["quorum"], amendment, rules) || rules.quorum?.base === "AGAINST");
     }
+    // A repeated vote replaces all earlier rounds.
+    this.decided.clear();
     this.decided.set(vote.id, vote);
   }
 
@@ -96,6 +117,7 @@ export class Item {
       agreeIn(["system", "approval", "ties", "minimumApproval", "veto"], vote.rules, withDefaultRules("basic")),
     );
     this.require(canonicalJson(vote.choices) === canonicalJson(["For", "Against", "Abstain"]));
+    this.require(!vote.rules.secret && !vote.rules.survey);
     this.ofAmendments.push(vote.rules);
     this.accepted = vote.outcome === "SUCCEEDED" ? `${vote.id} ${newHash}` : null;
     return newHash;

@@ -48,9 +48,10 @@ export function checkLines(journal: Journal, form: unknown, officers: ReadonlySe
       memberId === memberId.toLowerCase() &&
       !Number.isNaN(timeOf(line) + microsOf(line.at));
     findings.require(isReadable, "unreadable");
-    const isOwn = by === memberId && !(kind === "IN" && form === "HALL");
+    const isOwn = by === memberId && (kind !== "IN" || form === "ONLINE" || form === "HYBRID");
     const isOfOfficers = officers.has(by) && (kind !== "PROXY" || (officers.has(confirmedBy) && confirmedBy !== by));
     findings.require(isOwn || isOfOfficers, "officers", memberId);
+    findings.require(kind !== "IN" || form !== "POSTAL", "attendance", memberId);
   }
 }
 

@@ -2,27 +2,40 @@
 import type { MeetingVote } from "../verify/attendance";
 import type { Findings } from "../verify/findings";
 import { microsOf, textsOf } from "../verify/records";
+import type { Item } from "./item";
 import { CLOCK_ERROR, periodOf } from "./journal";
 import type { Fields } from "./logged";
 
 export interface Terms {
   notice: Fields;
-  chairs: ReadonlySet<unknown>;
+  /** The chair in office, and then all later ones. */
+  chairs: readonly unknown[];
   officers: ReadonlySet<unknown>;
 }
 
-export function termsOf(records: readonly Fields[]): Terms {
-  const named = records.filter(({ kind }) => kind === "OFFICERS");
+/**
+ * The terms from one record on. The log does not order later changes of officers against the acts within a vote, so
+ * later officers count for these too.
+ */
+export function termsOf(records: readonly Fields[], from = 0): Terms {
+  const inForce = records.map(({ kind }) => kind).lastIndexOf("OFFICERS", from);
+  const named = records.filter(({ kind }, i) => kind === "OFFICERS" && i >= inForce);
   return {
     notice: records[0] ?? {},
-    chairs: new Set(named.map(({ chair }) => chair).filter(Boolean)),
+    chairs: named.map(({ chair }) => chair).filter(Boolean),
     officers: new Set(
       named.flatMap(({ chair, secretary, tellers }) => [chair, secretary, ...textsOf(tellers)]).filter(Boolean),
     ),
   };
 }
 
-export function checkTerms(vote: MeetingVote, { notice, chairs, officers }: Terms, findings: Findings): void {
+/** @param item as it was before this vote */
+export function checkTerms(
+  vote: MeetingVote,
+  item: Item,
+  { notice, chairs, officers }: Terms,
+  findings: Findings,
+): void {
   const { result, rules } = vote.shown;
   const { depth, mostOwners = null } = rules.delegation ?? {};
   if (periodOf(vote)[0] < microsOf(String(notice.startsAt))) {
@@ -30,19 +43,22 @@ export function checkTerms(vote: MeetingVote, { notice, chairs, officers }: Term
   }
   const moves = vote.records.of("END_MOVED").map(({ fields }) => fields);
   const ends = [result.scheduledEndsAt, ...moves.map(({ endsAt }) => String(endsAt))].map(microsOf);
+  const isAfterwards = "heldAt" in vote.records.first("PUBLISHED");
   const hasRunFully =
+    !isAfterwards &&
+    microsOf(result.startsAt) <= microsOf(String(notice.startsAt)) &&
     ends.every((end, i) => end >= (ends[i - 1] ?? end)) &&
-    microsOf(result.endsAt) >= microsOf(String(notice.endsAt ?? result.endsAt));
+    microsOf(result.endsAt) >= microsOf(String(notice.endsAt));
   findings.require(
     result.spaceId === notice.spaceId &&
       periodOf(vote)[0] + CLOCK_ERROR > microsOf(String(notice.at)) &&
-      (!rules.paper || notice.paper === "true") &&
-      (depth === "0" || mostOwners === notice.proxyLimit) &&
-      (notice.form !== "POSTAL" || hasRunFully),
+      !!rules.paper === (notice.paper === "true") &&
+      (depth === "0" ? "0" : mostOwners) === notice.proxyLimit &&
+      (notice.form !== "POSTAL" || (item.isDecided ? item.isSealed && isAfterwards : hasRunFully)),
     "notice",
   );
   findings.require(
-    moves.every(({ by }) => chairs.has(by)) &&
+    moves.every(({ by }) => chairs.includes(by)) &&
       vote.records
         .of("PAPER")
         .every(({ fields }) => officers.has(fields.enteredBy) && officers.has(fields.confirmedBy)),

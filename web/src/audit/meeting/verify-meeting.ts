@@ -1,6 +1,7 @@
 // Verifies a meeting with its archive. `./dao verify` does the same: docs/formats/meeting.md.
 import { sha256Hex } from "../../crypto/sha256";
 import { Archive, parseJson } from "../verify/archive";
+import { pageOfMeeting } from "../verify/archive-page";
 import type { MeetingVote } from "../verify/attendance";
 import { checkEntries, type Entries } from "../verify/entries";
 import { Findings } from "../verify/findings";
@@ -9,6 +10,7 @@ import { checkSigned, readVote, type Signed, type Verification, verifyArchive } 
 import { Item } from "./item";
 import { checkAgainstJournal, checkLines } from "./journal";
 import { checkLogged, type Fields } from "./logged";
+import { markOtherRegisters } from "./register";
 import { checkTerms, termsOf } from "./terms";
 
 /** A meeting as it was read from an archive. */
@@ -17,7 +19,9 @@ export interface VerifiedMeeting extends Signed {
   title: string;
   /** The entries of the meeting and of each vote, by their ids. */
   entries: Map<string, Entries>;
-  votes: MeetingVote[];
+  /** Each with the number of its item, if the notice has that. */
+  votes: (MeetingVote & { number: number | null })[];
+  hasOtherOfficers: boolean;
   /** The titles of the canceled votes. */
   canceled: string[];
   /** The titles of the notice's items that have no result. */
@@ -73,6 +77,7 @@ async function check(archive: Archive, findings: Findings, onProgress: OnProgres
     title: String(notice.title ?? ""),
     entries: new Map([[id, entries]]),
     votes: [],
+    hasOtherOfficers: records.filter(({ kind }) => kind === "OFFICERS").length > 1,
     canceled: [],
     undecided: [],
     others: [...archive.others],
@@ -86,9 +91,13 @@ async function check(archive: Archive, findings: Findings, onProgress: OnProgres
     findings.require((await sha256Hex(await archive.text("notes.json"))) === minutes.notesHash, "minutes");
     await follow(archive, records, read, findings, onProgress);
     findings.require(
-      archive.votes.every((voteId) => read.entries.has(voteId)),
+      archive.votes.every((voteId) => voteId !== id && read.entries.has(voteId)),
       "votes",
     );
+    if (archive.has("readme.html")) {
+      const decided = read.votes.map(({ shown }) => shown);
+      findings.require((await archive.text("readme.html")) === pageOfMeeting(read.title, decided), "page");
+    }
   }
   return read;
 }
@@ -102,7 +111,7 @@ async function follow(
 ): Promise<void> {
   const terms = termsOf(records);
   const agenda = terms.notice.items as Fields[];
-  const items = new Map(agenda.map((item) => [item.itemId, new Item(item, findings)]));
+  const items = new Map(agenda.map((item, i) => [item.itemId, new Item(item, findings, i + 1)]));
   findings.require(items.size === agenda.length, "notice");
   const journal = (await archive.allLines("journal.jsonl")).map(parseJson);
   checkLines(journal, terms.notice.form, terms.officers, findings);
@@ -110,20 +119,22 @@ async function follow(
   for (const [done, step] of steps.entries()) {
     const item = items.get(step.itemId) ?? new Item(null, findings);
     items.set(step.itemId, item);
+    const inForce = termsOf(records, records.indexOf(step));
     if (step.kind === "AMENDED") {
-      item.amended(step, terms.chairs);
+      item.amended(step, inForce.chairs[0]);
       continue;
     }
     const vote = await checkVote(archive, String(step.voteId), read, findings, (part) =>
       onProgress((done + part) / steps.length),
     );
     if (vote) {
-      read.votes.push(vote);
+      read.votes.push({ ...vote, number: item.number });
+      checkTerms(vote, item, inForce, findings);
       await item.voted(step, vote);
-      checkTerms(vote, terms, findings);
       checkAgainstJournal(vote, journal, terms.notice.form === "POSTAL", findings);
     }
   }
+  markOtherRegisters(read.votes);
   read.undecided = [...items.values()].flatMap((item) => item.finish());
 }
 

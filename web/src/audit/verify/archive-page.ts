@@ -26,6 +26,15 @@ export async function isPageOf(page: string, { title, body, result }: ShownVote,
   );
 }
 
+/** The page of a meeting, which says which file has which vote. */
+export function pageOfMeeting(title: string, decided: readonly ShownVote[]): string {
+  const name = escaped(title);
+  const rows = decided
+    .map((vote) => `<li><a href="${vote.id}.zip">${vote.id}.zip</a> <bdi>${escaped(vote.title)}</bdi>`)
+    .sort();
+  return `<!doctype html><meta charset="utf-8"><title>${name}</title><h1 dir="auto">${name}</h1><ul>${rows.join("")}</ul>\n`;
+}
+
 function rowOf(
   { winners, sealed, system }: ResultDocument,
   { choice, label, score }: ResultDocument["scores"][number],

@@ -4,7 +4,7 @@ import { baseName, listZip, type PackedFile } from "./zip";
 const NAMES =
   /^((vote|result)\.json|(keys|checkpoint|consistency|entries|inclusion|credentials)\.txt|(records|electorate|flows|ballots|replaced)\.jsonl|election\.bel|readme\.html)$/;
 const NAMES_OF_MEETING =
-  /^((meeting|notes)\.json|(keys|checkpoint|consistency|entries|inclusion)\.txt|(records|journal)\.jsonl|[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}\.zip)$/;
+  /^((meeting|notes)\.json|(keys|checkpoint|consistency|entries|inclusion)\.txt|(records|journal)\.jsonl|readme\.html|[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}\.zip)$/;
 /** Folders, and files that macOS and Windows add. */
 const OF_SYSTEM = /^(|\._.*|\.ds_store|thumbs\.db|desktop\.ini)$/;
 const MAX_FILE = 32 * 2 ** 20;

@@ -15,6 +15,7 @@ export interface MeetingVote {
   voters: readonly string[];
   present: { voters: string; weight: string };
   excluded: readonly string[];
+  admitted: Electorate["admitted"];
   /** The weight that rests on the tellers' word. */
   onPaper: bigint;
   notes: Set<Note>;
@@ -25,7 +26,7 @@ export function checkAttendance(
   {
     vote,
     records,
-    electorate: { weights, flows },
+    electorate: { weights, flows, admitted },
     sheet,
   }: { vote: ShownVote; records: Records; electorate: Electorate; sheet: Sheet },
   counted: ReadonlyMap<string, unknown>,
@@ -55,6 +56,7 @@ export function checkAttendance(
     ...read,
     present: countPresent(read, findings),
     excluded: textsOf(excluded),
+    admitted,
     onPaper: sheet.cast.weight,
     notes: new Set(heldAt === undefined ? [] : ["afterwards"]),
   };

@@ -46,6 +46,7 @@ export type Note =
   | "repeated"
   | "corrected"
   | "lapsed"
+  | "register"
   | "early";
 
 /** Collects the discrepancies that the checks find. */

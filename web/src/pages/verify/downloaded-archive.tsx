@@ -17,6 +17,7 @@ const text = messages<typeof import("../../i18n/check.en.json")>("check");
 interface Props {
   /** The id of the vote or meeting whose archive is expected. */
   id: string;
+  isMeeting?: boolean;
   download(): Promise<File>;
   lead: string;
   /** Shown if the platform has no such archive for this reader. */
@@ -24,7 +25,7 @@ interface Props {
 }
 
 /** A page that downloads an archive of this platform, checks it, and offers it. */
-export function DownloadedArchive({ id, download, lead, missing }: Props) {
+export function DownloadedArchive({ id, isMeeting = false, download, lead, missing }: Props) {
   const [archive, setArchive] = useState<File | null>(null);
   const [problem, setProblem] = useState<Problem | null>(null);
   const load = () => {
@@ -32,10 +33,8 @@ export function DownloadedArchive({ id, download, lead, missing }: Props) {
     download().then(setArchive, setProblem);
   };
   useEffect(load, [download]);
-  const isOfLog = ({ findings }: Verification<Signed>, archived: string) => {
-    findings.require(archived === id, "wording");
-    return archived === id;
-  };
+  const isOfLog = ({ findings, read }: Verification<Signed>, archived: string) =>
+    findings.require(archived === id && (read === null || "votes" in read === isMeeting), "wording");
   return (
     <Page title={text("title")} lead={lead} narrow>
       {problem?.code === "not-found" ? (

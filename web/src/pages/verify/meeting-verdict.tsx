@@ -15,6 +15,7 @@ export function MeetingVerdict({ findings, read, anchor }: Verification<Verified
   }
   const { signer, canceled, undecided, others } = read;
   const remarks = [
+    ...(read.hasOtherOfficers ? [text("meeting.officers")] : []),
     ...canceled.map((title) => text("meeting.canceled", { title })),
     ...undecided.map((title) => text("meeting.undecided", { title })),
     ...(others.length > 0 ? [text("others", { names: others.slice(0, 10).join(", ") })] : []),

@@ -22,7 +22,13 @@ export default function VerifyPage({ query }: PageProps) {
   const download = useCallback(() => api.file("/api/v1/meetings/{id}/floor/archive", { path: { id } }), [id]);
   if (id) {
     return (
-      <DownloadedArchive id={id} download={download} lead={text("meeting.lead")} missing={text("meeting.missing")} />
+      <DownloadedArchive
+        id={id}
+        isMeeting
+        download={download}
+        lead={text("meeting.lead")}
+        missing={text("meeting.missing")}
+      />
     );
   }
   return (

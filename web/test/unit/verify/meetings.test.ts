@@ -32,10 +32,27 @@ it.each([
   ["adopted-by-chair", "by-chair"],
   ["repeated", "repeated"],
   ["early", "early"],
+  ["member-removed", "register"],
+  ["weight-changed", "register"],
   ["second-round", "second-round"],
   ["journal-corrected", "corrected"],
 ])("marks a vote: %s", async (name, note) => {
   expect([...(await read(`meeting-honest-${name}`)).votes.at(-1).notes]).toContain(note);
+});
+
+it("numbers the items of the notice, and not the votes", async () => {
+  expect((await read("meeting-honest")).votes.map(({ number }) => number)).toEqual([1, 2, 2, 3, null]);
+});
+
+it("counts an admitted invitee, who is no change of the register", async () => {
+  const { admitted, notes } = (await read("meeting-honest-invitee")).votes.at(-1);
+
+  expect([admitted.count, ...notes]).toEqual([1]);
+});
+
+it("tells of changed officers", async () => {
+  expect((await read("meeting-honest-officers-changed")).hasOtherOfficers).toBe(true);
+  expect((await read("meeting-honest-page")).hasOtherOfficers).toBe(false);
 });
 
 it("names a canceled vote, and the item that it leaves undecided", async () => {
@@ -48,10 +65,10 @@ it("names a canceled vote, and the item that it leaves undecided", async () => {
 it("reads unpacked files, and names a page that was put among them", async () => {
   const files = {
     ...(await unzip((await readCase("meeting-honest-hands")).answers[MEETING_ARCHIVE])),
-    "README.html": "",
+    "result.html": "",
   };
 
   const found = await verify(Object.entries(files).map(([name, bytes]) => new File([bytes], name)));
 
-  expect([found.findings.wrong.size, found.anchor, found.read.others]).toEqual([0, null, ["README.html"]]);
+  expect([found.findings.wrong.size, found.anchor, found.read.others]).toEqual([0, null, ["result.html"]]);
 });

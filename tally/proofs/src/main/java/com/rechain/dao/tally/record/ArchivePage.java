@@ -9,8 +9,10 @@ import java.io.UncheckedIOException;
 import java.math.BigDecimal;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.UUID;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -50,6 +52,25 @@ public final class ArchivePage {
                                 escaped(body))
                         .iterator();
         return SLOT.matcher(template()).replaceAll(_ -> Matcher.quoteReplacement(values.next()));
+    }
+
+    /**
+     * The page of a meeting, which says which file has which vote. It has no words of its own.
+     *
+     * @param decided the title of each vote that has a result
+     */
+    public static String ofMeeting(String title, Map<UUID, String> decided) {
+        return "<!doctype html><meta charset=\"utf-8\"><title>%1$s</title><h1 dir=\"auto\">%1$s</h1><ul>%2$s</ul>\n"
+                .formatted(
+                        escaped(title),
+                        decided.entrySet().stream()
+                                .map(vote ->
+                                        "<li><a href=\"%1$s\">%1$s</a> <bdi>%2$s</bdi>"
+                                                .formatted(
+                                                        ArchiveFile.ofVote(vote.getKey()),
+                                                        escaped(vote.getValue())))
+                                .sorted()
+                                .collect(Collectors.joining()));
     }
 
     private static String row(JsonNode result, JsonNode score, int decimals) {

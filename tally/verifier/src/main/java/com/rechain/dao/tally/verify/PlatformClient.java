@@ -79,6 +79,10 @@ final class PlatformClient {
         return UUID.fromString(id.group(1));
     }
 
+    static boolean isOfMeeting(String address) {
+        return MEETING_ID.matcher(address).find();
+    }
+
     /**
      * Downloads the archive of the proposal or the meeting at an address, and returns its id.
      *

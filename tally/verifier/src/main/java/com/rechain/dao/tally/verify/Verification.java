@@ -79,6 +79,11 @@ final class Verification {
      */
     Checked run(Archive archive, @Nullable UUID asked, @Nullable PlatformClient platform)
             throws CannotVerifyException, InterruptedException {
+        findings.require(
+                asked == null
+                        || PlatformClient.isOfMeeting(options.source()) == archive.isOfMeeting(),
+                "The platform has sent the archive of a %s instead.",
+                archive.isOfMeeting() ? "meeting" : "single vote");
         if (archive.isOfMeeting()) {
             return runMeeting(archive, asked, platform);
         }

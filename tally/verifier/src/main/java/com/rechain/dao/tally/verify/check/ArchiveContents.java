@@ -43,7 +43,7 @@ final class ArchiveContents {
             Pattern.compile("(meeting|notes)[.]json|journal[.]jsonl|.*[.]zip");
     private static final Pattern OF_BOTH =
             Pattern.compile(
-                    "(keys|checkpoint|consistency|entries|inclusion)[.]txt|records[.]jsonl");
+                    "(keys|checkpoint|consistency|entries|inclusion)[.]txt|records[.]jsonl|readme[.]html");
 
     /** Files that macOS and Windows add. */
     private static final Pattern OF_SYSTEM =

@@ -98,6 +98,11 @@ public final class ElectorateCheck {
         return own;
     }
 
+    /** The ids of the invitees' leaves. */
+    public Set<UUID> invitees() {
+        return Set.copyOf(lastLeaves);
+    }
+
     /** The flows, without their scopes and shares, which no count needs. */
     public List<Flow> flows() {
         return flows.stream()

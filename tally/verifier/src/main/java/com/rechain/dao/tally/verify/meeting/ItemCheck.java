@@ -36,6 +36,7 @@ final class ItemCheck {
     private @Nullable String textHash;
     private @Nullable String rulesHash;
     private @Nullable Accepted accepted;
+    private boolean isAmended;
 
     /** An amendment that has won its vote, and must be the item's next step. */
     private record Accepted(UUID voteId, String newHash) {}
@@ -80,7 +81,7 @@ final class ItemCheck {
         } else {
             requireNoneAccepted();
             findings.require(
-                    officers.isByChair(record),
+                    officers.isByPresentChair(record),
                     "An item was amended by neither a vote nor a chair.");
             findings.note(
                     "The chair has amended an item without a vote: %s",
@@ -88,6 +89,17 @@ final class ItemCheck {
             findings.caveat("The chair has amended an item without a vote.");
         }
         textHash = newHash;
+        isAmended = true;
+    }
+
+    boolean isDecided() {
+        return !decided.isEmpty();
+    }
+
+    /** Whether the totals of its last vote stayed encrypted. */
+    boolean isSealed() {
+        return decided.values().stream()
+                .allMatch(vote -> Fields.json(vote.document()).has("sealed"));
     }
 
     void finish() {
@@ -103,6 +115,12 @@ final class ItemCheck {
         Rules rules = vote.rules();
         requireText(hash(vote, vote.frame().choices()));
         findings.require(
+                isAmended
+                        || noticed.isMissingNode()
+                        || (noticed.path("title").asText().equals(vote.title())
+                                && Fields.texts(noticed, "choices").equals(vote.frame().choices())),
+                "The title or the options are not those that the notice shows.");
+        findings.require(
                 rulesHash == null || rulesHash.equals(rules.hash()),
                 "The rules are not those that were announced.");
         rulesHash = rules.hash();
@@ -114,6 +132,8 @@ final class ItemCheck {
                                         && amendment.oneMemberOneVote() == rules.oneMemberOneVote()
                                         && amendment.delegation().equals(rules.delegation())),
                 "An amendment was decided without the quorum, the weights or the proxies of its item.");
+        // A repeated vote replaces all earlier rounds.
+        decided.clear();
         decided.put(vote.id(), vote);
         return "motion";
     }
@@ -131,6 +151,8 @@ final class ItemCheck {
                         && ApprovalRule.SIMPLE_MAJORITY.equals(rules.approval())
                         && rules.ties() == TieRule.DEFEAT
                         && rules.minimumApproval() == null
+                        && !rules.isSecret()
+                        && !rules.provisions().survey()
                         && rules.provisions().veto() == null,
                 "An amendment was not decided by simple majority.");
         ofAmendments.add(rules);

@@ -50,7 +50,8 @@ final class JournalCheck {
             boolean isOfOfficer = officers.include(line.by());
             boolean isAllowed =
                     switch (line.kind()) {
-                        case IN -> isOfOfficer || (isOwn && !form.equals("HALL"));
+                        case IN ->
+                                isOfOfficer || (isOwn && Set.of("ONLINE", "HYBRID").contains(form));
                         case OUT, PROXY_ENDED -> isOfOfficer || isOwn;
                         case PROXY ->
                                 isOwn
@@ -64,6 +65,11 @@ final class JournalCheck {
                     line.kind(),
                     line.memberId());
         }
+        findings.require(
+                !isPostal()
+                        || journal.lines().stream()
+                                .noneMatch(line -> line.kind() == JournalLine.Kind.IN),
+                "A member was checked in at a postal vote.");
         long late = journal.lines().stream().filter(line -> line.heldAt() != null).count();
         if (late > 0) {
             findings.note("%,d lines of the journal were entered afterwards.", late);
@@ -122,9 +128,7 @@ final class JournalCheck {
                     flow.ownerId());
         }
         Map<UUID, BigInteger> frozen = new HashMap<>(vote.own());
-        vote.records()
-                .all(Kind.INVITEE_ADMITTED)
-                .forEach(admitted -> frozen.remove(Fields.id(admitted.fields(), "voterId")));
+        frozen.keySet().removeAll(vote.invitees());
         unused.forEach((giverId, holderId) -> {
             if (vote.shown().rules().delegation().depth() > 0
                     && frozen.getOrDefault(giverId, BigInteger.ZERO).signum() > 0

@@ -5,19 +5,16 @@ import com.fasterxml.jackson.databind.node.MissingNode;
 import com.rechain.dao.tally.json.Sha256;
 import com.rechain.dao.tally.note.Checkpoint;
 import com.rechain.dao.tally.record.ArchiveFile;
+import com.rechain.dao.tally.record.ArchivePage;
 import com.rechain.dao.tally.record.VoteRecord.Kind;
-import com.rechain.dao.tally.rules.Rules;
 import com.rechain.dao.tally.verify.check.Archive;
 import com.rechain.dao.tally.verify.check.Fields;
 import com.rechain.dao.tally.verify.check.Findings;
-import com.rechain.dao.tally.verify.check.RecordCheck.Logged;
 import com.rechain.dao.tally.verify.check.ShownVote;
 import com.rechain.dao.tally.verify.check.VoteEntries;
-import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
 
@@ -34,6 +31,8 @@ public final class MeetingCheck {
     private final Findings findings;
     private final Map<UUID, VoteEntries> entries = new LinkedHashMap<>();
     private final Map<UUID, ItemCheck> items = new LinkedHashMap<>();
+    private final Map<UUID, String> decided = new LinkedHashMap<>();
+    private final RegisterCheck register = new RegisterCheck();
 
     /** Runs all checks of one vote's archive. */
     public interface VoteChecks {
@@ -82,8 +81,10 @@ public final class MeetingCheck {
             requireSealed(ArchiveFile.JOURNAL, records.all().getLast().path("journalHash"));
             requireSealed(ArchiveFile.NOTES, records.all().getLast().path("notesHash"));
             follow(records);
+            checkPage(records.all().getFirst());
             findings.require(
-                    entries.keySet().containsAll(archive.votes()),
+                    entries.keySet().containsAll(archive.votes())
+                            && !archive.votes().contains(meetingId),
                     "The archive has a vote that the meeting has not opened.");
         }
         return entries;
@@ -92,8 +93,11 @@ public final class MeetingCheck {
     private void follow(LoggedRecords records) {
         JsonNode notice = records.all().getFirst();
         findings.note(
-                "%s (%s), with the notice of %s",
-                Fields.text(notice, "title"), meetingId, Fields.instant(notice, "at"));
+                "%s (%s), in the form %s, with the notice of %s",
+                Fields.text(notice, "title"),
+                meetingId,
+                Fields.text(notice, "form"),
+                Fields.instant(notice, "at"));
         for (JsonNode item : notice.path("items")) {
             findings.require(
                     items.put(Fields.id(item, "itemId"), new ItemCheck(item, findings)) == null,
@@ -102,23 +106,42 @@ public final class MeetingCheck {
         Officers officers = Officers.of(records, findings);
         JournalCheck journal = new JournalCheck(archive, Fields.text(notice, "form"), findings);
         journal.checkLines(officers);
+        TermsCheck terms = new TermsCheck(notice, findings);
         for (JsonNode record : records.all()) {
-            if (LoggedRecords.is(record, Kind.AMENDED)) {
+            if (LoggedRecords.is(record, Kind.OFFICERS)) {
+                officers = officers.from(record);
+            } else if (LoggedRecords.is(record, Kind.AMENDED)) {
                 itemOf(record).amended(record, officers);
             } else if (LoggedRecords.is(record, Kind.OPENED)) {
-                open(Fields.id(record, "voteId"))
-                        .ifPresent(vote -> {
-                            itemOf(record).voted(record, vote.shown());
-                            checkTerms(vote, notice);
-                            if (journal.isPostal()) {
-                                checkPostalEnd(vote, notice);
-                            }
-                            officers.check(vote, findings);
-                            journal.check(vote);
-                        });
+                MeetingVote vote = open(Fields.id(record, "voteId")).orElse(null);
+                if (vote != null) {
+                    follow(record, vote, terms, journal);
+                    officers.check(vote, findings);
+                }
             }
         }
         items.values().forEach(ItemCheck::finish);
+        if (decided.isEmpty()) {
+            findings.caveat("No vote of this meeting has a result.");
+        }
+    }
+
+    private void follow(JsonNode opened, MeetingVote vote, TermsCheck terms, JournalCheck journal) {
+        ItemCheck item = itemOf(opened);
+        if (journal.isPostal()) {
+            if (item.isDecided()) {
+                findings.require(
+                        item.isSealed() && vote.heldAt().isPresent(),
+                        "A postal vote can be repeated only on paper, and if it was not decrypted.");
+            } else {
+                terms.checkPostalWindow(vote);
+            }
+        }
+        item.voted(opened, vote.shown());
+        terms.check(vote);
+        journal.check(vote);
+        register.check(vote, findings);
+        decided.put(vote.shown().id(), vote.shown().title());
     }
 
     /** Empty for a vote that was canceled, or cannot be compared with the meeting. */
@@ -175,40 +198,15 @@ public final class MeetingCheck {
         }
     }
 
-    /**
-     * Items that were added, and amendments, have no rules in the notice, but are bound by its
-     * terms.
-     */
-    private void checkTerms(MeetingVote vote, JsonNode notice) {
-        Rules rules = vote.shown().rules();
-        findings.require(
-                vote.shown().frame().spaceId().equals(Fields.id(notice, "spaceId"))
-                        && vote.start()
-                                .plus(JournalCheck.CLOCK_ERROR)
-                                .isAfter(Fields.instant(notice, "at"))
-                        && (!rules.allowsPaper() || notice.path("paper").asText().equals("true"))
-                        && (rules.delegation().depth() == 0
-                                || Objects.equals(
-                                        rules.toJson().at("/delegation/mostOwners").textValue(),
-                                        notice.path("proxyLimit").textValue())),
-                "The vote does not keep to the notice in its space, its time, paper or the limit of proxies.");
-        if (notice.hasNonNull("startsAt")
-                && vote.start().isBefore(Fields.instant(notice, "startsAt"))) {
-            findings.note("The vote began at %s, before the time in the notice.", vote.start());
-            findings.caveat("A vote was held before the time in the notice.");
+    private void checkPage(JsonNode notice) {
+        if (archive.has(ArchiveFile.PAGE)) {
+            findings.require(
+                    archive.read(
+                            ArchiveFile.PAGE,
+                            ArchivePage.ofMeeting(Fields.text(notice, "title"), decided)::equals),
+                    "%s does not show this meeting as it is.",
+                    ArchiveFile.PAGE.path());
         }
-    }
-
-    private void checkPostalEnd(MeetingVote vote, JsonNode notice) {
-        Instant end = vote.shown().frame().scheduledEndsAt();
-        for (Logged move : vote.records().all(Kind.END_MOVED)) {
-            Instant next = Fields.instant(move.fields(), "endsAt");
-            findings.require(!next.isBefore(end), "A postal vote was cut short.");
-            end = next;
-        }
-        findings.require(
-                !notice.hasNonNull("endsAt") || !end.isBefore(Fields.instant(notice, "endsAt")),
-                "A postal vote has ended before the time in the notice.");
     }
 
     private void requireSealed(ArchiveFile file, JsonNode hash) {

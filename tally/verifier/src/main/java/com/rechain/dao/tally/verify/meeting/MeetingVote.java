@@ -12,6 +12,7 @@ import com.rechain.dao.tally.verify.check.RecordCheck.Logged;
 import com.rechain.dao.tally.verify.check.ShownVote;
 import java.math.BigInteger;
 import java.time.Instant;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -25,12 +26,14 @@ import java.util.stream.Stream;
  * archive.
  *
  * @param own each voter's own weight
+ * @param invitees the voters who were only invited at the start
  * @param voters all who have a ballot
  */
 public record MeetingVote(
         ShownVote shown,
         RecordCheck records,
         Map<UUID, BigInteger> own,
+        Set<UUID> invitees,
         List<Flow> flows,
         Set<UUID> voters) {
 
@@ -50,9 +53,17 @@ public record MeetingVote(
                     "The vote has rules or records of a meeting, and belongs to none.");
             return Optional.empty();
         }
+        Set<UUID> invitees = new HashSet<>(electorate.invitees());
+        records.all(Kind.INVITEE_ADMITTED)
+                .forEach(admitted -> invitees.add(Fields.id(admitted.fields(), "voterId")));
         MeetingVote vote =
                 new MeetingVote(
-                        shown, records, electorate.ownWeights(), electorate.flows(), voters);
+                        shown,
+                        records,
+                        electorate.ownWeights(),
+                        invitees,
+                        electorate.flows(),
+                        voters);
         vote.checkHeldAt(findings);
         vote.checkExcluded(findings);
         vote.checkProxies(findings);
@@ -102,6 +113,7 @@ public record MeetingVote(
                     "%s is excluded, and has a vote or holds a proxy.",
                     memberId)) {
                 findings.note("%s is excluded from this vote.", memberId);
+                findings.caveat("A member was excluded from a vote.");
             }
         }
     }

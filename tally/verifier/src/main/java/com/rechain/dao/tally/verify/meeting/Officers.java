@@ -5,44 +5,52 @@ import com.rechain.dao.tally.record.VoteRecord.Kind;
 import com.rechain.dao.tally.verify.check.Fields;
 import com.rechain.dao.tally.verify.check.Findings;
 import com.rechain.dao.tally.verify.check.RecordCheck.Logged;
-import java.util.HashSet;
-import java.util.Optional;
-import java.util.Set;
+import java.util.List;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
-/** The accounts that a meeting's log has named as its chairs, and as any of its officers. */
-record Officers(Set<String> chairs, Set<String> all) {
+/**
+ * The officers of a meeting from one of its steps on. The log does not order later changes against
+ * the acts within a vote, so later officers count for these too.
+ *
+ * @param named the records that name officers, beginning with the one in force
+ */
+record Officers(List<JsonNode> named) {
 
     static Officers of(LoggedRecords records, Findings findings) {
-        Set<String> chairs = new HashSet<>();
-        Set<String> all = new HashSet<>();
-        for (JsonNode named : records.of(Kind.OFFICERS)) {
-            chairs.add(Fields.text(named, "chair"));
-            Optional.ofNullable(named.path("secretary").textValue()).ifPresent(all::add);
-            all.addAll(Fields.texts(named, "tellers"));
+        List<JsonNode> named = records.of(Kind.OFFICERS);
+        for (JsonNode one : named) {
             findings.note(
                     "Chair %s, secretary %s, tellers %s",
-                    named.path("chair").asText(),
-                    named.path("secretary").asText("none"),
-                    Fields.texts(named, "tellers"));
+                    Fields.text(one, "chair"),
+                    one.path("secretary").asText("none"),
+                    Fields.texts(one, "tellers"));
         }
-        all.addAll(chairs);
-        return new Officers(chairs, all);
+        if (named.size() > 1) {
+            findings.caveat("The officers were changed after the notice.");
+        }
+        return new Officers(named);
+    }
+
+    /** Leaves out the officers whom this record has replaced. */
+    Officers from(JsonNode change) {
+        return new Officers(named.subList(named.indexOf(change), named.size()));
     }
 
     boolean include(@Nullable UUID id) {
-        return id != null && all.contains(id.toString());
+        return id != null && named.stream().anyMatch(one -> names(one, id.toString()));
     }
 
-    boolean isByChair(JsonNode record) {
-        return chairs.contains(record.path("by").asText());
+    boolean isByPresentChair(JsonNode record) {
+        return !named.isEmpty() && isByChair(record, named.getFirst());
     }
 
     /** Checks who has moved the end of a vote, and who has signed its sheet. */
     void check(MeetingVote vote, Findings findings) {
         for (Logged move : vote.records().all(Kind.END_MOVED)) {
-            findings.require(isByChair(move.fields()), "The end was not moved by a chair.");
+            findings.require(
+                    named.stream().anyMatch(one -> isByChair(move.fields(), one)),
+                    "The end was not moved by a chair.");
         }
         for (Logged sheet : vote.records().all(Kind.PAPER)) {
             findings.require(
@@ -50,5 +58,15 @@ record Officers(Set<String> chairs, Set<String> all) {
                             && include(Fields.id(sheet.fields(), "confirmedBy")),
                     "The sheet is not signed by two officers of the meeting.");
         }
+    }
+
+    private static boolean isByChair(JsonNode record, JsonNode officers) {
+        return record.path("by").equals(officers.path("chair"));
+    }
+
+    private static boolean names(JsonNode officers, String id) {
+        return id.equals(officers.path("chair").asText())
+                || id.equals(officers.path("secretary").asText())
+                || Fields.texts(officers, "tellers").contains(id);
     }
 }

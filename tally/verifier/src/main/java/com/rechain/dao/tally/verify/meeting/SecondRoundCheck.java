@@ -2,6 +2,8 @@ package com.rechain.dao.tally.verify.meeting;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.rechain.dao.tally.outcome.Verdict;
+import com.rechain.dao.tally.rules.Method;
 import com.rechain.dao.tally.rules.Rules;
 import com.rechain.dao.tally.rules.SystemName;
 import com.rechain.dao.tally.rules.TieRule;
@@ -19,7 +21,12 @@ final class SecondRoundCheck {
         JsonNode result = Fields.json(first.document());
         Rules rules = first.rules();
         boolean lacksMajority = result.path("election").has("secondRound");
-        boolean isTie = rules.ties() == TieRule.RUNOFF && !result.path("tied").isEmpty();
+        boolean isTie =
+                rules.ties() == TieRule.RUNOFF
+                        && !result.path("tied").isEmpty()
+                        && (first.outcome().equals(Verdict.TIED.name())
+                                || (rules.isElection()
+                                        && first.outcome().equals(Verdict.SUCCEEDED.name())));
         return (lacksMajority || isTie)
                 && second.title().equals(first.title())
                 && second.body().equals(first.body())
@@ -31,7 +38,12 @@ final class SecondRoundCheck {
                                         result.at(
                                                 lacksMajority ? "/election/secondRound" : "/tied")))
                 && second.rules().seats() == rules.seats() - result.path("winners").size()
+                && mostTicks(second.rules()) == Math.min(second.rules().seats(), mostTicks(rules))
                 && kept(second.rules(), lacksMajority).equals(kept(rules, lacksMajority));
+    }
+
+    private static int mostTicks(Rules rules) {
+        return rules.method() instanceof Method.Electing election ? election.mostApprovals() : 0;
     }
 
     private static List<String> choices(ShownVote first, JsonNode standing) {

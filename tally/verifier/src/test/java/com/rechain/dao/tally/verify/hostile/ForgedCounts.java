@@ -276,7 +276,7 @@ final class ForgedCounts {
                         m -> elected(m, group, 4, CEM).election.decrypt()));
     }
 
-    private static void seal(HallVote vote, Count encrypted) {
+    static void seal(HallVote vote, Count encrypted) {
         vote.certify(
                 vote.urn
                         .withoutDecrypting(vote.rules, encrypted, vote.inUrn(), vote.eligible())

@@ -15,6 +15,7 @@ import static com.rechain.dao.tally.verify.hostile.OperatedMeeting.JO;
 import com.rechain.dao.tally.ballot.Choice;
 import com.rechain.dao.tally.json.Sha256;
 import com.rechain.dao.tally.log.LogEntry;
+import com.rechain.dao.tally.meeting.MeetingRules;
 import com.rechain.dao.tally.record.MeetingRecords;
 import com.rechain.dao.tally.record.VoteRecord.Kind;
 import com.rechain.dao.tally.verify.hostile.OperatedMeeting.Item;
@@ -44,6 +45,7 @@ final class ForgedMeetings {
                         amendments(),
                         hiddenVotes(),
                         terms(),
+                        ForgedConduct.all(group),
                         ForgedCounts.all(group))
                 .flatMap(List::stream)
                 .toList();
@@ -238,6 +240,18 @@ final class ForgedMeetings {
                         "notice",
                         m -> amendUnder(m, FEE)),
                 of(
+                        "amendment-as-survey",
+                        "by simple majority",
+                        "notice",
+                        m ->
+                                pass(
+                                        m.begin(FEE)
+                                                .amendment(FEE, FIFTY)
+                                                .with(vote ->
+                                                        vote.rules =
+                                                                Item.of("", "{'survey':true}")
+                                                                        .rules()))),
+                of(
                         "amendment-with-swapped-options",
                         "by simple majority",
                         "notice",
@@ -357,7 +371,31 @@ final class ForgedMeetings {
                         Kind.NOTICE,
                         "startsAt",
                         OperatedVote.END),
-                field("postal-cut-short", "cut short", "notice", Kind.NOTICE, "form", "POSTAL"),
+                field("proxies-not-announced", broken, "notice", Kind.NOTICE, "proxyLimit", 0),
+                of(
+                        "added-item-without-proxies",
+                        broken,
+                        "notice",
+                        m ->
+                                pass(
+                                        m.begin()
+                                                .draft(
+                                                        Item.of(
+                                                                FIFTY,
+                                                                "{'delegation':{'depth':'0'}}"))
+                                                .with(vote -> vote.holders.clear()))),
+                of(
+                        "added-item-without-paper",
+                        broken,
+                        "notice",
+                        m ->
+                                pass(
+                                        m.begin()
+                                                .draft(FEE)
+                                                .with(vote ->
+                                                        vote.rules =
+                                                                MeetingRules.ofItem(
+                                                                        vote.rules, false, 2)))),
                 field(
                         "closed-by-a-member",
                         "not moved by a chair",

@@ -41,6 +41,7 @@ final class HallVote extends OperatedVote {
     final List<UUID> excluded = new ArrayList<>();
     VoteRecord opening;
     Instant heldAt;
+    int invitees;
     OperatedElection election;
     Urn urn;
     private final OperatedMeeting meeting;
@@ -179,7 +180,7 @@ final class HallVote extends OperatedVote {
                                     MeetingRecords.published(record, OperatedMeeting.ID, heldAt);
                             case ELECTORATE ->
                                     MeetingRecords.electorate(
-                                            record.with("invitees", 0),
+                                            record.with("invitees", invitees),
                                             excluded,
                                             meeting.journal().size());
                             default -> record;

@@ -111,6 +111,30 @@ class HostileServerTest {
     }
 
     @Test
+    void aMeetingDoesNotPassForAVoteOfTheSameId() throws Exception {
+        HostileCase shown = read("meeting-honest-without-votes");
+        shown.answering(
+                "/api/v1/proposals/" + OperatedMeeting.ID + "/ballots/export/archive",
+                shown.answers().get(HostileCase.MEETING_ARCHIVE));
+        String address =
+                platform.serve(shown.answers()).replaceFirst("/p/.*", "/p/" + OperatedMeeting.ID);
+
+        assertThat(StandIn.verify(address).output())
+                .contains("a meeting instead", "FAILED: 1 discrepancy.");
+    }
+
+    @Test
+    void aVoteDoesNotPassForAMeetingOfTheSameId() throws Exception {
+        HostileCase shown = read("auditor-honest-chair");
+        shown.answering(
+                "/api/v1/meetings/" + OperatedVote.ID + "/floor/archive",
+                shown.answers().get(HostileCase.ARCHIVE));
+
+        assertThat(StandIn.verify(platform.serve(shown.answers()).replace("/p/", "/m/")).output())
+                .contains("a single vote instead", "FAILED: 1 discrepancy.");
+    }
+
+    @Test
     void anAnswerThatIsNoReceiptIsAnError() throws Exception {
         platform.givesReceipts = false;
 

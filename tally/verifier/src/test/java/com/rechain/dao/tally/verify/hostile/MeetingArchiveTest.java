@@ -59,11 +59,11 @@ class MeetingArchiveTest {
 
     @Test
     void theVerdictSaysWhatRestsOnTheOfficers() throws Exception {
-        files.put("README.html", new byte[0]);
+        files.put("result.json", new byte[0]);
 
         assertThat(verify("--key", key))
                 .containsSubsequence(
-                        "readme.html is no part of an archive",
+                        "result.json is no part of an archive",
                         "The weight 2 of 15 rests on the word of the tellers",
                         OperatedMeeting.BEN + " is excluded",
                         "The notice has this item as: A fee of 60",
@@ -71,7 +71,7 @@ class MeetingArchiveTest {
                         "A summer party",
                         "This item was not in the notice.",
                         "\nVERIFIED: ",
-                        "rests on the tellers' word. An item was not in the notice.");
+                        "rests on the tellers' word. A member was excluded from a vote. An item was not in the notice.");
     }
 
     @Test

@@ -25,6 +25,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -70,6 +71,12 @@ final class OperatedMeeting {
 
     /** Keeps the entries and records under the meeting's own id. */
     final OperatedVote book;
+
+    /** Further files of the archive. */
+    final Map<String, String> added = new HashMap<>();
+
+    /** Gives the hash that the notice has for an item. */
+    Function<Item, String> hashOf = Item::hash;
 
     Instant now = OperatedVote.START;
     private final Map<Kind, Consumer<VoteRecord>> forgeries = new HashMap<>();
@@ -139,7 +146,7 @@ final class OperatedMeeting {
                                         new MeetingRecords.Item(
                                                 item.id(),
                                                 item.title(),
-                                                item.hash(),
+                                                hashOf.apply(item),
                                                 item.choices(),
                                                 item.rules().hash()))
                                 .toList()));
@@ -221,6 +228,7 @@ final class OperatedMeeting {
         texts.put("records.jsonl", OperatedVote.lines(book.records.stream()));
         texts.put("journal.jsonl", journal().text());
         texts.put("notes.json", "{}");
+        texts.putAll(added);
         Map<String, byte[]> files = new TreeMap<>();
         texts.forEach((name, text) -> files.put(name, text.getBytes(UTF_8)));
         votes.forEach(vote ->

@@ -1,0 +1,52 @@
+package com.rechain.dao.tally.verify.meeting;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.rechain.dao.tally.record.VoteRecord.Kind;
+import com.rechain.dao.tally.rules.Rules;
+import com.rechain.dao.tally.verify.check.Fields;
+import com.rechain.dao.tally.verify.check.Findings;
+import com.rechain.dao.tally.verify.check.RecordCheck.Logged;
+import java.time.Instant;
+import java.util.Objects;
+
+/**
+ * Checks that a vote keeps to the terms of the notice, which also bind amendments and added items.
+ */
+record TermsCheck(JsonNode notice, Findings findings) {
+
+    void check(MeetingVote vote) {
+        Rules rules = vote.shown().rules();
+        String proxyLimit =
+                rules.delegation().depth() == 0
+                        ? "0"
+                        : rules.toJson().at("/delegation/mostOwners").textValue();
+        findings.require(
+                vote.shown().frame().spaceId().equals(Fields.id(notice, "spaceId"))
+                        && vote.start()
+                                .plus(JournalCheck.CLOCK_ERROR)
+                                .isAfter(Fields.instant(notice, "at"))
+                        && rules.allowsPaper() == notice.path("paper").asText().equals("true")
+                        && Objects.equals(proxyLimit, notice.path("proxyLimit").textValue()),
+                "The vote does not keep to the notice in its space, its time, paper or the limit of proxies.");
+        if (notice.hasNonNull("startsAt")
+                && vote.start().isBefore(Fields.instant(notice, "startsAt"))) {
+            findings.note("The vote began at %s, before the time in the notice.", vote.start());
+            findings.caveat("A vote was held before the time in the notice.");
+        }
+    }
+
+    /** Checks that the first vote on a postal item was open for all of the announced time. */
+    void checkPostalWindow(MeetingVote vote) {
+        Instant end = vote.shown().frame().scheduledEndsAt();
+        for (Logged move : vote.records().all(Kind.END_MOVED)) {
+            Instant next = Fields.instant(move.fields(), "endsAt");
+            findings.require(!next.isBefore(end), "A postal vote was cut short.");
+            end = next;
+        }
+        findings.require(
+                vote.heldAt().isEmpty()
+                        && !vote.start().isAfter(Fields.instant(notice, "startsAt"))
+                        && !end.isBefore(Fields.instant(notice, "endsAt")),
+                "A postal vote was not open for all of the time in the notice.");
+    }
+}
