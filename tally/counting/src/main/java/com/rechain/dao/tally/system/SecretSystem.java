@@ -14,9 +14,16 @@ import com.rechain.dao.tally.rules.Rules;
 public interface SecretSystem extends SummedSystem {
     Decision decide(Sums sums, Rules rules, Eligibility eligible);
 
+    /**
+     * Only an urn has blanks where a ballot names one option, so this overload ignores them there.
+     */
     @Override
     default Decision decide(Sums sums, Rules rules, Eligible eligible) {
-        return decide(sums, rules, (Eligibility) eligible);
+        boolean namesOneOption =
+                VotingSystem.of(rules.system()).emptyTally(sums.options().size())
+                        instanceof OptionTally;
+        return decide(
+                namesOneOption ? OptionTally.of(sums).sums() : sums, rules, (Eligibility) eligible);
     }
 
     /** The system of a secret vote. */

@@ -3,6 +3,7 @@ package com.rechain.dao.tally.meeting;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.rechain.dao.tally.ballot.Count;
+import com.rechain.dao.tally.ballot.Sums;
 import com.rechain.dao.tally.ballot.Tally;
 import com.rechain.dao.tally.json.Fault;
 import com.rechain.dao.tally.json.Parsed;
@@ -14,8 +15,10 @@ import com.rechain.dao.tally.outcome.Present;
 import com.rechain.dao.tally.outcome.Verdict;
 import com.rechain.dao.tally.rules.Rules;
 import com.rechain.dao.tally.rules.SystemName;
+import com.rechain.dao.tally.system.Basic;
 import com.rechain.dao.tally.system.VotingSystem;
 import java.math.BigInteger;
+import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -44,6 +47,26 @@ class MeetingRulesTest {
                         "\"paper\":true",
                         "{\"depth\":\"1\",\"mostOwners\":\"2\"}");
         assertThat(Rules.parse(item.canonical()).orElseThrow()).isEqualTo(item);
+    }
+
+    @Test
+    void blanksOfAMotionAreCastOnlyInAnUrn() {
+        Rules rules = Rules.defaultsFor(SystemName.BASIC);
+        Sums sums =
+                new Sums(
+                        List.of(FIVE, BigInteger.ZERO, BigInteger.ZERO),
+                        FIVE,
+                        new Count(BigInteger.TEN, 2));
+        Eligible all = new Eligible(BigInteger.TEN, 2);
+
+        assertThat(new Basic().decide(sums, rules, all).cast().weight())
+                .as("as in 0.3")
+                .isEqualTo(FIVE);
+        assertThat(
+                        new Urn(sums.options(), FIVE)
+                                .decide(rules, new Basic().emptyTally(3), sums.cast(), all)
+                                .cast())
+                .isEqualTo(sums.cast());
     }
 
     @ParameterizedTest
