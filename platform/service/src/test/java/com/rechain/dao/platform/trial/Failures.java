@@ -1,5 +1,6 @@
 package com.rechain.dao.platform.trial;
 
+import com.rechain.dao.platform.runtime.failure.ServiceErrors;
 import jakarta.persistence.OptimisticLockException;
 import jakarta.transaction.RollbackException;
 import jakarta.validation.ConstraintViolationException;
@@ -9,6 +10,7 @@ import jakarta.ws.rs.NotFoundException;
 import jakarta.ws.rs.ProcessingException;
 import jakarta.ws.rs.RedirectionException;
 import jakarta.ws.rs.ServiceUnavailableException;
+import jakarta.ws.rs.core.Response;
 import java.net.ConnectException;
 import java.net.URI;
 import java.sql.SQLException;
@@ -33,6 +35,9 @@ final class Failures {
             case "stale-wrapped" ->
                     new IllegalStateException(rollback(new OptimisticLockException()));
             case "remote-404" -> new ClientWebApplicationException(404);
+            case "remote-403" -> remote(403);
+            case "remote-500" -> remote(500);
+            case "remote-503" -> remote(503);
             case "remote-away" -> new ProcessingException(new ConnectException("refused"));
             case "breaker" -> new CircuitBreakerOpenException("open");
             case "gone" -> new ClientErrorException(410);
@@ -44,6 +49,14 @@ final class Failures {
             case "violation-of-ours" -> new ConstraintViolationException("x", Set.of());
             default -> new NotFoundException();
         };
+    }
+
+    private static RuntimeException remote(int status) {
+        return ServiceErrors.exception(
+                Response.status(status)
+                        .type("application/problem+json")
+                        .entity("{\"code\":\"of-another-service\"}")
+                        .build());
     }
 
     private static RollbackException rollback(Exception cause) {

@@ -4,8 +4,12 @@ import jakarta.ws.rs.NotFoundException;
 import jakarta.ws.rs.ServerErrorException;
 import jakarta.ws.rs.WebApplicationException;
 import jakarta.ws.rs.core.Response;
+import org.jboss.resteasy.reactive.ResteasyReactiveClientProblem;
 
-/** Turns error responses of other services into exceptions. */
+/**
+ * Turns error responses of other services into exceptions. Except for a 404, they are a {@link
+ * RemoteFailure}: JAX-RS would otherwise pass the remote response on to our caller.
+ */
 public final class ServiceErrors {
     private ServiceErrors() {}
 
@@ -15,7 +19,25 @@ public final class ServiceErrors {
             return new NotFoundException(response);
         }
         return response.getStatusInfo().getFamily() == Response.Status.Family.SERVER_ERROR
-                ? new ServerErrorException(response)
-                : new WebApplicationException(response);
+                ? new RemoteServerError(response)
+                : new RemoteRefusal(response);
+    }
+
+    private static final class RemoteServerError extends ServerErrorException
+            implements ResteasyReactiveClientProblem {
+        private static final long serialVersionUID = 1L;
+
+        RemoteServerError(Response response) {
+            super(response);
+        }
+    }
+
+    private static final class RemoteRefusal extends WebApplicationException
+            implements ResteasyReactiveClientProblem {
+        private static final long serialVersionUID = 1L;
+
+        RemoteRefusal(Response response) {
+            super(response);
+        }
     }
 }
