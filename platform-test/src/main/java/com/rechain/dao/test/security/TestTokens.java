@@ -47,20 +47,12 @@ public final class TestTokens {
 
     /** A valid token as the link in the notice of a meeting gives it. */
     public static String ofMeetingLink(UUID userId, UUID spaceId, UUID meetingId) {
-        return meetingDraft(userId, spaceId, meetingId).signed();
-    }
-
-    /** A valid token as the code of a letter gives it. */
-    public static String ofLetterCode(UUID userId, UUID spaceId, UUID meetingId) {
-        return meetingDraft(userId, spaceId, meetingId).claim("letter", true).signed();
-    }
-
-    private static TokenDraft meetingDraft(UUID userId, UUID spaceId, UUID meetingId) {
         return draft(userId, "user-" + userId.toString().substring(24))
                 .claim("aud", "rechain-dao-api-programs")
                 .claim("scope", "meeting")
                 .claim("space", spaceId.toString())
-                .claim("meeting", meetingId.toString());
+                .claim("meeting", meetingId.toString())
+                .signed();
     }
 
     /** A draft of a valid token, which a test can change before it is signed. */

@@ -1,13 +1,10 @@
 package com.rechain.dao.platform.http.auth;
 
 import com.rechain.dao.platform.security.AccessScope;
-import com.rechain.dao.platform.security.LinkGrant;
-import com.rechain.dao.platform.security.MeetingGrant;
 import com.rechain.dao.platform.security.VerifiedToken;
 import java.security.Principal;
 import java.time.Instant;
 import java.util.UUID;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The user who makes a request, from the verified access token.
@@ -15,16 +12,11 @@ import org.jspecify.annotations.Nullable;
  * @param expiresAt when the token expires
  */
 public record Caller(
-        UUID userId,
-        String handle,
-        UUID sessionId,
-        Instant expiresAt,
-        AccessScope scope,
-        @Nullable LinkGrant grant)
+        UUID userId, String handle, UUID sessionId, Instant expiresAt, AccessScope scope)
         implements Principal {
     /** Creates a caller who is a person, not a program. */
     public Caller(UUID userId, String handle, UUID sessionId, Instant expiresAt) {
-        this(userId, handle, sessionId, expiresAt, AccessScope.ALL, null);
+        this(userId, handle, sessionId, expiresAt, AccessScope.ALL);
     }
 
     static Caller of(VerifiedToken token) {
@@ -33,8 +25,7 @@ public record Caller(
                 token.handle(),
                 token.sessionId(),
                 token.expiresAt(),
-                token.scope(),
-                token.grant());
+                token.scope());
     }
 
     /** Whether the token has a scope, so that it may be in other hands than those of the person. */
@@ -45,16 +36,6 @@ public record Caller(
     /** Whether the caller has only a personal link, to a vote or to a meeting. */
     public boolean hasBallotLink() {
         return scope == AccessScope.BALLOT;
-    }
-
-    /** Whether the caller has only the link to a meeting, from a mail or a letter. */
-    public boolean hasMeetingLink() {
-        return grant instanceof MeetingGrant;
-    }
-
-    /** Whether the caller has only the code of a letter. */
-    public boolean hasLetterCode() {
-        return grant instanceof MeetingGrant meeting && meeting.byLetter();
     }
 
     @Override
