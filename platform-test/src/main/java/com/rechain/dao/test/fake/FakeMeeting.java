@@ -147,6 +147,9 @@ public final class FakeMeeting {
                     && !opening.get("textHash").equals(subject.own().at("/text/hash"))) {
                 return refusal(409, "text-changed");
             }
+            if (publications.size() > opening.path("knownVotes").asInt()) {
+                return refusal(409, "vote-undecided");
+            }
             publish(subject, opening);
         }
         return JSON.createObjectNode()
@@ -239,16 +242,19 @@ public final class FakeMeeting {
 
     private ObjectNode publication(ObjectNode wording, JsonNode part) {
         String now = fromNow(Duration.ZERO);
+        boolean isPostal = part.path("form").asText().equals("POSTAL");
+        if (isPostal && publications.isEmpty()) {
+            // A postal meeting starts with its first vote.
+            json.withObjectProperty("details").put("startsAt", now);
+        }
+        String start = isPostal ? json.at("/details/startsAt").asText() : now;
         String heldAt = part.path("heldAt").textValue();
-        String end =
-                part.path("form").asText().equals("POSTAL")
-                        ? json.at("/details/endsAt").asText()
-                        : fromNow(Duration.ofHours(2));
+        String end = isPostal ? json.at("/details/endsAt").asText() : fromNow(Duration.ofHours(2));
         return wording.deepCopy()
                 .put("spaceId", json.path("spaceId").asText())
                 .put("bodyHash", hash(wording.path("body").asText()))
                 .put("publishedAt", now)
-                .put("startsAt", heldAt == null ? now : heldAt)
+                .put("startsAt", heldAt == null ? start : heldAt)
                 .put(
                         "endsAt",
                         heldAt == null

@@ -16,6 +16,7 @@ import io.restassured.http.ContentType;
 import io.restassured.path.json.JsonPath;
 import io.restassured.response.ValidatableResponse;
 import io.restassured.specification.RequestSpecification;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -164,6 +165,7 @@ public final class Club {
                 new HashMap<>(Map.of("by", chair, "kind", "FIRST", "excluded", List.of()));
         opening.put("subjectId", meeting.getString(subject + ".id"));
         opening.put("textHash", meeting.getString(subject + ".text.hash"));
+        opening.put("knownVotes", Collections.frequency(meeting.getList("steps.kind"), "OPENED"));
         opening.putAll(fields);
         return tell("/votes", opening);
     }

@@ -70,6 +70,17 @@ class MeetingVoteIT {
     }
 
     @Test
+    void ofTwoOpeningsThatSawNoOpenVoteOnlyOnePublishes() {
+        Map<String, Integer> sawNone = Map.of("knownVotes", 0);
+        club.open(FEE, sawNone).statusCode(200);
+
+        assertConflict(club.open(ELECTION, sawNone), "vote-undecided");
+        club.open(FEE, sawNone).body("meeting.steps.kind", contains("NOTICE", "OPENED"));
+        // The chair can move on while the first vote waits for its paper.
+        club.open(ELECTION, Map.of("knownVotes", 1)).statusCode(200);
+    }
+
+    @Test
     void aRepeatedVoteStandsBesideTheFirst() {
         UUID first = club.opened(FEE, "FIRST");
         club.decided(first, "NO_QUORUM");

@@ -19,12 +19,16 @@ import static org.hamcrest.Matchers.nullValue;
 import com.rechain.dao.proposal.FakeServiceEvents;
 import com.rechain.dao.proposal.Fixture;
 import com.rechain.dao.test.fake.FakeUserService;
+import com.rechain.dao.test.fake.MovableClock;
 import io.quarkus.test.junit.QuarkusTest;
 import io.restassured.path.json.JsonPath;
+import jakarta.inject.Inject;
+import java.time.Instant;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -33,6 +37,8 @@ import org.junit.jupiter.api.Test;
 class NoticeIT {
 
     FakeUserService users;
+
+    @Inject MovableClock clock;
 
     private Club club;
 
@@ -122,6 +128,29 @@ class NoticeIT {
     void paperTakesTwoOfficers() {
         assertInvalid(
                 club.with("officers", Map.of()).create(), "officers.tellerIds", "second-officer");
+    }
+
+    @Test
+    void aMeetingHasUpTo20Tellers() {
+        List<UUID> tellers = Stream.generate(() -> club.space.aMember(1)).limit(21).toList();
+
+        club.with("officers", Map.of("tellerIds", tellers.subList(0, 20))).drafted();
+        assertInvalid(
+                club.with("officers", Map.of("tellerIds", tellers)).create(),
+                "officers.tellerIds",
+                "count");
+    }
+
+    @Test
+    void aDraftWhoseEndHasPassedGetsNoNotice() {
+        Instant start = clock.instant();
+        clock.stopAt(start);
+        club.with("startsAt", start.toString()).with("endsAt", start.plusSeconds(1).toString());
+        club.drafted();
+
+        clock.stopAt(start.plusSeconds(1));
+
+        assertConflict(club.notice(), "schedule-passed");
     }
 
     @Test
@@ -226,6 +255,25 @@ class NoticeIT {
                 .statusCode(200)
                 .body("noticedEndsAt", equalTo(end));
         assertSent("meeting.extended.v1", club.id());
+    }
+
+    @Test
+    void aPostalItemIsRepeatedOnlyByTheChairOnPaperAsOfItsEnd() {
+        club.postal().with("endsAt", clock.instant().plusSeconds(180).toString());
+        JsonPath meeting = club.noticed().stored();
+        String end = meeting.getString("details.endsAt");
+        Map<String, String> again = Map.of("kind", "AGAIN", "heldAt", end);
+        club.decided(meeting.getUUID(FEE + ".votes[0].proposalId"), "NO_QUORUM");
+        assertInvalid(club.open(FEE, again), "heldAt", "held-at");
+
+        clock.stopAt(Instant.parse(end).plusSeconds(1));
+
+        assertConflict(club.open(FEE, Map.of("kind", "AGAIN")), "meeting-state");
+        assertConflict(club.open(FEE, Map.of("heldAt", end)), "meeting-state");
+        assertConflict(club.open(ELECTION, again), "vote-undecided");
+        club.open(FEE, Map.of("kind", "AGAIN", "heldAt", end, "by", club.secretary))
+                .statusCode(403);
+        club.open(FEE, again).body("publication.startsAt", equalTo(end));
     }
 
     @Test

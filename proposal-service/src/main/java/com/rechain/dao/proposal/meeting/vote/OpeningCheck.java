@@ -18,7 +18,10 @@ import java.util.Set;
 record OpeningCheck(MeetingChange change, Opening opening) {
 
     void requireAllowed() {
-        change.requireLive();
+        change.requireUnfinished();
+        if (!repeatsAtTheEnd()) {
+            change.requireLive();
+        }
         Meeting meeting = change.meeting();
         Participant by = Participant.signedIn(opening.by());
         Instant heldAt = opening.heldAt();
@@ -42,12 +45,30 @@ record OpeningCheck(MeetingChange change, Opening opening) {
         }
     }
 
+    /**
+     * A postal item can be repeated on paper, among the same members. voting-service checks that
+     * its first vote had too few secret ballots to decrypt.
+     */
+    private boolean repeatsAtTheEnd() {
+        return opening.kind() == VoteKind.AGAIN
+                && opening.excluded().isEmpty()
+                && change.meeting().details().endsAt().equals(opening.heldAt());
+    }
+
     void requireSame(MeetingVote running) {
         Refusals.require(
                 Set.copyOf(opening.excluded()).equals(Set.copyOf(running.excluded()))
                         && Objects.equals(opening.heldAt(), running.heldAt()),
                 ProposalProblem.VOTE_UNDECIDED,
                 "A vote on it, with other exclusions or another time, has no result yet.");
+    }
+
+    /** voting-service looks for an open vote without a lock, so two openings can pass there. */
+    void requireNoNewVote() {
+        Refusals.require(
+                change.meeting().votes().size() <= opening.knownVotes(),
+                ProposalProblem.VOTE_UNDECIDED,
+                "Another vote of the meeting has just been opened. It must end first.");
     }
 
     /** Officers note times to the minute. */

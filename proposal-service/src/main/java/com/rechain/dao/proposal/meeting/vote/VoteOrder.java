@@ -71,6 +71,7 @@ public final class VoteOrder {
             check.requireSame(earlier.getLast());
             return Optional.empty();
         }
+        check.requireNoNewVote();
         check.requireInOrder();
         MeetingLimits.requireAtMost(MeetingLimits.VOTES, meeting.votes().size() + 1, "votes");
         VoteKind kind = kind(opening.kind(), earlier);
@@ -90,7 +91,8 @@ public final class VoteOrder {
             if (item.voting() != null) {
                 opened.add(
                         add(
-                                new Opening(by, item.id(), null, VoteKind.FIRST, List.of(), null),
+                                new Opening(
+                                        by, item.id(), null, VoteKind.FIRST, List.of(), null, 0),
                                 VoteKind.FIRST,
                                 motion(item.id())));
             }
@@ -106,7 +108,8 @@ public final class VoteOrder {
             return;
         }
         MeetingText text = change.meeting().itemOf(ended.proposalId()).orElseThrow().text();
-        Wording second = change.isPostal() ? null : ended.secondRound();
+        boolean isLastRound = change.isPostal() || open.get().kind() == VoteKind.SECOND_ROUND;
+        Wording second = isLastRound ? null : ended.secondRound();
         MeetingVote decided =
                 open.get()
                         .decided(

@@ -80,6 +80,7 @@ public interface MeetingsApi {
      * @param subjectId an item or an amendment
      * @param textHash the hash of the text that the officer sees; required for a first vote
      * @param heldAt when the vote was held on paper; null for a vote that begins now
+     * @param knownVotes how many votes the meeting had when the caller found none of them open
      */
     record Opening(
             UUID by,
@@ -87,7 +88,8 @@ public interface MeetingsApi {
             @Nullable String textHash,
             MeetingVote.VoteKind kind,
             List<UUID> excluded,
-            @Nullable Instant heldAt) {
+            @Nullable Instant heldAt,
+            int knownVotes) {
 
         public Opening {
             heldAt = heldAt == null ? null : heldAt.truncatedTo(ChronoUnit.MICROS);
