@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The data that a batch of mails about one meeting shows.
  *
- * @param timeZone the zone of the space, or else that of the chair
+ * @param timeZone the zone of the space, or else that of the first officer who has one
  * @param calendar the meeting as an iCalendar object; null if these mails have none
  * @param results by proposal; empty but for the closing mail, like the next two
  * @param ballots by the member in whose name they were cast

@@ -76,12 +76,15 @@ public class MeetingFactsReader {
     }
 
     private @Nullable String timeZone(Meeting meeting) {
-        UUID chair = meeting.officers().chairId();
-        return Optional.ofNullable(
-                        clocks.timeZones(List.of(meeting.spaceId())).get(meeting.spaceId()))
-                .or(() ->
-                        Optional.ofNullable(contacts.of(List.of(chair)).get(chair))
-                                .map(Contact::timeZone))
+        String ofSpace = clocks.timeZones(List.of(meeting.spaceId())).get(meeting.spaceId());
+        if (ofSpace != null) {
+            return ofSpace;
+        }
+        List<UUID> officers = meeting.officers().all();
+        Map<UUID, Contact> people = contacts.of(officers);
+        return officers.stream()
+                .flatMap(id -> Optional.ofNullable(people.get(id)).map(Contact::timeZone).stream())
+                .findFirst()
                 .orElse(null);
     }
 

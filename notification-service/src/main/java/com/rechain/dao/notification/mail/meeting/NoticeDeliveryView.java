@@ -22,8 +22,10 @@ public record NoticeDeliveryView(
                                 "The first 5,000 people whose mail is not sent, or not yet. Empty but for officers and admins.")
                 List<Unreached> unreached) {
 
-    public NoticeDeliveryView withoutPeople() {
-        return new NoticeDeliveryView(complete, recipients, sent, waiting, lastSentAt, List.of());
+    public static final int MAX_UNREACHED = 5_000;
+
+    public NoticeDeliveryView withUnreached(List<Unreached> people) {
+        return new NoticeDeliveryView(complete, recipients, sent, waiting, lastSentAt, people);
     }
 
     /** A person whom the notice has not reached by mail. */

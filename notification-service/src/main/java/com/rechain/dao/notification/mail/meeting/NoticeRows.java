@@ -24,7 +24,9 @@ public final class NoticeRows {
             FROM meeting_notice WHERE meeting_id = ?\
             """;
     private static final String UNREACHED =
-            "SELECT recipient_id, state FROM meeting_notice WHERE meeting_id = ? AND state <> 'SENT' ORDER BY recipient_id LIMIT 5000";
+            "SELECT recipient_id, state FROM meeting_notice WHERE meeting_id = ? AND state <> 'SENT' ORDER BY recipient_id LIMIT ?";
+    private static final String AMONG =
+            "SELECT recipient_id FROM meeting_notice WHERE meeting_id = ? AND recipient_id IN ";
 
     private NoticeRows() {}
 
@@ -77,10 +79,19 @@ public final class NoticeRows {
                 .orElseThrow();
     }
 
+    /** Filters one or more ids to those that were in the register at the time of the notice. */
+    public static List<UUID> among(Connection connection, UUID meetingId, List<UUID> ids)
+            throws SQLException {
+        return Sql.of(AMONG)
+                .with(meetingId)
+                .add(Sql.marks(ids.size()), ids.toArray())
+                .ids(connection);
+    }
+
     private static List<Unreached> unreached(Connection connection, UUID meetingId)
             throws SQLException {
         return Sql.of(UNREACHED)
-                .with(meetingId)
+                .with(meetingId, NoticeDeliveryView.MAX_UNREACHED)
                 .list(
                         connection,
                         row ->

@@ -15,5 +15,7 @@ public enum NoticeState {
      */
     DROPPED,
     /** The platform sends no mail. */
-    TURNED_OFF
+    TURNED_OFF,
+    /** The person was added or invited after the notice. It is never stored. */
+    ADDED_LATER
 }

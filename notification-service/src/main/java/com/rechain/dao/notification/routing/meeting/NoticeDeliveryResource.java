@@ -19,11 +19,10 @@ import jakarta.ws.rs.NotFoundException;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.Produces;
-import jakarta.ws.rs.WebApplicationException;
 import jakarta.ws.rs.core.HttpHeaders;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
-import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import org.eclipse.microprofile.openapi.annotations.Operation;
@@ -45,16 +44,19 @@ public class NoticeDeliveryResource {
 
     private final MeetingsApi meetings;
     private final Mailings mailings;
+    private final Newcomers newcomers;
     private final AdminCheck admins;
     private final CurrentCaller caller;
 
     NoticeDeliveryResource(
             @RestClient MeetingsApi meetings,
             Mailings mailings,
+            Newcomers newcomers,
             AdminCheck admins,
             CurrentCaller caller) {
         this.meetings = meetings;
         this.mailings = mailings;
+        this.newcomers = newcomers;
         this.admins = admins;
         this.caller = caller;
     }
@@ -83,7 +85,10 @@ public class NoticeDeliveryResource {
                         || admins.refusal(meeting.spaceId(), userId, FORBIDDEN, NOT_FOUND)
                                 .isEmpty();
         NoticeDeliveryView delivery = mailings.noticeDelivery(id);
-        return Response.ok(seesPeople ? delivery : delivery.withoutPeople())
+        return Response.ok(
+                        seesPeople
+                                ? newcomers.addTo(delivery, meeting)
+                                : delivery.withUnreached(List.of()))
                 .header(HttpHeaders.CACHE_CONTROL, Caching.NO_STORE)
                 .build();
     }
@@ -94,11 +99,6 @@ public class NoticeDeliveryResource {
                     .filter(meeting -> meeting.state() != MeetingState.DRAFT);
         } catch (NotFoundException _) {
             return Optional.empty();
-        } catch (WebApplicationException _) {
-            throw new ProblemException(
-                    PlatformProblem.UNAVAILABLE
-                            .with("The meeting cannot be read at the moment. Try again soon.")
-                            .retryAfter(Duration.ofSeconds(1)));
         }
     }
 }

@@ -110,7 +110,8 @@ class MeetingMailIT {
                 .containsExactlyInAnyOrder(
                         Map.of("id", finn.toString(), "state", "NO_ADDRESS"),
                         Map.of("id", closed.toString(), "state", "DROPPED"));
-        assertThat(delivery(space.aMember("ADMIN", 1)).jsonPath().getList("unreached")).hasSize(2);
+        assertThat(delivery(space.aMember("ADMIN", 1)).jsonPath().getList("unreached.state"))
+                .containsExactlyInAnyOrder("NO_ADDRESS", "DROPPED", "ADDED_LATER");
         assertThat(delivery(ada).jsonPath().getMap(""))
                 .containsEntry("sent", 3)
                 .containsEntry("unreached", List.of());
@@ -121,6 +122,39 @@ class MeetingMailIT {
                                 .jsonPath()
                                 .getList("meetingNotices.state"))
                 .containsExactly("SENT");
+    }
+
+    @Test
+    void peopleWhoComeAfterTheNoticeNeedALetterIfTheyCanVote() {
+        UUID ines = space.invitations().invite(1);
+        events.ofMeeting(MeetingEvent.NOTICED, meeting);
+        mailTo(chair, "Notice");
+        awaitEmptyQueue();
+
+        space.invitations().accept(ines, UUID.randomUUID());
+        UUID joined = UUID.randomUUID();
+        space.invitations().accept(space.invitations().invite(1), joined);
+        UUID added = member("Ada", 1);
+        UUID invited = space.invitations().invite(1);
+
+        String later = "unreached.findAll { it.state == 'ADDED_LATER' }.id";
+        JsonPath proof = delivery(chair).jsonPath();
+        assertThat(proof.getInt("recipients")).isEqualTo(2);
+        assertThat(proof.getList(later))
+                .containsExactlyInAnyOrder(joined.toString(), added.toString(), invited.toString());
+
+        meeting.json().withObjectProperty("details").put("form", "POSTAL");
+        assertThat(delivery(chair).jsonPath().getList(later)).isEmpty();
+    }
+
+    @Test
+    void aSpaceWithoutATimeZoneTakesThatOfAnOfficer() {
+        users.people().withoutTimeZone(chair);
+        meeting = agenda.meetings().notice(space.id(), "HALL", chair, member("Ada", 1));
+
+        events.ofMeeting(MeetingEvent.NOTICED, meeting);
+
+        assertThat(mailTo(chair, "Notice").getText()).contains("(Vienna time)");
     }
 
     @Test

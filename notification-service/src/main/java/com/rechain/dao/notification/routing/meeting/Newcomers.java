@@ -1,0 +1,95 @@
+package com.rechain.dao.notification.routing.meeting;
+
+import com.rechain.dao.notification.mail.meeting.NoticeDeliveryView;
+import com.rechain.dao.notification.mail.meeting.NoticeDeliveryView.Unreached;
+import com.rechain.dao.notification.mail.meeting.NoticeRows;
+import com.rechain.dao.notification.mail.meeting.NoticeState;
+import com.rechain.dao.platform.domain.meeting.Meeting;
+import com.rechain.dao.platform.domain.meeting.MeetingForm;
+import com.rechain.dao.platform.domain.meeting.MeetingState;
+import com.rechain.dao.platform.domain.userservice.BulkCalls;
+import com.rechain.dao.platform.domain.userservice.ElectorateApi;
+import com.rechain.dao.platform.domain.userservice.ElectorateApi.Acceptance;
+import com.rechain.dao.platform.domain.userservice.ElectorateApi.RegisterEntry;
+import com.rechain.dao.platform.domain.userservice.ElectorateApi.RegisterPage;
+import com.rechain.dao.platform.storage.sql.Primary;
+import jakarta.enterprise.context.ApplicationScoped;
+import java.time.Clock;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.UUID;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.eclipse.microprofile.rest.client.inject.RestClient;
+
+/** Finds the people who came into the register after the notice, and so need a letter. */
+@ApplicationScoped
+class Newcomers {
+    private final ElectorateApi users;
+    private final Primary primary;
+    private final Clock clock;
+
+    Newcomers(@RestClient ElectorateApi users, Primary primary, Clock clock) {
+        this.users = users;
+        this.primary = primary;
+        this.clock = clock;
+    }
+
+    /** Adds them to the unreached. The register is read only until that list is full. */
+    NoticeDeliveryView addTo(NoticeDeliveryView delivery, Meeting meeting) {
+        int room = NoticeDeliveryView.MAX_UNREACHED - delivery.unreached().size();
+        if (!delivery.complete() || room == 0 || !letsNewcomersVote(meeting)) {
+            return delivery;
+        }
+        Set<UUID> invited = noticedAsInvitees(meeting);
+        Stream<Unreached> added =
+                pages(meeting.spaceId())
+                        .flatMap(page -> withoutNotice(meeting, page.items()))
+                        .filter(person -> !invited.contains(person.id()))
+                        .map(person -> new Unreached(person.id(), NoticeState.ADDED_LATER))
+                        .limit(room);
+        return delivery.withUnreached(Stream.concat(delivery.unreached().stream(), added).toList());
+    }
+
+    /** A postal meeting freezes all its electorates at its start. */
+    private boolean letsNewcomersVote(Meeting meeting) {
+        return meeting.state() == MeetingState.NOTICED
+                && (meeting.details().form() != MeetingForm.POSTAL
+                        || clock.instant().isBefore(meeting.details().startsAt()));
+    }
+
+    /** The members whose notice is stored under the id of their invitation. */
+    private Set<UUID> noticedAsInvitees(Meeting meeting) {
+        List<Acceptance> accepted =
+                users.acceptances(meeting.spaceId(), meeting.steps().getFirst().at().toString());
+        Set<UUID> noticed =
+                noticed(meeting, accepted.stream().map(Acceptance::invitationId).toList());
+        return accepted.stream()
+                .filter(one -> noticed.contains(one.invitationId()))
+                .map(Acceptance::userId)
+                .collect(Collectors.toSet());
+    }
+
+    @SuppressWarnings("NullAway") // Null ends the iteration.
+    private Stream<RegisterPage> pages(UUID spaceId) {
+        return Stream.iterate(
+                users.register(spaceId, null),
+                Objects::nonNull,
+                page -> page.next() == null ? null : users.register(spaceId, page.next()));
+    }
+
+    private Stream<RegisterEntry> withoutNotice(Meeting meeting, List<RegisterEntry> people) {
+        Set<UUID> noticed = noticed(meeting, people.stream().map(RegisterEntry::id).toList());
+        return people.stream().filter(person -> !noticed.contains(person.id()));
+    }
+
+    private Set<UUID> noticed(Meeting meeting, List<UUID> ids) {
+        return Set.copyOf(
+                BulkCalls.of(
+                        ids,
+                        some ->
+                                primary.call(connection ->
+                                        NoticeRows.among(connection, meeting.id(), some))));
+    }
+}
