@@ -7,7 +7,9 @@ import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Predicate;
 
 /** Creates the demo data on a running platform. Keeps what already exists. */
@@ -48,15 +50,18 @@ public final class DemoData {
         List<DemoVote> ending = new ArrayList<>(holdShortVotes(first, longer));
         first.decorate();
         openVotes(first, ProposalScript::hasPictures);
-        holdMeeting(script.spaces().getFirst(), first);
+        Map<SpaceScript, DemoCommunity> founded = new LinkedHashMap<>();
+        founded.put(script.spaces().getFirst(), first);
         for (SpaceScript space : script.spaces().subList(1, script.spaces().size())) {
             DemoCommunity community = DemoCommunity.found(space, people);
             community.decorate();
             openVotes(community, _ -> true);
             ending.addAll(holdShortVotes(community, longer));
-            holdMeeting(space, community);
+            founded.put(space, community);
         }
         ending.forEach(DemoVote::finish);
+        // A meeting waits for its first result, which must not delay the other spaces.
+        founded.forEach(this::holdMeeting);
     }
 
     private void holdMeeting(SpaceScript space, DemoCommunity community) {
