@@ -54,7 +54,8 @@ describe("the settings of a space", () => {
     await expectAccessible(page);
   });
 
-  it.each(TRANSLATIONS)("fit on the smallest phone in %s", async (locale) => {
+  // pages.journey.ts checks them in German.
+  it.each(TRANSLATIONS.filter((locale) => locale !== "de"))("fit on the smallest phone in %s", async (locale) => {
     const page = await open(SETTINGS, { as: "ada", locale, ...PHONE });
     for (const part of ["members", "invitations", "requests", "weights", "rules", "decisions", "comments"]) {
       await page.goto(`${SETTINGS}/${part}`);

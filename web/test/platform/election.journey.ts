@@ -12,7 +12,6 @@ const { open } = journeyOnPlatform();
 vi.setConfig({ testTimeout: 900_000 });
 
 const CANDIDATES = ["Amara Diallo", "Bruno Costa", "Chen Wei", "Dana Levi", "Emil Novak"];
-const VOTING_MILLIS = 80_000;
 
 const phoneOf = async (person) => new Phone(await open(person ? "/" : "about:blank", { as: person?.handle, ...PHONE }));
 
@@ -61,6 +60,7 @@ async function writeElection(phone, space) {
 
   await phone.tap("checkbox", /^One member, one vote/);
   await phone.sees(/With different weights/);
+  await phone.tap("checkbox", /^The chair ends it/);
   await phone.tap("button", "Save draft");
   await phone.sees("Draft saved");
   return /write\/([\w-]+)/.exec(phone.page.url())[1];
@@ -119,8 +119,6 @@ it("elects three of five", async () => {
   await trustees[0].page.context().unroute("**/api/v1/spaces/*/trustees");
 
   const id = await writeElection(admin, space);
-  // The form offers no vote that is as short as a test.
-  await olga.send(`PATCH /proposals/${id}`, { endsAt: new Date(Date.now() + VOTING_MILLIS).toISOString() });
   await olga.send(`POST /proposals/${id}/publish`, {});
 
   const voter = await phoneOf();
@@ -156,6 +154,7 @@ it("elects three of five", async () => {
   await vote(undecided, ["Dana Levi"]);
   await undecided.tap("button", "Change my vote");
   await vote(undecided, ["Bruno Costa", "Chen Wei"], "Replace my vote");
+  await olga.send(`POST /proposals/${id}/close`, {});
 
   await undecided.follow(await mailTo(petra.email, "Open the result"), "Open the result");
   await undecided.sees(/Ballots in the public log: 3\./);

@@ -33,12 +33,10 @@ function photographs(page: Page, names: string[]): Promise<{ name: string; bytes
   );
 }
 
-/** Publishes a proposal whose text ends with six pictures, and returns its path. */
-async function publish(words: string): Promise<string> {
-  const author = await open("/write?space=harbour", { as: "jonas" });
-  const title = `Replace the crane at the old pier (${Date.now().toString(36)})`;
-  await author.getByLabel("Question").fill(title);
-  await author.getByLabel("Text (optional)").fill(words);
+/** The Markdown of the pictures, which only the first test uploads. */
+let pictures: string | undefined;
+
+async function upload(author: Page): Promise<string> {
   for (const { name, bytes } of await photographs(author, NAMES)) {
     const [dialog] = await Promise.all([
       author.waitForEvent("filechooser"),
@@ -49,6 +47,16 @@ async function publish(words: string): Promise<string> {
     await author.getByRole("button", { name: "Put it into the text" }).click();
     await expect.poll(() => author.getByLabel("Text (optional)").inputValue(), { timeout: 20_000 }).toContain(name);
   }
+  return author.getByLabel("Text (optional)").inputValue();
+}
+
+/** Publishes a proposal whose text ends with six pictures, and returns its path. */
+async function publish(words: string): Promise<string> {
+  const author = await open("/write?space=harbour", { as: "jonas" });
+  const title = `Replace the crane at the old pier (${Date.now().toString(36)})`;
+  await author.getByLabel("Question").fill(title);
+  pictures ??= await upload(author);
+  await author.getByLabel("Text (optional)").fill(`${words}\n\n${pictures}`);
 
   await author.getByRole("button", { name: "Publish", exact: true }).click();
   await author.getByRole("heading", { name: title, level: 1 }).waitFor();

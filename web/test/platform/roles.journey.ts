@@ -89,7 +89,7 @@ it("an admin changes the rules of a space, and puts the old ones back", async ()
 });
 
 it("an auditor without an account counts a result again", async () => {
-  const page = await open("/");
+  const page = await open("about:blank");
   await openResult(page, "harbour", "Plant forty trees along the windward road");
   await page.locator(".verdict").waitFor();
   await expectAccessible(page);
@@ -158,7 +158,7 @@ it("somebody new registers, confirms the address, founds a space and invites a f
 
 it("a guardian stops a decision before it is carried out", async () => {
   // The demo data come to this space, and to its people, last.
-  const guest = await open("/");
+  const guest = await open("about:blank");
   await openResult(guest, "lanternfish", "Pay for an independent security review");
   const page = await open(new URL(guest.url()).pathname, { as: "olena" });
   const veto = page.getByRole("button", { name: "Veto it" });
