@@ -196,6 +196,13 @@ it("does not call a secret vote encrypted if it was held on paper alone", () => 
   expect(withPaper(1).join()).toContain("Secret ballot | Encrypted");
 });
 
+it("keeps the signatures on the page of the last result", () => {
+  const [{ blocks }] = meetingDocuments(RECORDS);
+  const lastPage = blocks.slice(blocks.findLastIndex(({ keepWithPrevious }) => !keepWithPrevious));
+
+  expect([lastPage[0].text, lastPage.at(-1).type]).toEqual(["Result", "SIGNATURES"]);
+});
+
 it("gives a draft no lines to sign", () => {
   const [{ title, blocks }] = meetingDocuments({ ...RECORDS, record: { ...RECORDS.record, minutes: null } });
 

@@ -53,6 +53,7 @@ export function itemBlocks(item: Item, number: number, records: MeetingRecords):
     ...context.textBlocks(body),
     ...paragraphs(hasOwnOptions(item) ? formatList(choices) : ""),
   ];
+  const unvoted: Block = { type: "PARAGRAPH", text: text(voting ? "not-voted" : "no-vote"), keepWithPrevious: true };
   return [
     { type: "SECTION", text: titleOf(item, number) },
     ...(original
@@ -64,7 +65,7 @@ export function itemBlocks(item: Item, number: number, records: MeetingRecords):
       ...votesOn(amendment),
     ]),
     ...headed(text("text.amended"), original ? whole(item.text) : []),
-    ...(item.votes.length > 0 ? votesOn(null) : paragraphs(text(voting ? "not-voted" : "no-vote"))),
+    ...(item.votes.length > 0 ? votesOn(null) : [unvoted]),
   ];
 }
 

@@ -29,8 +29,8 @@ export function meetingDocuments(records: MeetingRecords): Schemas["PdfDocument"
     ),
     ...ruleList(text("rules"), commonRules(records.votes)),
     ...headed(text("notes"), paragraphs(meeting.notes)),
-    ...meeting.items.flatMap((item, i) => itemBlocks(item, i + 1, records)),
     ...attendanceList(records),
+    ...meeting.items.flatMap((item, i) => itemBlocks(item, i + 1, records)),
     ...closing(records),
   ]);
   return parts.map((blocks, i) => ({
@@ -98,7 +98,8 @@ function closing({ meeting: { id, officers }, record: { minutes }, context, name
     [text("hash.record"), minutes.recordHash],
   ];
   return together([
-    { type: "SECTION", text: text("closing") },
+    // The signatures share their page with the end of the last item.
+    { type: "SECTION", text: text("closing"), keepWithPrevious: true },
     facts([
       [text("finished.at"), formatExact(new Date(minutes.finishedAt), context.zone)],
       [shared("made"), formatExact(context.now, context.zone)],

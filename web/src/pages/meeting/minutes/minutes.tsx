@@ -66,9 +66,11 @@ async function mayLeaveUnvoted({ items }: Meeting, action: string): Promise<bool
 
 function Downloads({ meeting }: { meeting: Meeting }) {
   const { id, state, items } = meeting;
-  const [withWeights, setWithWeights] = useState(true);
+  const [withWeights, setWithWeights] = useState(false);
+  const hasSecretVote = items.some(({ voting, votes }) => voting?.rules?.secret && votes.length > 0);
   const isFinished = state === "FINISHED";
-  const savePdf = async () => (await import("./save-meeting-minutes")).saveMeetingMinutes(meeting, withWeights);
+  const savePdf = async () =>
+    (await import("./save-meeting-minutes")).saveMeetingMinutes(meeting, withWeights || !hasSecretVote);
   const saveArchive = async () => saveFile(await api.file("/api/v1/meetings/{id}/floor/archive", { path: { id } }));
   return (
     <>
@@ -86,7 +88,7 @@ function Downloads({ meeting }: { meeting: Meeting }) {
           </>
         )}
       </div>
-      {items.some(({ voting, votes }) => voting?.rules?.secret && votes.length > 0) && (
+      {hasSecretVote && (
         <label class="choice">
           <input type="checkbox" checked={withWeights} onChange={() => setWithWeights(!withWeights)} />
           <span>
