@@ -27,7 +27,7 @@ export function summarizeResult(
 ): ResultSummary {
   const why =
     result.sealed === "FEW_BALLOTS"
-      ? text("why.FEW_BALLOTS", { least: Number(model.rules.leastBallots) })
+      ? text(model.rules.paper ? "why.FEW_ONLINE" : "why.FEW_BALLOTS", { least: Number(model.rules.leastBallots) })
       : whyOf(result, decidedBy, model);
   return { headline: headlineOf(result, decidedBy), why: result.sealed ? `${why} ${sealedOf(result, model)}` : why };
 }

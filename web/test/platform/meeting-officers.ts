@@ -9,7 +9,7 @@ export interface Plan {
   time: string;
   agenda: string;
   /** By the item's number, from 1. `kind` is a label of its menu. */
-  items?: Record<number, { kind?: string; text?: string; candidates?: string[]; seats?: number }>;
+  items?: Record<number, { kind?: string; text?: string; isSecret?: boolean; candidates?: string[]; seats?: number }>;
   chair?: string;
   tellers?: string[];
   quorum?: string;
@@ -49,7 +49,7 @@ export async function draftMeeting(admin: Phone, plan: Plan): Promise<string> {
     await admin.fill("How to join the call", "https://example.org/call");
   }
   await admin.fill("Agenda", plan.agenda);
-  for (const [number, { kind, text, candidates, seats = 1 }] of Object.entries(plan.items ?? {})) {
+  for (const [number, { kind, text, isSecret, candidates, seats = 1 }] of Object.entries(plan.items ?? {})) {
     const item = page.locator("form ol > li").nth(Number(number) - 1);
     if (kind) {
       await select(admin, item.getByRole("combobox"), kind);
@@ -58,8 +58,13 @@ export async function draftMeeting(admin: Phone, plan: Plan): Promise<string> {
       await item.getByLabel("Candidates, one a line").fill(candidates.join("\n"));
       await item.getByLabel("Seats", { exact: true }).fill(String(seats));
     }
-    if (text) {
+    if (text || isSecret) {
       await admin.tapOn(item.locator("summary"));
+    }
+    if (isSecret) {
+      await admin.tapOn(item.getByRole("checkbox", { name: "Secret ballot" }));
+    }
+    if (text) {
       await item.getByLabel("Text (optional)").fill(text);
     }
   }

@@ -216,6 +216,7 @@ async function finish({ secretary, byMail }) {
   for (const words of ["The boathouse", "The fee is 50 a year.", "Gus"]) {
     expect(wording.postData()).toContain(words);
   }
+  expect(wording.postData(), "no proxy holder beside a secret vote").not.toMatch(/to \W?Mira/);
   await secretary.tap("link", "Check the archive");
   await secretary.sees("Verified: all results follow from the records of the meeting.");
   await secretary.sees(/rest on the tellers’ word: 2 of 5/);
@@ -231,7 +232,7 @@ it("holds a meeting from the notice to the minutes", async () => {
   await finish(hall);
 });
 
-it("takes a postal vote on 8 motions in 11 taps from the mail", async () => {
+it("takes a postal vote on 8 motions, two of them secret, in 11 taps from the mail", async () => {
   const titles = ["oars", "ropes", "sails", "buoys", "paint", "lamps", "vests", "flags"].map((one) => `Buy new ${one}`);
   const secretary = await phoneAt(`/s/${space.slug}`, sofia);
   const plan = {
@@ -239,6 +240,7 @@ it("takes a postal vote on 8 motions in 11 taps from the mail", async () => {
     form: "Postal vote",
     time: inDays(22),
     agenda: titles.join("\n"),
+    items: { 7: { isSecret: true }, 8: { isSecret: true } },
     chair: "Carl",
   };
   await officer.draftMeeting(secretary, plan);
@@ -257,7 +259,8 @@ it("takes a postal vote on 8 motions in 11 taps from the mail", async () => {
 
   await phone.page.reload();
   await phone.sees("Your ballots: 8 of 8 counted");
-  expect(await phone.page.locator(".stored .chosen").allTextContents()).toEqual(choices);
+  expect(await phone.page.locator(".stored .chosen").allTextContents()).toEqual(choices.slice(0, 6));
+  expect(await phone.page.getByText("Your choice is not shown again.").count()).toBe(2);
   await expectAccessible(phone.page);
 
   await secretary.page.goto("/");

@@ -1,4 +1,4 @@
-// Mock routes that read the example meeting. A journey can change `data.meeting` and `data.floor`.
+// Mock routes that read the example meeting. A journey can change `data.meeting`, `data.floor` and `data.sheet`.
 import { idOf } from "../data.mjs";
 import { exampleFloor, exampleMeeting, exampleSeat } from "../meeting-example.mjs";
 import { ApiError, pageOf, signedIn } from "../server.mjs";
@@ -50,6 +50,8 @@ export default (data) => {
       weight: "0",
       urn: null,
       fewVoters: false,
+      tooFewOnline: false,
+      ...data.sheet,
     })),
     [`GET ${MEETING}/notice-delivery`]: forMembers(() => ({
       complete: true,

@@ -26,6 +26,10 @@ describe("a vote that opens", () => {
     expect(proposalOf(meeting, floor.vote)).toMatchObject({ id: "new", number: 3, body: "The fee is 60 a year." });
   });
 
+  it("learns from the floor of a candidate who withdraws", () => {
+    expect(proposalOf(meeting, opened(board, { withdrawn: [2] }).vote).withdrawn).toEqual([2]);
+  });
+
   it("never has the ballot of another text", () => {
     const floor = opened(fee, { textHash: fee.amendments[0].text.hash });
 

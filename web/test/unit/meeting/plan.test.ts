@@ -14,6 +14,7 @@ import {
   emptyPlan,
   planField,
   planRequest,
+  promisesLateProxies,
   validatePlan,
 } from "../../../src/pages/meeting/plan/plan-values";
 import { copyValues } from "../../../src/pages/write/draft/copy-values";
@@ -84,6 +85,13 @@ describe("a meeting", () => {
     const empty = emptyPlan("ada", facts);
     return { ...empty, startsAt: "2027-07-01T19:00", agenda: withLines(empty.agenda, lines), ...changed };
   };
+
+  it("warns of a limit for proxies if a postal vote leaves no time to give them", () => {
+    const details = { form: "POSTAL", proxyLimit: 2, startsAt: "2020-01-01T00:00:00Z" };
+    const changes = [{}, { startsAt: "2099-01-01T00:00:00Z" }, { proxyLimit: null }, { form: "HALL" }];
+
+    expect(changes.map((one) => promisesLateProxies({ ...details, ...one }))).toEqual([true, false, false, false]);
+  });
 
   it("starts by the clock of its space, and allows paper once it has two officers", () => {
     const officers = { chairId: "ada", secretaryId: "ada", tellerIds: ["cem"] };

@@ -29,3 +29,11 @@ it("names a missed quorum of people without the decimals of weights", () => {
 it("gives shares of the weight that is present if the majority is of it", () => {
   expect(formatOptionShare(counted({ approval: { base: "PRESENT_WEIGHT", ...HALF } }).model, 1)).toBe("25%");
 });
+
+it("says that it is online ballots that a vote with paper lacks", () => {
+  const { result, model } = counted({ paper: true, leastBallots: "3" });
+
+  expect(summarizeResult({ ...result, sealed: "FEW_BALLOTS" }, "QUORUM", model).why).toMatch(
+    /3 people have voted online/,
+  );
+});

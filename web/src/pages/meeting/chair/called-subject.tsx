@@ -4,6 +4,7 @@ import { useDraft } from "../../../components/form/drafts";
 import { lazy } from "../../../components/loading/lazy";
 import { confirm } from "../../../components/overlay/dialog";
 import { Disclosure } from "../../../components/page/disclosure";
+import { Notice } from "../../../components/page/notice";
 import { messages } from "../../../i18n/messages";
 import { formatList } from "../../../i18n/numbers";
 import { AmendmentButton } from "../core/amendment-button";
@@ -16,7 +17,8 @@ import { causeOf } from "../register/officer-input";
 import { MembersField, PersonPicker } from "../register/person-picker";
 import type { OfficerProps } from "../register/with-register";
 import { AmendmentList } from "./amendment-list";
-import { isRunning, lastExcluded, lastVoteOn, type VoteKind, votesToOpen } from "./order";
+import { AwaitedTrustees } from "./awaited-trustees";
+import { lastExcluded, lastVoteOn, type VoteKind, votesToOpen } from "./order";
 import { RunningVote } from "./running-vote";
 
 const text = messages<typeof import("../../../i18n/meeting-officers.en.json")>("meeting-officers");
@@ -62,6 +64,12 @@ export function CalledSubject({ live, register, floor, subject, call }: Props) {
       <SubjectHeading subject={subject} vote={vote} />
       {vote && <VoteProgress vote={vote} />}
       {vote?.phase === "ACTIVE" && <RunningVote key={vote.proposalId} {...{ live, register, vote }} />}
+      {vote?.phase === "ACTIVE" && vote.tooFewOnline && (
+        <Notice>{text("few-online", { least: Number(voting?.rules?.leastBallots) })}</Notice>
+      )}
+      {vote?.phase === "TALLYING" && voting?.rules?.secret && (
+        <AwaitedTrustees id={vote.proposalId} register={register} />
+      )}
       {vote?.phase === "PAPER" && (
         <a class="button" href={`/m/${floor.meetingId}/sheet`}>
           {text("to-sheet")}
@@ -119,7 +127,7 @@ export function CalledSubject({ live, register, floor, subject, call }: Props) {
             </Disclosure>
           )}
           <Disclosure title={meetingText("rules")}>{() => <ItemRules voting={voting} scale={live.scale} />}</Disclosure>
-          {vote && !isRunning(vote) && <a href={`/p/${vote.proposalId}`}>{meetingText("to-vote")}</a>}
+          {vote && <a href={`/p/${vote.proposalId}`}>{meetingText("to-vote")}</a>}
         </div>
       )}
     </section>

@@ -33,7 +33,7 @@ export function SubjectHeading({
 interface TextProps {
   subject: Pick<Subject, "item" | "amendment">;
   /** The wording of a vote, since a second round has fewer options than its item. */
-  wording?: { body: string; choices: readonly string[] } | null;
+  wording?: { body: string; choices: readonly string[]; withdrawn?: readonly number[] } | null;
 }
 
 export function SubjectText({ subject: { item, amendment }, wording }: TextProps) {
@@ -46,9 +46,9 @@ export function SubjectText({ subject: { item, amendment }, wording }: TextProps
       <ItemText of={shown} />
       {hasOwnOptions(item) && (
         <ul class="points">
-          {shown.choices.map((choice) => (
+          {shown.choices.map((choice, i) => (
             <li key={choice}>
-              <bdi>{choice}</bdi>
+              <bdi>{choice}</bdi> {wording?.withdrawn?.includes(i + 1) && <Badge>{text("withdrawn")}</Badge>}
             </li>
           ))}
         </ul>

@@ -58,6 +58,7 @@ export function proposalOf(meeting: Meeting, vote: VoteState | FloorVote): Ballo
       system: motion.voting.system,
       rules: motion.voting.rules,
       endsAt: "endsAt" in vote ? vote.endsAt : meeting.details.endsAt,
+      withdrawn: "withdrawn" in vote ? vote.withdrawn : [],
       weightDecimals: meeting.weightDecimals,
       weightUnit: meeting.weightUnit,
     }

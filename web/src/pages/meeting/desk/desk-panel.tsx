@@ -93,6 +93,7 @@ function LoadedDesk({ live, register, desk, onChange, onNewMember }: Props) {
     <>
       <AttendanceBar live={{ floor }} />
       {!canWrite && <Notice icon="lock">{text(isOpen ? "desk.officers-only" : "desk.closed")}</Notice>}
+      {!isOpen && state === "NOTICED" && details.paper && details.proxyLimit !== 0 && <p>{text("desk.late-proxy")}</p>}
       {canWrite && isAfterwards && (
         <Notice
           icon="clock"

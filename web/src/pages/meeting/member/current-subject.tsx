@@ -5,7 +5,6 @@ import { Skeleton } from "../../../components/loading/skeleton";
 import { Disclosure } from "../../../components/page/disclosure";
 import { messages } from "../../../i18n/messages";
 import type { BallotProposal } from "../../proposal/vote/ballot-spec";
-import { useVoter } from "../../proposal/vote/voter-context";
 import { OutcomeBadge } from "../core/item-marks";
 import { ItemText } from "../core/item-text";
 import { SubjectHeading, SubjectText } from "../core/subject-view";
@@ -29,7 +28,6 @@ const [SPREAD, MAX_SPREAD] = [8, 10_000];
 /** Follows the chair: the subject that is called, its ballot, and its result. */
 export function CurrentSubject({ live, floor, seat }: { live: LiveMeeting; floor: Floor; seat: Seat | null }) {
   const { vote } = floor;
-  const { id, hasOnlyLink } = useVoter();
   const subject = subjectOf(live.meeting, floor.subjectId);
   const proposal = vote && proposalOf(live.meeting, vote);
   const openId = vote?.phase === "ACTIVE" ? vote.proposalId : null;
@@ -56,8 +54,8 @@ export function CurrentSubject({ live, floor, seat }: { live: LiveMeeting; floor
       {vote && <VoteProgress vote={vote} />}
       {obstacle && obstacle !== "absent" && <p>{text(obstacle)}</p>}
       {seat && <HallBallot proposal={ballot} outbox={seat.outbox} />}
-      {vote?.phase === "TALLYING" && proposal?.rules?.secret && id !== null && !hasOnlyLink && (
-        <a href={`/p/${vote.proposalId}`}>{text("trustees")}</a>
+      {vote?.phase === "TALLYING" && proposal?.rules?.secret && seat && (
+        <a href={`/p/${vote.proposalId}#open-result`}>{text("trustees")}</a>
       )}
       {vote?.phase === "CLOSED" && proposal && (
         <SpreadResult key={`result ${proposal.id}`} vote={vote} proposal={proposal} />

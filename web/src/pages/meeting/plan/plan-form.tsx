@@ -92,7 +92,7 @@ function LoadedForm({ spaceId, saved, onSaved, facts }: Props & { facts: SpaceFa
     />
   );
   const end = <Field {...bound("endsAt")} {...time} label={writeText("end")} required={isPostal} />;
-  // The start of a live meeting would stay behind, folded, as the late start of a postal one.
+  // The start of a live meeting would stay behind as the late start of a postal one.
   const chooseForm = (form: PlanValues["form"]) =>
     change({
       form,
@@ -124,7 +124,13 @@ function LoadedForm({ spaceId, saved, onSaved, facts }: Props & { facts: SpaceFa
         <OfficerFields spaceId={spaceId} value={values.officers} onChange={(officers) => change({ officers })} />
         <div class="field-grid">
           <QuorumField value={values.quorum} onChange={(quorum) => change({ quorum })} />
-          <Field {...bound("proxyLimit")} label={text("proxies")} type="number" placeholder={text("proxies.any")} />
+          <Field
+            {...bound("proxyLimit")}
+            label={text("proxies")}
+            type="number"
+            placeholder={text("proxies.any")}
+            hint={isPostal && values.startsAt === "" && text("proxies.start")}
+          />
         </div>
         <Checkbox
           name="paper"
@@ -133,7 +139,7 @@ function LoadedForm({ spaceId, saved, onSaved, facts }: Props & { facts: SpaceFa
           onChange={(paper) => change({ paper })}
         />
         {isPostal && allowsPaper(values) && <Field {...bound("place")} label={text("return-address")} />}
-        <FoldedFields title={writeText("more")}>{isPostal ? start : end}</FoldedFields>
+        {isPostal ? start : <FoldedFields title={writeText("more")}>{end}</FoldedFields>}
       </Form>
     </div>
   );

@@ -19,7 +19,7 @@ import { causeOf, indexIn } from "../register/officer-input";
 import { ShortList } from "../register/short-list";
 import { type OfficerProps, WithRegister } from "../register/with-register";
 import { PlanSummary } from "./plan-summary";
-import { daysOfNotice, NOTICE_DAYS } from "./plan-values";
+import { daysOfNotice, NOTICE_DAYS, promisesLateProxies } from "./plan-values";
 
 const text = messages<typeof import("../../../i18n/meeting-plan.en.json")>("meeting-plan");
 const writeText = messages<typeof import("../../../i18n/write.en.json")>("write");
@@ -121,6 +121,7 @@ function Warnings({
   const trustees = useGet(secrets.length > 0 ? "/api/v1/spaces/{spaceId}/trustees" : null, { path: { spaceId } }).data;
   const warnings = [
     daysOfNotice(details) < NOTICE_DAYS && text("short-notice", { days: NOTICE_DAYS }),
+    promisesLateProxies(details) && text("proxies.start"),
     hasLetters && !details.paper && text("letters-without-paper"),
     trustees && cannotOpen(trustees) && writeText("not.trustees"),
     facts.size?.weightsDiffer && secrets.some((rules) => !rules.oneMemberOneVote) && writeText("secret.weights"),

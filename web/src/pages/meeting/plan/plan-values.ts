@@ -158,3 +158,8 @@ export function planField(field: string): string {
 export function daysOfNotice({ form, startsAt, endsAt }: Details, now = Date.now()): number {
   return Math.max(0, Math.floor((Date.parse(form === "POSTAL" ? endsAt : startsAt) - now) / 86_400_000));
 }
+
+/** Whether a postal vote has a limit for proxies, but opens before anyone can give one. */
+export function promisesLateProxies({ form, proxyLimit, startsAt }: Details, now = Date.now()): boolean {
+  return form === "POSTAL" && !!proxyLimit && Date.parse(startsAt) <= now;
+}

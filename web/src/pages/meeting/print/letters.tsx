@@ -20,8 +20,8 @@ import { MeetingFrame } from "../core/meeting-frame";
 import type { Meeting } from "../core/types";
 import type { LiveMeeting } from "../core/use-meeting";
 import { type Register, useRegister } from "../register/use-register";
+import { useSpaceZone } from "../register/use-space-zone";
 import { MAX_LETTERS, needsLetter, type Person, reasonsOf } from "./recipients";
-import { useSpaceZone } from "./sheet-head";
 
 const text = messages<typeof import("../../../i18n/meeting-print.en.json")>("meeting-print");
 
@@ -37,7 +37,7 @@ export default function LettersPage({ params: { id = "" } }: PageProps) {
 
 function Letters({ live }: { live: LiveMeeting }) {
   const register = useRegister(live);
-  const zone = useSpaceZone(live.meeting);
+  const { zone } = useSpaceZone(live);
   // Codes are given out once, and are kept only in this page's memory.
   const [letters, setLetters] = useState<ComponentChildren>(null);
   useEffect(() => {

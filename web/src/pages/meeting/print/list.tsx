@@ -11,8 +11,9 @@ import { MeetingFrame } from "../core/meeting-frame";
 import type { LiveMeeting } from "../core/use-meeting";
 import { useDesk } from "../desk/use-desk";
 import { useRegister } from "../register/use-register";
+import { useSpaceZone } from "../register/use-space-zone";
 import { type ListRow, listRows } from "./list-rows";
-import { formatInFull, SheetHead, useSpaceZone } from "./sheet-head";
+import { formatInFull, SheetHead } from "./sheet-head";
 
 const text = messages<typeof import("../../../i18n/meeting-print.en.json")>("meeting-print");
 
@@ -30,7 +31,7 @@ export default function ListPage({ params: { id = "" } }: PageProps) {
 function PrintedList({ live }: { live: LiveMeeting }) {
   const register = useRegister(live);
   const desk = useDesk(live);
-  const zone = useSpaceZone(live.meeting);
+  const { zone } = useSpaceZone(live);
   const scale = live.space ?? live.scale;
   const failed = register.problem ? register : desk;
   const data = register.data && desk.data && listRows(register.data.people, desk.data);

@@ -1,8 +1,6 @@
 // The head of every printed sheet of a meeting.
-import { useRecentSpaceOverview } from "../../../api/space-overview";
-import { formatDate, localZone } from "../../../i18n/dates";
+import { formatDate } from "../../../i18n/dates";
 import { intlFormatter } from "../../../i18n/intl-cache";
-import type { Meeting } from "../core/types";
 import type { LiveMeeting } from "../core/use-meeting";
 
 /** With year and zone, since paper is read elsewhere and later. */
@@ -17,10 +15,6 @@ export function formatInFull(at: string | Date, timeZone: string): string {
     timeZoneName: "short",
     timeZone,
   }).format(new Date(at));
-}
-
-export function useSpaceZone({ spaceId }: Meeting): string {
-  return useRecentSpaceOverview(spaceId).data?.settings.settings.voting?.timeZone ?? localZone();
 }
 
 export function SheetHead({ live, zone, title }: { live: LiveMeeting; zone: string; title: string }) {

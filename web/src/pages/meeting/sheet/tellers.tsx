@@ -7,6 +7,7 @@ import { isRunning } from "../chair/order";
 import type { VoteState } from "../core/types";
 import type { LiveMeeting } from "../core/use-meeting";
 import { WithRegister } from "../register/with-register";
+import { FewOnline } from "./few-online";
 import { LateVoteButton } from "./late-vote-button";
 import { paperVoteOf } from "./paper-vote";
 import { PostalLetters } from "./postal-letters";
@@ -32,11 +33,20 @@ export default function Tellers({ live }: { live: LiveMeeting }) {
   const shown = waiting.find(({ id }) => id === picked) ?? waiting[0];
   const isPostal = meeting.details.form === "POSTAL";
   const byLetter = isPostal ? inPhase("ACTIVE", "PAPER").filter(({ rules }) => !rules.secret) : [];
+  const secretByPost = meeting.items.flatMap((item) => {
+    const vote = floor.votes.findLast(({ itemId, phase }) => itemId === item.id && phase !== "CANCELED");
+    return isPostal && item.voting?.rules?.secret && (vote?.phase === "ACTIVE" || vote?.phase === "CLOSED")
+      ? { item, vote }
+      : [];
+  });
   return (
     <WithRegister live={live}>
       {(register) => (
         <>
           {byLetter.length > 0 && <PostalLetters live={live} register={register} votes={byLetter} />}
+          {secretByPost.map(({ item, vote }) => (
+            <FewOnline key={vote.proposalId + vote.phase} {...{ live, item, vote }} />
+          ))}
           {waiting.length > 1 && (
             <Select
               name="vote"

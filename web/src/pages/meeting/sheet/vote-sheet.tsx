@@ -96,7 +96,7 @@ function LoadedSheet({
   };
   const waive = async () => {
     if (await confirm({ title: text("waive"), body: <p>{text("waive.hint")}</p>, action: text("waive") })) {
-      if (sheet.rows.length > 0) {
+      if (sheet.rows.length > 0 && !sheet.tooFewOnline) {
         await store({ version: values.version, rows: [] });
       }
       onWritten((await api.post("/api/v1/meetings/{id}/floor/sheets/{proposalId}/waiver", { path })).data);
@@ -117,6 +117,15 @@ function LoadedSheet({
 
   if (!sheet.awaited) {
     return <Skeleton rows={1} />;
+  }
+  const waiver = (live.offices.isChair || live.offices.isSecretary) && (
+    <ActionButton onPress={waive} errorText={explain}>
+      {text("waive")}
+    </ActionButton>
+  );
+  // The totals of a repeated vote, minus those of this urn, would give the online ballots away.
+  if (sheet.tooFewOnline) {
+    return <Notice remedy={waiver}>{text("few-online.shut")}</Notice>;
   }
   if (typed && typed.version !== sheet.version && !isSending) {
     const remedy = (
@@ -148,7 +157,6 @@ function LoadedSheet({
       </>
     );
   }
-  const leads = live.offices.isChair || live.offices.isSecretary;
   return (
     <>
       <SheetFields {...{ live, register, sheet, vote, values }} onChange={setTyped} />
@@ -158,11 +166,7 @@ function LoadedSheet({
             {text("hand-over")}
           </ActionButton>
         )}
-        {leads && voters.length === 0 && (
-          <ActionButton onPress={waive} errorText={explain}>
-            {text("waive")}
-          </ActionButton>
-        )}
+        {voters.length === 0 && waiver}
         {typed && sheet.state === "HANDED_OVER" && button(text("sheet.take-theirs"), discard)}
       </div>
       {sheet.dueAt && <p class="quiet small">{text("sheet.due", { date: formatTime(new Date(sheet.dueAt)) })}</p>}

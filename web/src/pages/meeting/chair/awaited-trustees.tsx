@@ -1,0 +1,26 @@
+import { useGet } from "../../../api/queries";
+import { usePolling } from "../../../components/loading/use-polling";
+import { Notice } from "../../../components/page/notice";
+import { messages } from "../../../i18n/messages";
+import { formatList } from "../../../i18n/numbers";
+import type { Register } from "../register/use-register";
+
+const text = messages<typeof import("../../../i18n/meeting-officers.en.json")>("meeting-officers");
+const meetingText = messages<typeof import("../../../i18n/meeting.en.json")>("meeting");
+
+/** Names the trustees who have yet to open a secret result, so that the chair can call them. */
+export function AwaitedTrustees({ id, register }: { id: string; register: Register }) {
+  const { data, reload } = useGet("/api/v1/proposals/{id}/secret", { path: { id } });
+  usePolling(reload);
+  if (data?.step !== "AWAITING_TRUSTEES") {
+    return null;
+  }
+  const names = data.trustees
+    .filter(({ hasOpened }) => !hasOpened)
+    .map(({ userId }) => register.byId.get(userId)?.name ?? "…");
+  return (
+    <Notice icon="lock" remedy={<a href={`/p/${id}#open-result`}>{meetingText("trustees")}</a>}>
+      {text("trustees", { names: formatList(names) })}
+    </Notice>
+  );
+}
