@@ -27,6 +27,12 @@ public record FloorProgress(FloorState floor, Map<UUID, BoxStatus> statuses, Ins
         return votes().stream().filter(vote -> phase(vote).isOpen()).toList();
     }
 
+    /** Whether a vote of a live meeting is published, and waits for its electorate. */
+    public boolean isOpening() {
+        return !floor.isPostal()
+                && votes().stream().anyMatch(vote -> phase(vote) == FloorPhase.PENDING);
+    }
+
     /** The subject of the open vote, or else the one that the chair has called. */
     public @Nullable UUID subjectId() {
         List<PlacedVote> open = openVotes();

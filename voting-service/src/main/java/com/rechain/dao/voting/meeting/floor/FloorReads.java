@@ -12,11 +12,13 @@ import com.rechain.dao.voting.box.BoxRows;
 import com.rechain.dao.voting.box.BoxState;
 import com.rechain.dao.voting.box.BoxStatus;
 import com.rechain.dao.voting.box.Boxes;
+import com.rechain.dao.voting.box.WithdrawalRows;
 import com.rechain.dao.voting.box.attendance.VoteRoll;
 import com.rechain.dao.voting.box.meeting.FloorState;
 import com.rechain.dao.voting.box.meeting.Floors;
 import com.rechain.dao.voting.box.meeting.PlacedVote;
 import com.rechain.dao.voting.box.paper.SheetRows;
+import com.rechain.dao.voting.box.paper.UrnCount;
 import com.rechain.dao.voting.log.store.LogRecordRows;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.time.Clock;
@@ -125,8 +127,10 @@ public class FloorReads {
                 roll.box().rules().allowsPaper()
                         && !primary.call(connection -> SheetRows.isWaived(connection, placed.id())),
                 vote.excluded(),
+                primary.call(connection -> WithdrawalRows.find(connection, roll.box())),
                 roll.turnout(),
-                present.voters());
+                present.voters(),
+                primary.call(connection -> UrnCount.hasTooFewOnline(connection, roll.box())));
     }
 
     /** The attendance in a result. Lines that are entered afterwards do not change it. */

@@ -1,5 +1,7 @@
 package com.rechain.dao.voting.meeting.floor;
 
+import com.github.benmanes.caffeine.cache.Caffeine;
+import com.github.benmanes.caffeine.cache.LoadingCache;
 import com.rechain.dao.platform.openapi.Problems;
 import com.rechain.dao.voting.meeting.access.FloorAccess;
 import io.quarkus.security.Authenticated;
@@ -25,9 +27,17 @@ public class FloorResource {
     private final FloorAccess access;
     private final FloorReads reads;
 
+    /** All phones poll if the hall's network blocks streams. Together they get one connection. */
+    private final LoadingCache<UUID, SharedRead<FloorView>> polls;
+
     FloorResource(FloorAccess access, FloorReads reads) {
         this.access = access;
         this.reads = reads;
+        polls =
+                Caffeine.newBuilder()
+                        .executor(Runnable::run)
+                        .weakValues()
+                        .build(id -> new SharedRead<>(() -> reads.view(id)));
     }
 
     /** The voters who are in and have not voted. */
@@ -41,7 +51,7 @@ public class FloorResource {
     @APIResponseSchema(value = FloorView.class, responseDescription = "The floor")
     @Problems("not-found: no such meeting, or you may not see it")
     public Response floor(@PathParam("id") UUID meetingId) {
-        return FloorResponses.of(reads.view(access.reader(meetingId).id()));
+        return FloorResponses.of(polls.get(access.reader(meetingId).id()).get());
     }
 
     @GET

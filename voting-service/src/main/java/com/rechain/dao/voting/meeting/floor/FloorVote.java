@@ -23,5 +23,9 @@ public record FloorVote(
                 boolean closing,
         @Schema(description = "Whether the tellers' sheet follows its end") boolean paper,
         @Schema(description = "The members who may not vote in it") List<UUID> excluded,
+        @Schema(description = "The numbers of the candidates who have withdrawn")
+                List<Integer> withdrawn,
         @Schema(description = "The members who have voted, in person or by proxy") long voted,
-        @Schema(description = "The members who are present or represented in this vote") long of) {}
+        @Schema(description = "The members who are present or represented in this vote") long of,
+        @Schema(description = "Whether it has secret online ballots, but too few to decrypt")
+                boolean tooFewOnline) {}

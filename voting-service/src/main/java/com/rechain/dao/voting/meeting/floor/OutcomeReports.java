@@ -6,7 +6,6 @@ import com.rechain.dao.platform.storage.sql.Primary;
 import com.rechain.dao.tally.json.StrictJson;
 import com.rechain.dao.voting.box.meeting.FloorState;
 import com.rechain.dao.voting.box.meeting.Floors;
-import com.rechain.dao.voting.box.meeting.RemoteCalls;
 import com.rechain.dao.voting.counting.result.ResultRows;
 import com.rechain.dao.voting.counting.result.StoredResult;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -36,10 +35,7 @@ public class OutcomeReports {
                 latest =
                         primary.call(connection -> ResultRows.find(connection, vote.proposalId()))
                                 .map(result ->
-                                        floors.store(
-                                                RemoteCalls.ask(() ->
-                                                        meetings.decided(
-                                                                floor.id(), decided(result)))))
+                                        floors.store(meetings.decided(floor.id(), decided(result))))
                                 .orElse(latest);
             }
         }

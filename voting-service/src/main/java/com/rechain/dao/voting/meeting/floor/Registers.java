@@ -7,7 +7,6 @@ import com.rechain.dao.platform.domain.userservice.IdsRequest;
 import com.rechain.dao.platform.domain.weight.WeightScale;
 import com.rechain.dao.platform.runtime.failure.RetryLog;
 import com.rechain.dao.voting.box.meeting.FloorState;
-import com.rechain.dao.voting.box.meeting.RemoteCalls;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.ws.rs.ProcessingException;
 import jakarta.ws.rs.WebApplicationException;
@@ -75,10 +74,7 @@ public class Registers {
                         .distinct()
                         .filter(id -> !found.containsKey(id))
                         .gather(Gatherers.windowFixed(IDS_AT_ONCE))
-                        .flatMap(some ->
-                                RemoteCalls.ask(
-                                        () -> users.registered(spaceId, new IdsRequest(some)))
-                                        .stream())
+                        .flatMap(some -> users.registered(spaceId, new IdsRequest(some)).stream())
                         .toList();
         added.forEach(member -> found.put(member.id(), member));
         if (register != null && !added.isEmpty()) {

@@ -81,6 +81,7 @@ final class FloorFeed {
         if (mayHaveChanged || due <= poll) {
             mayHaveChanged |= announced.drainPermits() > 0;
             FloorProgress progress = look();
+            pace.opening(System.nanoTime(), progress.isOpening());
             if (pace.counts(System.nanoTime(), progress.hasMovedSince(shown), mayHaveChanged)) {
                 send(progress);
             }

@@ -14,6 +14,7 @@ final class FloorPace {
     private final long refresh;
     private long countedAt;
     private boolean hasNews;
+    private boolean isOpening;
 
     FloorPace(Duration pause, Duration refresh, long now) {
         this.pause = pause.toNanos();
@@ -28,12 +29,24 @@ final class FloorPace {
      */
     boolean counts(long now, boolean hasMoved, boolean mayHaveChanged) {
         hasNews |= mayHaveChanged;
-        if (!hasMoved && untilCounts(now) > 0) {
+        if ((isOpening || !hasMoved) && untilCounts(now) > 0) {
             return false;
         }
         hasNews = false;
         countedAt = now;
         return true;
+    }
+
+    /**
+     * Holds back the steps of an opening for one pause, because sending them to all phones would
+     * delay the ballot.
+     */
+    void opening(long now, boolean isUnderWay) {
+        if (isUnderWay && !isOpening) {
+            hasNews = true;
+            countedAt = now;
+        }
+        isOpening = isUnderWay;
     }
 
     /** The nanoseconds until counts are due. */

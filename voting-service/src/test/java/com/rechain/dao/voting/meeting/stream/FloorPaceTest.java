@@ -22,6 +22,21 @@ class FloorPaceTest {
     }
 
     @Test
+    void anOpeningIsSentOnceItIsComplete() {
+        pace.opening(30, true);
+        assertThat(pace.counts(30, true, true)).isFalse();
+        pace.opening(32, false);
+        assertThat(pace.counts(32, true, true)).isTrue();
+    }
+
+    @Test
+    void anOpeningThatHangsIsShownAfterThePause() {
+        pace.opening(30, true);
+        pace.opening(40, true);
+        assertThat(pace.counts(40, true, false)).isTrue();
+    }
+
+    @Test
     void aQuietMeetingIsReadAgainAfterTheRefresh() {
         assertThat(pace.counts(49, false, false)).isFalse();
         assertThat(pace.counts(50, false, false)).isTrue();

@@ -3,11 +3,14 @@ package com.rechain.dao.voting.meeting.stream;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.rechain.dao.tally.rules.SystemName;
 import com.rechain.dao.test.backing.SkippedInContainers;
 import com.rechain.dao.test.event.EventStream;
 import com.rechain.dao.test.fake.FakeProposalService;
 import com.rechain.dao.test.fake.FakeUserService;
 import com.rechain.dao.test.fake.MovableClock;
+import com.rechain.dao.test.security.TestTokens;
+import com.rechain.dao.voting.meeting.sheet.Tellers;
 import com.rechain.dao.voting.support.Hall;
 import com.rechain.dao.voting.support.Proposal;
 import com.rechain.dao.voting.support.VoterClient;
@@ -83,23 +86,46 @@ class FloorStreamIT {
     }
 
     @Test
-    void theStreamsOfAFormerMemberAndOfAnEndedSessionEnd() {
+    void theStreamsOfAFormerMemberAnEndedSessionAndAnExpiredTokenEnd() {
+        Instant expiry = Instant.now().plusSeconds(60);
+        UUID ben = hall.space.aMember(1);
+        String token = TestTokens.draft(ben, "ben").claim("exp", expiry.getEpochSecond()).signed();
         UUID session = UUID.randomUUID();
         try (EventStream former = open(ada);
                 EventStream signedOut = open(VoterClient.of(hall.secretary.userId(), session));
+                EventStream expired = open(new VoterClient(ben, token));
                 EventStream chair = open(hall.chair)) {
-            assertThat(List.of(former, signedOut))
+            assertThat(List.of(former, signedOut, expired))
                     .extracting(EventStream::status)
                     .containsOnly(200);
             hall.space.remove(ada.userId());
             users.endSession(session);
+            clock.stopAt(expiry);
 
-            for (EventStream ended : List.of(former, signedOut)) {
+            for (EventStream ended : List.of(former, signedOut, expired)) {
                 Votes.await(() -> ended.nextOrEnd().isEmpty());
                 assertThat(ended.awaitEnd()).isPresent();
             }
             hall.checkIn(hall.chair);
             await(chair, "/journal", "1");
+        }
+    }
+
+    @Test
+    void aCandidateWhoWithdrawsLeavesThePhones() {
+        VoterClient admin = VoterClient.of(hall.space.aMember("ADMIN", 1));
+        Proposal vote =
+                hall.open(
+                        Tellers.item(hall, SystemName.APPROVAL, "{\"method\":{\"seats\":\"1\"}}"));
+        try (EventStream phone = open(ada)) {
+            assertThat(phone.next().data().at("/vote/withdrawn")).hasToString("[]");
+
+            admin.with()
+                    .put("/api/v1/proposals/{id}/withdrawals/2", vote.id())
+                    .then()
+                    .statusCode(200);
+
+            await(phone, "/vote/withdrawn/0", "2");
         }
     }
 
