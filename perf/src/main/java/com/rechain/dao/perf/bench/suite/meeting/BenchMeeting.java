@@ -2,16 +2,28 @@ package com.rechain.dao.perf.bench.suite.meeting;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.rechain.dao.devstack.client.ApiClient;
+import com.rechain.dao.devstack.client.Reply;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.concurrent.locks.LockSupport;
 import java.util.stream.IntStream;
 
 /** An online meeting with yes/no motions, and its chair. */
-record BenchMeeting(ApiClient chair, String floor, JsonNode items) {
-    /** The milliseconds until the last phone had each step of a vote, and its counted ballots. */
+record BenchMeeting(ApiClient chair, String path, JsonNode items) {
+    private static final Duration DEBATE = Duration.ofSeconds(5);
+    private static final Map<String, Integer> BALLOT = Map.of("choice", 1);
+
+    /** The web app spreads the requests of 500 phones for a result over this time. */
+    private static final Duration SPREAD = Duration.ofSeconds(4);
+
+    /** The web app asks again after this time if the stream was ahead of the result. */
+    private static final Duration RETRY = Duration.ofMillis(500);
+
+    /** The milliseconds that each step of a vote took, and its counted ballots. */
     record Motion(long opened, long decided, long read, long ballots) {
         @Override
         public String toString() {
@@ -25,67 +37,77 @@ record BenchMeeting(ApiClient chair, String floor, JsonNode items) {
                 IntStream.rangeClosed(1, motions)
                         .mapToObj(n -> Map.of("title", "Motion number " + n))
                         .toList();
+        Map<String, ?> draft =
+                Map.of(
+                        "spaceId",
+                        spaceId,
+                        "title",
+                        "The meeting of the benchmark",
+                        "form",
+                        "ONLINE",
+                        "joining",
+                        "By phone",
+                        "startsAt",
+                        Instant.now().toString(),
+                        "items",
+                        agenda);
         String path =
-                "/api/v1/meetings/"
-                        + owner.post(
-                                        "/api/v1/meetings",
-                                        Map.of(
-                                                "spaceId",
-                                                spaceId,
-                                                "title",
-                                                "The meeting of the benchmark",
-                                                "form",
-                                                "ONLINE",
-                                                "joining",
-                                                "By phone",
-                                                "startsAt",
-                                                Instant.now().toString(),
-                                                "items",
-                                                agenda))
-                                .orFail()
-                                .text("id");
+                "/api/v1/meetings/" + owner.post("/api/v1/meetings", draft).orFail().text("id");
         return new BenchMeeting(
                 owner,
-                path + "/floor",
+                path,
                 owner.post(path + "/notice", Map.of()).orFail().json().required("items"));
     }
 
     Motion vote(int index, Phones phones) throws InterruptedException {
         String itemId = items.get(index).path("id").asText();
-        chair.put(floor + "/item", Map.of("subjectId", itemId)).orFail();
+        chair.put(path + "/floor/item", Map.of("subjectId", itemId)).orFail();
+        Thread.sleep(DEBATE);
 
         Phones.Step opened = phones.expect(itemId, "ACTIVE", _ -> {});
         Instant tapped = Instant.now();
-        String proposal =
-                "/api/v1/proposals/"
-                        + chair.post(
-                                        floor + "/votes",
-                                        Map.of(
-                                                "subjectId",
-                                                itemId,
-                                                "textHash",
-                                                items.get(index).at("/text/hash").asText()))
-                                .orFail()
-                                .json()
-                                .at("/vote/proposalId")
-                                .asText();
-        Duration toOpen = Duration.between(tapped, opened.await());
-        phones.put(proposal + "/ballot", Map.of("choice", 1));
+        String proposal = open(items.get(index));
+        long toOpen = tapped.until(opened.awaitEvent()).toMillis();
 
         Phones.Step decided =
-                phones.expect(itemId, "CLOSED", phone -> phone.get(proposal + "/result").orFail());
-        Instant end =
-                Instant.parse(chair.post(proposal + "/close", Map.of()).orFail().text("endsAt"));
-        Duration toOutcome = Duration.between(end, decided.await());
-        Duration toFigures = Duration.between(end, Instant.now());
-        return new Motion(
-                toOpen.toMillis(),
-                toOutcome.toMillis(),
-                toFigures.toMillis(),
-                chair.get(proposal + "/result")
-                        .orFail()
-                        .json()
-                        .at("/result/cast/ballots")
-                        .asLong());
+                phones.expect(
+                        itemId,
+                        "CLOSED",
+                        phone -> {
+                            LockSupport.parkNanos(
+                                    ThreadLocalRandom.current().nextLong(SPREAD.toNanos()));
+                            result(phone, proposal);
+                        });
+        Instant end = castAndClose(proposal, phones);
+        long toOutcome = end.until(decided.awaitEvent()).toMillis();
+        long ballots = result(chair, proposal).json().at("/result/cast/ballots").asLong();
+        long toFigures = end.until(Instant.now()).toMillis();
+        decided.awaitReactions();
+        return new Motion(toOpen, toOutcome, toFigures, ballots);
+    }
+
+    private String open(JsonNode item) {
+        Map<String, ?> request =
+                Map.of("subjectId", item.path("id"), "textHash", item.at("/text/hash"));
+        JsonNode floor = chair.post(path + "/floor/votes", request).orFail().json();
+        return "/api/v1/proposals/" + floor.at("/vote/proposalId").asText();
+    }
+
+    /** A tenth of the ballots arrive during the countdown. Returns the end. */
+    private Instant castAndClose(String proposal, Phones phones) {
+        int late = phones.size() / 10;
+        phones.put(late, phones.size(), proposal + "/ballot", BALLOT);
+        Reply closed = chair.post(proposal + "/close", Map.of()).orFail();
+        phones.put(0, late, proposal + "/ballot", BALLOT);
+        return Instant.parse(closed.text("endsAt"));
+    }
+
+    private static Reply result(ApiClient reader, String proposal) {
+        Reply result = reader.get(proposal + "/result");
+        for (int retry = 0; retry < 10 && !result.succeeded(); retry++) {
+            LockSupport.parkNanos(RETRY.toNanos());
+            result = reader.get(proposal + "/result");
+        }
+        return result.orFail();
     }
 }

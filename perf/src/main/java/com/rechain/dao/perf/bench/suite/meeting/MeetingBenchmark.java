@@ -10,6 +10,7 @@ import com.rechain.dao.perf.bench.trial.Trial;
 import com.rechain.dao.perf.platform.TemporaryPlatform;
 import com.rechain.dao.perf.seed.layout.SeedLayout;
 import com.rechain.dao.perf.seed.layout.SeedSize;
+import com.rechain.dao.services.ServiceName;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
@@ -23,11 +24,15 @@ public final class MeetingBenchmark implements Benchmark {
             Target.of("from Open to the last phone", "ms").atMost(1_000);
     private static final Target DECIDED =
             Target.of("from the end to the outcome on the last phone", "ms").atMost(2_000);
-    private static final Target READ = Target.of("until all have read the result's figures", "ms");
+    private static final Target READ =
+            Target.of("from the end to the figures on the projector", "ms").atMost(2_000);
+    private static final Target FIRST_OPENED =
+            Target.of("the first vote after a start: from Open to the last phone", "ms");
+    private static final Target FIRST_READ =
+            Target.of("the first vote after a start: from the end to the figures", "ms");
     private static final Target MISSED = Target.of("ballots that were not counted", "").atMost(0);
 
     private static final int PHONES = 500;
-    private static final int WARM_UPS = 2;
 
     @Override
     public BenchmarkDeclaration declaration() {
@@ -35,16 +40,19 @@ public final class MeetingBenchmark implements Benchmark {
                 "meeting",
                 "500 phones behind one address follow a meeting of a private space, and vote on each motion.",
                 "",
-                "A round is one motion: the chair opens it, all vote, the chair closes it, and each phone reads the result. Two motions warm the platform up. The phones are HTTP clients on the same machine, so no time includes drawing.",
+                "A round is one motion: the chair opens it, all vote, the chair closes it, and each phone reads the result. The first motion is shown apart, and there is no other warm-up. The rate limits are the shipped ones. The phones are HTTP clients on the same machine, so no time includes drawing.",
                 OPENED,
                 DECIDED,
                 READ,
-                MISSED);
+                MISSED,
+                FIRST_OPENED,
+                FIRST_READ);
     }
 
     @Override
     public void measure(Trial trial) throws Exception {
-        TemporaryPlatform platform = trial.start();
+        TemporaryPlatform platform =
+                trial.startWith(ServiceName.GATEWAY, "DAO_GATEWAY_RATE_LIMITS_FACTOR", "1");
         SeedLayout layout =
                 SeededSessions.seed(
                         platform.databases(),
@@ -63,14 +71,14 @@ public final class MeetingBenchmark implements Benchmark {
         UUID spaceId = layout.ids().space(0);
         owner.update("PATCH", "/api/v1/spaces/" + spaceId, _ -> Map.of("visibility", "PRIVATE"))
                 .orFail();
-        BenchMeeting meeting = BenchMeeting.notice(owner, spaceId, WARM_UPS + trial.roundCount());
-        try (Phones phones = new Phones(platform.gateway(), meeting.floor(), tokens)) {
-            for (int item = 0; item < WARM_UPS; item++) {
-                trial.figures()
-                        .note("warm-up %d: %s".formatted(item + 1, meeting.vote(item, phones)));
-            }
+        BenchMeeting meeting = BenchMeeting.notice(owner, spaceId, 1 + trial.roundCount());
+        try (Phones phones = new Phones(platform.gateway(), meeting.path(), tokens)) {
+            BenchMeeting.Motion first = meeting.vote(0, phones);
+            System.out.println("  first vote: " + first);
+            trial.figures().add(FIRST_OPENED, first.opened());
+            trial.figures().add(FIRST_READ, first.read());
             trial.rounds(number -> {
-                BenchMeeting.Motion motion = meeting.vote(WARM_UPS + number - 1, phones);
+                BenchMeeting.Motion motion = meeting.vote(number, phones);
                 System.out.println("    " + motion);
                 trial.figures().add(OPENED, motion.opened());
                 trial.figures().add(DECIDED, motion.decided());

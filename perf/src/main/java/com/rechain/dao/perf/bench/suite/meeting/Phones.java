@@ -30,21 +30,26 @@ final class Phones implements AutoCloseable {
     private volatile @Nullable Exception failure;
 
     /** Returns when all streams are open. */
-    Phones(URI gateway, String floor, List<String> tokens) {
+    Phones(URI gateway, String meeting, List<String> tokens) {
         this.tokens = tokens;
+        String floor = meeting + "/floor";
         anonymous = ApiClient.of(gateway).withAttempts(5);
         Parallel.map(
                 tokens,
                 token -> {
+                    ApiClient phone = anonymous.as(token);
+                    phone.get(meeting).orFail();
+                    phone.get(floor + "/me").orFail();
                     BufferedReader stream = connect(gateway.resolve(floor + "/stream"), token);
-                    return threads.submit(() -> follow(stream, anonymous.as(token)));
+                    return threads.submit(() -> follow(stream, phone));
                 });
-        put(floor + "/me/presence", Map.of());
+        put(0, size(), floor + "/me/presence", Map.of());
     }
 
     /** A phase of an item's vote that every phone is to get. */
     final class Step {
         private final CountDownLatch waiting = new CountDownLatch(tokens.size());
+        private final CountDownLatch reacting = new CountDownLatch(tokens.size());
         private final AtomicLong lastMillis = new AtomicLong();
         private final List<String> signs;
         private final Consumer<ApiClient> reaction;
@@ -54,13 +59,22 @@ final class Phones implements AutoCloseable {
             this.reaction = reaction;
         }
 
-        /** Waits until all phones have reacted, and returns when the last one got the event. */
-        Instant await() throws InterruptedException {
-            if (!waiting.await(1, TimeUnit.MINUTES)) {
-                throw new IllegalStateException(
-                        "%d phones did not get %s".formatted(waiting.getCount(), signs), failure);
-            }
+        /** The instant at which the last phone has got the event. */
+        Instant awaitEvent() throws InterruptedException {
+            await(waiting);
             return Instant.ofEpochMilli(lastMillis.get());
+        }
+
+        void awaitReactions() throws InterruptedException {
+            await(reacting);
+        }
+
+        private void await(CountDownLatch phones) throws InterruptedException {
+            if (!phones.await(1, TimeUnit.MINUTES)) {
+                throw new IllegalStateException(
+                        "%d phones did not get %s; the last failure: %s"
+                                .formatted(phones.getCount(), signs, failure));
+            }
         }
 
         /** Parsing each event 500 times would take the processors from the platform. */
@@ -73,8 +87,9 @@ final class Phones implements AutoCloseable {
 
         private void arrive(ApiClient phone) {
             lastMillis.accumulateAndGet(System.currentTimeMillis(), Math::max);
-            reaction.accept(phone);
             waiting.countDown();
+            reaction.accept(phone);
+            reacting.countDown();
         }
     }
 
@@ -84,9 +99,14 @@ final class Phones implements AutoCloseable {
         return step;
     }
 
-    /** Sends the same request from every phone, four at a time. */
-    void put(String path, Object body) {
-        Parallel.map(tokens, token -> anonymous.as(token).put(path, body).orFail());
+    int size() {
+        return tokens.size();
+    }
+
+    /** Sends the same request from a range of the phones, four at a time. */
+    void put(int from, int to, String path, Object body) {
+        Parallel.map(
+                tokens.subList(from, to), token -> anonymous.as(token).put(path, body).orFail());
     }
 
     @Override
@@ -112,6 +132,7 @@ final class Phones implements AutoCloseable {
     private static BufferedReader connect(URI address, String token) {
         try {
             URLConnection connection = address.toURL().openConnection(Proxy.NO_PROXY);
+            connection.setReadTimeout(60_000);
             connection.setRequestProperty("Accept", "text/event-stream");
             connection.setRequestProperty("Authorization", "Bearer " + token);
             return new BufferedReader(
