@@ -16,7 +16,7 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /** The routes in {@code contracts/openapi}. */
-final class ContractRoutes {
+public final class ContractRoutes {
     /** The beginning of almost all paths. The table leaves it out. */
     static final String PREFIX = "/api/v1";
 
@@ -26,7 +26,7 @@ final class ContractRoutes {
     private ContractRoutes() {}
 
     /** All routes as the table names them, each with whether it needs an access token. */
-    static Map<String, Boolean> read() {
+    public static Map<String, Boolean> read() {
         Map<String, Boolean> routes = new TreeMap<>();
         for (Path contract : contracts()) {
             for (Map.Entry<String, JsonNode> path : paths(contract).properties()) {

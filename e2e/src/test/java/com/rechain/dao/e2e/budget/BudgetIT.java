@@ -72,11 +72,18 @@ class BudgetIT {
     /** With their statements. */
     private static final Map<String, Integer> PERSONAL =
             Map.of(
-                    "GET /api/v1/proposals/{proposal}/ballot/status", 1,
-                    "GET /api/v1/users/me/pending-votes?limit=100", 1,
-                    "GET /api/v1/notifications?limit=1&unread=true", 1,
-                    "GET /api/v1/users/me/spaces", 1,
-                    "GET /api/v1/users/me/vote-overview", 2);
+                    "GET /api/v1/proposals/{proposal}/ballot/status",
+                    1,
+                    "GET /api/v1/users/me/pending-votes?limit=100",
+                    1,
+                    "GET /api/v1/notifications?limit=1&unread=true",
+                    1,
+                    "GET /api/v1/users/me/spaces",
+                    1,
+                    "GET /api/v1/meetings?mine=true",
+                    1,
+                    "GET /api/v1/users/me/vote-overview",
+                    2);
 
     private static final List<String> OTHERS =
             List.of(

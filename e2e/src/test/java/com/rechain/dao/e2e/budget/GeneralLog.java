@@ -1,6 +1,7 @@
 package com.rechain.dao.e2e.budget;
 
 import com.rechain.dao.devstack.backing.Database;
+import com.rechain.dao.perf.platform.Sql;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -11,7 +12,7 @@ import java.util.List;
 final class GeneralLog implements AutoCloseable {
     private static final String READ =
             """
-            SELECT SUBSTRING_INDEX(user_host, '[', 1), thread_id, CONVERT(argument USING utf8mb4)
+            SELECT SUBSTRING_INDEX(user_host, '[', 1), thread_id, CONVERT(argument USING utf8mb4), UNIX_TIMESTAMP(event_time)
             FROM mysql.general_log
             WHERE command_type = 'Query' AND user_host REGEXP '^(users|proposals|voting|notifications|media)'\
             """;
@@ -31,6 +32,12 @@ final class GeneralLog implements AutoCloseable {
         run("TRUNCATE mysql.general_log");
     }
 
+    double now() {
+        return Sql.on(connection)
+                .list("SELECT UNIX_TIMESTAMP(NOW(6))", row -> row.getDouble(1))
+                .getFirst();
+    }
+
     List<Statement> read() throws SQLException {
         List<Statement> found = new ArrayList<>();
         try (var select = connection.createStatement();
@@ -43,6 +50,7 @@ final class GeneralLog implements AutoCloseable {
                                     row.getString(1),
                                     row.getLong(2),
                                     row.getRow(),
+                                    row.getDouble(4),
                                     text.strip()));
                 }
             }

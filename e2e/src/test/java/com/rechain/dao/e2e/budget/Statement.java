@@ -8,8 +8,10 @@ import java.util.UUID;
  *
  * @param account the database account, which is named after its schema
  * @param trip the same for statements that were sent together
+ * @param at when the server got it, in seconds on its clock
  */
-record Statement(boolean onPrimary, String account, long connection, int trip, String text) {
+record Statement(
+        boolean onPrimary, String account, long connection, int trip, double at, String text) {
     /** The text without its values. */
     String shape() {
         return text.replaceAll("(?s)(x|_binary ?)?'(?:[^'\\\\]++|\\\\.|'')*+'|\\b\\d+\\b", "?")

@@ -57,6 +57,11 @@ final class WorkCounter implements AutoCloseable {
                                 .anyMatch(text -> text.contains(later)));
     }
 
+    /** The time to compare with {@link Statement#at}. */
+    double now() {
+        return primary.now();
+    }
+
     private List<String> sofar() {
         try {
             return primary.read().stream().map(Statement::text).toList();
