@@ -3,10 +3,14 @@ package com.rechain.dao.e2e.seed;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.rechain.dao.devstack.client.Reply;
 import com.rechain.dao.devstack.client.SignedIn;
+import com.rechain.dao.e2e.people.Assembly;
+import com.rechain.dao.e2e.support.Community;
 import com.rechain.dao.e2e.support.Platform;
 import com.rechain.dao.e2e.support.Suite;
+import com.rechain.dao.e2e.support.Vote;
 import com.rechain.dao.e2e.support.Waiting;
 import com.rechain.dao.perf.check.Checks;
 import com.rechain.dao.perf.cli.UsageException;
@@ -24,7 +28,9 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.List;
 import java.util.Map;
+import java.util.UUID;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Isolated;
@@ -45,9 +51,48 @@ class SeedIT {
     }
 
     @Test
-    void allChecksPass() {
+    void allChecksPassAlsoAfterAMeeting() {
+        Community club = Community.of(2);
+        SignedIn teller = club.members().getFirst();
+        Assembly meeting =
+                Assembly.noticed(
+                        club,
+                        List.of(teller.id()),
+                        List.of(Map.of("title", "By name"), Map.of("title", "In an urn")));
+        meeting.giveProxy(club.members().getLast(), teller).orFail();
+        meeting.enter("IN", teller);
+        List<?> named = List.of(Map.of("voterId", teller.id(), "choice", Vote.FOR));
+        List<?> unnamed = List.of(Map.of("voterId", teller.id()));
+        Map<String, ?> urn = Map.of("totals", List.of("1", "0", "0"), "blank", "1");
+        countOnPaper(meeting, 0, teller, Map.of("version", 0, "rows", named));
+        countOnPaper(meeting, 1, teller, Map.of("version", 0, "rows", unnamed, "urn", urn));
+
         // Events of other tests may still be on their way between services.
         Waiting.until(this::holds, holds -> holds);
+    }
+
+    /** A vote that is entered afterwards has no countdown to wait for. */
+    private static void countOnPaper(Assembly meeting, int index, SignedIn teller, Object sheet) {
+        JsonNode item = meeting.item(index);
+        JsonNode floor =
+                meeting.act(
+                        "/floor/votes",
+                        Map.of(
+                                "subjectId", item.path("id"),
+                                "textHash", item.at("/text/hash"),
+                                "heldAt",
+                                        meeting.chair()
+                                                .get(meeting.path("/floor"))
+                                                .text("serverTime")));
+        Vote vote =
+                new Vote(
+                        meeting.community(),
+                        UUID.fromString(floor.at("/vote/proposalId").asText()));
+        meeting.awaitSheet(vote);
+        teller.api().put(meeting.sheet(vote), sheet).orFail();
+        teller.api().post(meeting.sheet(vote) + "/handover", Map.of("version", 1)).orFail();
+        meeting.chair().post(meeting.sheet(vote) + "/confirmation", Map.of("version", 1)).orFail();
+        assertThat(vote.result().json().at("/result/eligible/present/voters").asInt()).isEqualTo(2);
     }
 
     private boolean holds() {
