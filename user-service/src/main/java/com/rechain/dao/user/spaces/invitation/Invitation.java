@@ -31,8 +31,8 @@ public record Invitation(
                 : state;
     }
 
-    /** The same invitation, sent again at {@code now}, with as much time as before. */
-    Invitation sentAgain(Instant now) {
+    /** The same invitation, sent again at {@code now}. */
+    Invitation sentAgain(Instant now, Duration validFor) {
         return new Invitation(
                 id,
                 spaceId,
@@ -43,7 +43,7 @@ public record Invitation(
                 invitedBy,
                 createdAt,
                 now,
-                now.plus(Duration.between(sentAt, expiresAt)),
+                now.plus(validFor),
                 answeredAt);
     }
 

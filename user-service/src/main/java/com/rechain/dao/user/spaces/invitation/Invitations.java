@@ -3,7 +3,9 @@ package com.rechain.dao.user.spaces.invitation;
 import com.rechain.dao.platform.background.event.outbox.Outbox;
 import com.rechain.dao.platform.id.Ids;
 import com.rechain.dao.platform.problem.ProblemException;
+import com.rechain.dao.platform.storage.sql.Columns;
 import com.rechain.dao.platform.storage.sql.Primary;
+import com.rechain.dao.platform.storage.sql.Sql;
 import com.rechain.dao.user.identity.account.AccountClosingStep;
 import com.rechain.dao.user.identity.link.MailLinks;
 import com.rechain.dao.user.spaces.limit.SpaceLimits;
@@ -24,6 +26,8 @@ public class Invitations implements AccountClosingStep {
     public static final Duration USUAL_TIME = Duration.ofDays(30);
 
     private static final int BATCH = 1_000;
+    private static final String KEPT_UNTIL =
+            "SELECT invitations_until FROM roster WHERE space_id = ? AND invitations_until > ?";
 
     private final Primary primary;
     private final Outbox outbox;
@@ -48,6 +52,20 @@ public class Invitations implements AccountClosingStep {
         this.views = views;
         this.limits = limits;
         this.clock = clock;
+    }
+
+    /**
+     * The time for a personal invitation: {@code wanted}, or enough to outlast an announced
+     * meeting.
+     */
+    public Duration outlastingMeetings(UUID spaceId, Duration wanted) {
+        Instant now = clock.instant();
+        return primary.call(c ->
+                        Sql.of(KEPT_UNTIL)
+                                .with(spaceId, now.plus(wanted))
+                                .first(c, row -> Columns.instant(row, "invitations_until")))
+                .map(until -> Duration.between(now, until))
+                .orElse(wanted);
     }
 
     /**
@@ -86,7 +104,7 @@ public class Invitations implements AccountClosingStep {
     }
 
     /**
-     * Sends a pending invitation again, and lets it expire as long after this as before.
+     * Sends a pending invitation again, with at least as much time as before.
      *
      * @throws ProblemException if the space is closed or has invited too many people today
      */
@@ -103,7 +121,12 @@ public class Invitations implements AccountClosingStep {
     @Transactional(TxType.MANDATORY)
     public void renew(Invitation invitation) {
         revokeLinks(invitation);
-        Invitation again = invitation.sentAgain(clock.instant());
+        Duration before = Duration.between(invitation.sentAt(), invitation.expiresAt());
+        Duration validFor =
+                invitation.invitee().kind() == InvitationKind.LINK
+                        ? before
+                        : outlastingMeetings(invitation.spaceId(), before);
+        Invitation again = invitation.sentAgain(clock.instant(), validFor);
         primary.call(c -> InvitationRows.renew(c, again.id(), again.sentAt(), again.expiresAt()));
         announce(again);
     }

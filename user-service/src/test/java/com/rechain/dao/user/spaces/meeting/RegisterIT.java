@@ -5,11 +5,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.hamcrest.Matchers.contains;
 import static org.hamcrest.Matchers.containsString;
 import static org.hamcrest.Matchers.equalTo;
+import static org.hamcrest.Matchers.everyItem;
 import static org.hamcrest.Matchers.hasSize;
+import static org.hamcrest.Matchers.not;
 import static org.hamcrest.Matchers.notNullValue;
 import static org.hamcrest.Matchers.nullValue;
 
 import com.rechain.dao.platform.id.Ids;
+import com.rechain.dao.platform.storage.sql.Primary;
+import com.rechain.dao.platform.storage.sql.Sql;
 import com.rechain.dao.test.fake.FakeProposalService;
 import com.rechain.dao.user.identity.link.LinkKind;
 import com.rechain.dao.user.support.BulkMembers;
@@ -34,6 +38,7 @@ class RegisterIT {
     @Inject BulkMembers many;
     FakeProposalService proposals;
     @Inject Mailbox mailbox;
+    @Inject Primary primary;
 
     private final InternalApi internal = new InternalApi();
     private TestMeeting meeting;
@@ -148,9 +153,15 @@ class RegisterIT {
     }
 
     @Test
-    void invitationsOutlastAMeetingWhoseNoticeIsMailed() {
+    void earlierAndLaterInvitationsOutlastAMeetingWhoseNoticeIsMailed() {
         String address = Person.newHandle() + "@example.org";
         invite(address);
+        String expired = invite(Person.newHandle() + "@example.org");
+        primary.call(
+                Sql.of(
+                                        "UPDATE invitation SET sent_at = '2020-01-01', expires_at = '2020-01-02' WHERE id = ?")
+                                .with(UUID.fromString(expired))
+                        ::update);
         meeting.fake().json().withObjectProperty("details").put("endsAt", "2100-01-01T00:00:00Z");
 
         internal.request()
@@ -161,10 +172,28 @@ class RegisterIT {
                 .then()
                 .statusCode(204);
 
+        invite(Person.newHandle() + "@example.org");
+        owner.asks()
+                .contentType("text/csv")
+                .body(Person.newHandle() + "@example.org")
+                .post(meeting.ofSpace("/invitation-lists"))
+                .then()
+                .body("invited", equalTo(1));
+        owner.asks()
+                .post(meeting.ofSpace("/invitations/" + expired + "/resend"))
+                .then()
+                .statusCode(200);
+
         FreshReads.fresh(owner.asks())
                 .get(meeting.ofSpace("/invitations"))
                 .then()
-                .body("items[0].expiresAt", containsString("2100-01-15"));
+                .body("items", hasSize(4))
+                .body("items.expiresAt", everyItem(containsString("2100-01-15")));
+        owner.sends(Map.of("openLink", true))
+                .post(meeting.ofSpace("/invitations"))
+                .then()
+                .statusCode(201)
+                .body("expiresAt", not(containsString("2100-")));
         given().get("/api/v1" + mailbox.path(address, LinkKind.ACCEPT_INVITATION))
                 .then()
                 .body("expiresAt", containsString("2100-01-15"));

@@ -104,7 +104,9 @@ class AddressCorrections {
     private InviteOutcome replace(
             Invitation old, Address from, Address to, UUID editorId, Instant now) {
         UUID spaceId = old.spaceId();
-        Duration validFor = Duration.between(old.sentAt(), old.expiresAt());
+        Duration validFor =
+                invitations.outlastingMeetings(
+                        spaceId, Duration.between(old.sentAt(), old.expiresAt()));
         Invitation next = invitations.replace(old, spaceId, to, old.offer(), validFor, editorId);
         limits.requireFewInvitations(spaceId);
         primary.call(c -> passPlaces(c, from, next));

@@ -94,15 +94,11 @@ public class BulkInvitations {
         if (!mails.allows(spaceId, due.size())) {
             throw new ProblemException(tooManyMails());
         }
+        Duration validFor = invitations.outlastingMeetings(spaceId, Invitations.USUAL_TIME);
         for (Entry entry : due) {
             Invitation earlier = assessment.valid(entry.invitee()).orElse(null);
             invitations.replace(
-                    earlier,
-                    spaceId,
-                    entry.invitee(),
-                    entry.offer(),
-                    Invitations.USUAL_TIME,
-                    inviter);
+                    earlier, spaceId, entry.invitee(), entry.offer(), validFor, inviter);
         }
         limits.requireFewInvitations(spaceId);
         return statuses;

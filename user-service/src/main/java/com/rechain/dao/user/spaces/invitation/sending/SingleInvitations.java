@@ -58,8 +58,12 @@ public class SingleInvitations {
                 && earlier.offersTheSameAs(offer)) {
             return new Sent(invitations.view(earlier.id()), false);
         }
+        Duration time =
+                invitee.kind() == InvitationKind.LINK
+                        ? validFor
+                        : invitations.outlastingMeetings(spaceId, validFor);
         Invitation invitation =
-                invitations.replace(earlier, spaceId, invitee, offer, validFor, inviter);
+                invitations.replace(earlier, spaceId, invitee, offer, time, inviter);
         limits.requireFewInvitations(spaceId);
         return new Sent(invitations.view(invitation.id()), true);
     }

@@ -12,8 +12,8 @@ import java.util.List;
 import java.util.stream.Gatherers;
 
 /**
- * Keeps open invitations from expiring between the notice of a meeting and its end, which would
- * cost their readers the vote.
+ * Keeps open and later invitations from expiring between the notice of a meeting and its end, which
+ * would cost their readers the vote.
  */
 @ApplicationScoped
 class InvitationExtension {
@@ -21,6 +21,8 @@ class InvitationExtension {
     /** A meeting may last longer than planned, and its votes may be entered afterwards. */
     private static final Duration AFTER_THE_END = Duration.ofDays(14);
 
+    private static final String LATER_ONES =
+            "UPDATE roster SET invitations_until = ? WHERE space_id = ? AND (invitations_until IS NULL OR invitations_until < ?)";
     private static final String DUE =
             "SELECT id FROM invitation WHERE space_id = ? AND state = 'PENDING' AND kind <> 'LINK' AND expires_at > ? AND expires_at < ?";
     private static final String LINKS =
@@ -39,6 +41,7 @@ class InvitationExtension {
     void outlast(Meeting meeting) {
         Instant now = ledger.lockExisting(meeting.spaceId());
         Instant until = meeting.details().endsAt().plus(AFTER_THE_END);
+        primary.call(Sql.of(LATER_ONES).with(until, meeting.spaceId(), until)::update);
         primary.call(Sql.of(DUE).with(meeting.spaceId(), now, until)::ids).stream()
                 .gather(Gatherers.windowFixed(1_000))
                 .forEach(ids -> {
