@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.rechain.dao.devstack.backing.BackingServices;
 import com.rechain.dao.devstack.backing.SchemaRole;
+import com.rechain.dao.devstack.client.ApiClient;
 import com.rechain.dao.devstack.client.SignedIn;
 import com.rechain.dao.e2e.support.Community;
 import com.rechain.dao.e2e.support.LetterMeeting;
@@ -18,6 +19,7 @@ import com.rechain.dao.services.Schema;
 import com.rechain.dao.test.stored.StoredTexts;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
+import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
@@ -29,6 +31,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipInputStream;
 import org.junit.jupiter.api.Test;
@@ -73,7 +76,7 @@ class PersonalDataIT {
     }
 
     @Test
-    void noDatabaseHasACodeOrTheNameOfAnErasedMember() {
+    void theDataOfAMemberWithoutAnAddressAreReadAndErased() {
         String space = community.spaceId().toString();
         // One attempt sends no idempotency key, under which the name would be kept for a day.
         LetterMeeting meeting =
@@ -81,6 +84,9 @@ class PersonalDataIT {
         meeting.voteByCode(Platform.anyone());
         assertThat(traces("Finn of " + space)).isNotEmpty();
         assertThat(traces(meeting.code())).isEmpty();
+        Waiting.until(
+                () -> readInternally(meeting.memberId()),
+                data -> data.contains("Finn of " + space) && data.contains(meeting.voteId()));
 
         community
                 .owner()
@@ -89,6 +95,23 @@ class PersonalDataIT {
                 .orFail();
 
         Waiting.until(() -> traces("Finn of " + space), List::isEmpty);
+    }
+
+    /** The files of all services, read as docs/personal-data.md says. */
+    private static String readInternally(String personId) {
+        ApiClient internal =
+                Platform.anyone()
+                        .with(
+                                "Dao-Internal-Secret",
+                                Suite.get().backing().secrets().value("internal"));
+        return Suite.get().fleet().instances().stream()
+                .filter(instance -> instance.service().schema().isPresent())
+                .map(instance ->
+                        internal.at(URI.create(instance.url()))
+                                .get("/internal/v1/people/" + personId + "/data")
+                                .orFail()
+                                .body())
+                .collect(Collectors.joining());
     }
 
     private Map<String, JsonNode> download() throws IOException, InterruptedException {

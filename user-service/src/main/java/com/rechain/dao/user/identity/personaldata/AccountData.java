@@ -5,12 +5,15 @@ import com.rechain.dao.platform.domain.personaldata.PersonalData;
 import com.rechain.dao.platform.domain.personaldata.PersonalDataDocument;
 import com.rechain.dao.platform.storage.sql.Columns;
 import com.rechain.dao.user.identity.account.lookup.AccountReads;
+import com.rechain.dao.user.identity.contact.ContactView;
+import com.rechain.dao.user.identity.contact.Contacts;
 import jakarta.annotation.Priority;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.io.IOException;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Instant;
+import java.util.List;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
@@ -25,8 +28,10 @@ class AccountData implements PersonalData {
             """;
 
     private final AccountReads accounts;
+    private final Contacts contacts;
 
-    AccountData(AccountReads accounts) {
+    AccountData(AccountReads accounts, Contacts contacts) {
+        this.contacts = contacts;
         this.accounts = accounts;
     }
 
@@ -43,6 +48,11 @@ class AccountData implements PersonalData {
     @Override
     public void write(UUID personId, PersonalDataDocument document) throws IOException {
         document.value("account", accounts.own(personId).orElse(null));
+        for (ContactView contact : contacts.of(List.of(personId))) {
+            if (contact.shared()) {
+                document.value("sharedAddress", contact.address());
+            }
+        }
         document.list("mailedLinks", links(personId));
     }
 

@@ -125,6 +125,10 @@ class AddresslessMemberIT {
                 .then()
                 .body("contacts.address", contains(owner.email()))
                 .body("contacts.shared", contains(true));
+        internal.request()
+                .get("/internal/v1/people/{id}/data", eva)
+                .then()
+                .body("sharedAddress", equalTo(owner.email()));
         internal.ballotLinks(space, Ids.next(), List.of(eva))
                 .then()
                 .body("paths.size()", equalTo(1));
