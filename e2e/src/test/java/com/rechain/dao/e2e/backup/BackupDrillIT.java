@@ -56,7 +56,11 @@ class BackupDrillIT {
     @TempDir private Path folder;
 
     @Test
-    void resultsReceiptsAndPicturesSurviveAndARunningVoteGoesOn() throws Exception {
+    void resultsReceiptsPicturesAndMeetingsSurviveAndRunningVotesGoOn() throws Exception {
+        Community club = Community.of(0);
+        LetterMeeting finished = meeting(club);
+        finished.voteByCode(Platform.anyone());
+        finished.close(club.owner().api());
         Community community = Community.of(VOTERS - 1);
         Picture picture = Picture.uploaded(community);
         Vote ended = endedVote(community, picture);
@@ -72,9 +76,8 @@ class BackupDrillIT {
         byte[] image = picture.bytes();
         Vote secret = community.openVote(Duration.ofHours(1), Community.SECRET);
         secret.castInSecret(community.owner(), "2");
-        LetterMeeting meeting =
-                LetterMeeting.begin(
-                        community.owner().api(), community.spaceId().toString(), Map.of());
+        LetterMeeting underWay = meeting(club);
+        finished.finish(club.owner().api());
         Path earlier = Files.writeString(folder.resolve("checkpoint"), checkpoint());
 
         CompletableFuture<Integer> backup =
@@ -90,6 +93,10 @@ class BackupDrillIT {
         fleet.start(Progress.FOR_TESTS);
         Platform.awaitRecovery();
 
+        // This takes the code, the agenda, the journal and the box.
+        underWay.voteByCode(Platform.anyone());
+        SignedIn chair = again(club.owner());
+        underWay.close(chair.api());
         assertThat(ended.result().body()).isEqualTo(result);
         assertThat(text(ended)).isEqualTo(proposal);
         assertThat(receipt(ended, again(community.owner()))).isEqualTo(receipt);
@@ -111,8 +118,13 @@ class BackupDrillIT {
                 .contains("The log was restored from a backup", "VERIFIED");
         secret.castInSecret(again(voters.getFirst()), "1");
         assertThat(secret.ballots()).hasSize(2);
-        // This takes the code, the agenda, the journal and the box.
-        meeting.voteByCode(Platform.anyone());
+        Verifier.assertVerified(finished);
+        underWay.finish(chair.api());
+        Verifier.assertVerified(underWay);
+    }
+
+    private static LetterMeeting meeting(Community club) {
+        return LetterMeeting.begin(club.owner().api(), club.spaceId().toString(), Map.of());
     }
 
     /** A vote that all three services know to have ended, on a proposal with a picture. */

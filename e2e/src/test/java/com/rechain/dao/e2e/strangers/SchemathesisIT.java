@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import com.rechain.dao.devstack.client.SignedIn;
 import com.rechain.dao.e2e.support.Command;
 import com.rechain.dao.e2e.support.Community;
+import com.rechain.dao.e2e.support.LetterMeeting;
 import com.rechain.dao.e2e.support.Platform;
 import com.rechain.dao.e2e.support.Vote;
 import com.rechain.dao.test.backing.SkippedInContainers;
@@ -13,6 +14,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.BeforeEach;
@@ -27,7 +29,7 @@ import org.junit.jupiter.api.parallel.Isolated;
  */
 @SkippedInContainers
 @Isolated("loads the whole platform")
-@Timeout(value = 8, unit = TimeUnit.MINUTES)
+@Timeout(value = 12, unit = TimeUnit.MINUTES)
 class SchemathesisIT {
     private static final Path PROGRAM =
             Path.of(
@@ -72,6 +74,15 @@ class SchemathesisIT {
                         .post(vote.path() + "/comments", Map.of("body", "A comment"))
                         .orFail()
                         .text("id");
+        LetterMeeting meeting =
+                LetterMeeting.begin(
+                        community.owner().api(),
+                        community.spaceId().toString(),
+                        Map.of(
+                                "paper",
+                                true,
+                                "officers",
+                                Map.of("tellerIds", List.of(member.id()))));
         return """
         [parameters]
         idOrSlug = "%1$s"
@@ -79,8 +90,18 @@ class SchemathesisIT {
         "path.id" = "%2$s"
         userId = "%3$s"
         commentId = "%4$s"
+        meetingId = "%5$s"
+        [[operations]]
+        include-path-regex = "^/api/v1/meetings/"
+        parameters = { "path.id" = "%5$s", proposalId = "%6$s", memberId = "%3$s" }
         """
-                .formatted(community.spaceId(), vote.proposalId(), member.id(), comment);
+                .formatted(
+                        community.spaceId(),
+                        vote.proposalId(),
+                        member.id(),
+                        comment,
+                        meeting.id(),
+                        meeting.voteId());
     }
 
     private void fuzz(String ids, String... options) throws IOException {

@@ -85,6 +85,23 @@ public record LetterMeeting(
         return anyone.as(anyone.post(API + "/meeting-links", link).orFail().text("accessToken"));
     }
 
+    /** The chair closes the first motion. */
+    public void close(ApiClient chair) {
+        chair.post(API + "/proposals/" + voteId + "/close", Map.of()).orFail();
+    }
+
+    /**
+     * Waits for the result of the closed motion, finishes the minutes, and waits for the archive.
+     */
+    public void finish(ApiClient chair) {
+        String floor = API + "/meetings/" + id + "/floor";
+        Waiting.until(
+                () -> chair.get(floor).orFail().json().at("/votes/0/phase").asText(),
+                "CLOSED"::equals);
+        chair.post(floor + "/finish", Map.of()).orFail();
+        Waiting.until(() -> chair.get(floor + "/archive").status(), status -> status == 200);
+    }
+
     /** The member votes for the first motion. */
     public void voteByCode(ApiClient anyone) {
         phone(anyone)

@@ -42,6 +42,13 @@ public final class Verifier {
                 .doesNotContain("WRONG");
     }
 
+    /** Checks that the log proves a whole meeting of a public space. */
+    public static void assertVerified(LetterMeeting meeting) {
+        assertThat(run("", Platform.url().resolve("/m/" + meeting.id()).toString()))
+                .contains("\nVERIFIED: ")
+                .doesNotContain("WRONG");
+    }
+
     /** The verifier's output for the archive in a file, which it compares with the log. */
     public static String check(Path archive) {
         return run("", archive.toString(), "--log", Platform.url().toString());
