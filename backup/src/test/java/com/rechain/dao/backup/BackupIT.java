@@ -35,7 +35,8 @@ class BackupIT {
     private static final String LAST_BACKUP = "SELECT backed_up_at FROM notifications.installation";
     private static final String EVENTS = "SELECT payload FROM users.outbox ORDER BY sequence";
 
-    @TempDir static Path folder;
+    @TempDir(factory = MemoryFolder.class)
+    static Path folder;
 
     static TestServers platform;
     private static KafkaTestClient kafka;

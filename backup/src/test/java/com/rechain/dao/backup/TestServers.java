@@ -43,6 +43,8 @@ final class TestServers implements AutoCloseable {
                 new EmbeddedBacking(
                         folder, BackingPorts.free(), new Binaries(Path.of("target/bin")));
         backing.start(Progress.SILENT);
+        // Backups do not read the replica, which would repeat the work of every restore.
+        backing.replica().server().stop();
         return new TestServers(backing, folder.resolve("media"));
     }
 

@@ -6,6 +6,7 @@ import com.rechain.dao.devstack.backing.BackingServer;
 import com.rechain.dao.devstack.client.ApiClient;
 import com.rechain.dao.devstack.client.Reply;
 import com.rechain.dao.devstack.fleet.ServiceInstance;
+import com.rechain.dao.devstack.launch.Parallel;
 import com.rechain.dao.e2e.support.InjectsFaults;
 import com.rechain.dao.e2e.support.Suite;
 import com.rechain.dao.e2e.support.Waiting;
@@ -19,7 +20,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** The readiness and liveness probes of the running services. */
@@ -74,21 +74,35 @@ class ProbesIT {
         }
     }
 
-    @ParameterizedTest
-    @EnumSource(ServiceName.class)
-    void aStoppingServiceIsNotReadyButServesUntilItsDelayIsOver(ServiceName service) {
+    /** They stop together, so that their delays and restarts overlap. */
+    @Test
+    void aStoppingServiceIsNotReadyButServesUntilItsDelayIsOver() {
+        Parallel.run(
+                Stream.of(ServiceName.values())
+                        .filter(service -> service != ServiceName.GATEWAY)
+                        .<Runnable>map(service -> () -> assertServesWhileStopping(service))
+                        .toList());
+    }
+
+    @Test
+    void aStoppingGatewayIsNotReadyButServesUntilItsDelayIsOver() {
+        assertServesWhileStopping(ServiceName.GATEWAY);
+    }
+
+    private static void assertServesWhileStopping(ServiceName service) {
         ServiceInstance instance = Suite.get().fleet().of(service).getLast();
-        CompletableFuture<Void> stop = CompletableFuture.runAsync(instance.server()::stop);
+        CompletableFuture<Void> stop =
+                CompletableFuture.runAsync(instance.server()::stop, Thread::startVirtualThread);
         try {
             Waiting.until(() -> probe(instance, READY), status -> status == 503);
 
             Reply answer = client(instance.url()).get("/api/v1/none");
 
-            assertThat(answer.status()).isEqualTo(404);
-            assertThat(probe(instance, LIVE)).isEqualTo(200);
-            assertThat(stop).isNotDone();
+            assertThat(answer.status()).as("%s", instance).isEqualTo(404);
+            assertThat(probe(instance, LIVE)).as("%s", instance).isEqualTo(200);
+            assertThat(stop).as("%s", instance).isNotDone();
             stop.join();
-            assertThat(instance.server().alive()).isFalse();
+            assertThat(instance.server().alive()).as("%s", instance).isFalse();
         } finally {
             stop.join();
             instance.server().start();

@@ -4,7 +4,10 @@ import io.quarkus.test.common.QuarkusTestResourceLifecycleManager;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Configures a {@link ProviderStub}; test fields of that type are filled in. */
+/**
+ * Configures a {@link ProviderStub}; test fields of that type are filled in. It also switches the
+ * sign-in by mail off, whose tests so need no build and start of their own.
+ */
 public final class ProviderStubResource implements QuarkusTestResourceLifecycleManager {
     /** The name on the button. */
     public static final String NAME = "Cooperative <one>";
@@ -26,6 +29,8 @@ public final class ProviderStubResource implements QuarkusTestResourceLifecycleM
                 ProviderStub.CLIENT_SECRET,
                 "dao.oidc.name",
                 NAME,
+                "dao.login.by-mail",
+                "false",
                 "dao.public-url",
                 PUBLIC_URL + "/");
     }

@@ -7,27 +7,20 @@ import static org.hamcrest.Matchers.hasItem;
 import com.rechain.dao.user.identity.link.LinkKind;
 import com.rechain.dao.user.support.Mailbox;
 import com.rechain.dao.user.support.Person;
+import com.rechain.dao.user.support.signin.ProviderStubResource;
+import io.quarkus.test.common.WithTestResource;
 import io.quarkus.test.junit.QuarkusTest;
-import io.quarkus.test.junit.QuarkusTestProfile;
-import io.quarkus.test.junit.TestProfile;
 import io.restassured.http.ContentType;
 import io.restassured.response.Response;
 import jakarta.inject.Inject;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/** Operators can switch the sign-in by mail off. */
+/** Operators can switch the sign-in by mail off, as {@link ProviderStubResource} does. */
 @QuarkusTest
-@TestProfile(MailSignInOffIT.Off.class)
+@WithTestResource(ProviderStubResource.class)
 class MailSignInOffIT {
     @Inject Mailbox mailbox;
-
-    public static class Off implements QuarkusTestProfile {
-        @Override
-        public Map<String, String> getConfigOverrides() {
-            return Map.of("dao.login.by-mail", "false");
-        }
-    }
 
     @Test
     void itIsNotOffered() {
