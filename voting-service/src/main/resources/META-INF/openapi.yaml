@@ -349,7 +349,7 @@ components:
     RoundStep:
       description: A round in which options win or leave
       type: object
-      required: [code, text, round, standing, continuing, exhausted, overvoted, repeated, skipped, elected, eliminated]
+      required: [code, text, round, standing, continuing, exhausted, overvoted, repeated, skipped, elected, transfer, eliminated, tieBreak]
       properties:
         code: {type: string, enum: [ROUND]}
         text: {type: string}
@@ -372,14 +372,14 @@ components:
         elected: {type: array, items: {$ref: "#/components/schemas/NamedOption"}}
         transfer:
           description: What share of each ballot of a winner is handed on
-          type: object
+          type: [object, "null"]
           required: [choice, label, share]
           properties:
             choice: {type: integer}
             label: {type: string}
             share: {$ref: "#/components/schemas/ExactNumber"}
         eliminated: {type: array, items: {$ref: "#/components/schemas/NamedOption"}}
-        tieBreak: {$ref: "#/components/schemas/TieBreak"}
+        tieBreak: {anyOf: [{$ref: "#/components/schemas/TieBreak"}, {type: "null"}]}
     PairStep:
       description: Two options compared with each other
       type: object
@@ -410,7 +410,7 @@ components:
     OfferStep:
       description: An option's turn at the budget
       type: object
-      required: [code, text, choice, label, support, cost, left, answer]
+      required: [code, text, choice, label, support, cost, left, answer, tieBreak]
       properties:
         code: {type: string, enum: [OFFER]}
         text: {type: string}
@@ -420,7 +420,7 @@ components:
         cost: {$ref: "#/components/schemas/WholeNumber"}
         left: {$ref: "#/components/schemas/WholeNumber"}
         answer: {$ref: "#/components/schemas/Funding"}
-        tieBreak: {$ref: "#/components/schemas/TieBreak"}
+        tieBreak: {anyOf: [{$ref: "#/components/schemas/TieBreak"}, {type: "null"}]}
     BarStep:
       description: A bar that the rules set, with the numbers of ResultBar
       type: object

@@ -3,6 +3,7 @@ package com.rechain.dao.voting;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
 import com.rechain.dao.tally.json.Coded;
 import com.rechain.dao.tally.outcome.EmptySeats;
 import com.rechain.dao.tally.outcome.Trace;
@@ -12,14 +13,18 @@ import com.rechain.dao.tally.rules.Comparison;
 import com.rechain.dao.tally.rules.Method.TieBreak;
 import com.rechain.dao.tally.rules.QuorumBase;
 import com.rechain.dao.tally.rules.SystemName;
+import com.rechain.dao.test.folder.DaoRoot;
 import com.rechain.dao.voting.box.Phase;
 import com.rechain.dao.voting.support.ApiSchemas;
 import com.rechain.dao.voting.support.ReleasedVotes;
+import java.io.IOException;
 import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledIfSystemProperty;
 
 /** The schemas that are written by hand match the code. */
 class SchemasTest {
@@ -35,6 +40,27 @@ class SchemasTest {
         assertThat(receipts)
                 .hasSizeGreaterThan(100)
                 .allSatisfy(receipt -> ApiSchemas.assertFits("Choice", receipt.path("choice")));
+    }
+
+    /**
+     * The generator rewrites a schema that has the name of a record, but tests use it as written.
+     */
+    @Test
+    @DisabledIfSystemProperty(named = "dao.contracts.update", matches = "true")
+    void theContractHasThemUnchanged() throws IOException {
+        JsonNode published =
+                new YAMLMapper()
+                        .readTree(
+                                DaoRoot.path()
+                                        .resolve("contracts/openapi/voting-service.yaml")
+                                        .toFile())
+                        .at("/components/schemas");
+
+        assertThat(ApiSchemas.read().at("/components/schemas").properties())
+                .isNotEmpty()
+                .filteredOn(written -> !written.getValue().equals(published.get(written.getKey())))
+                .extracting(Map.Entry::getKey)
+                .isEmpty();
     }
 
     @Test

@@ -19,16 +19,21 @@ import java.util.concurrent.ConcurrentHashMap;
 
 /** The schemas that are written by hand, in {@code META-INF/openapi.yaml}. */
 public final class ApiSchemas {
-    private static final JsonNode DOCUMENT = read();
+    private static final JsonNode DOCUMENT = closed();
     private static final Map<String, JsonSchema> SCHEMAS = new ConcurrentHashMap<>();
 
     private ApiSchemas() {}
 
-    private static JsonNode read() {
+    private static JsonNode closed() {
+        JsonNode document = read();
+        close(document.at("/components/schemas"));
+        return document;
+    }
+
+    /** The document as it is written. */
+    public static JsonNode read() {
         try (InputStream in = ApiSchemas.class.getResourceAsStream("/META-INF/openapi.yaml")) {
-            JsonNode document = new YAMLMapper().readTree(Objects.requireNonNull(in));
-            close(document.at("/components/schemas"));
-            return document;
+            return new YAMLMapper().readTree(Objects.requireNonNull(in));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

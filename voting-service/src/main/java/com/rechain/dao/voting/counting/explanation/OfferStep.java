@@ -1,5 +1,6 @@
 package com.rechain.dao.voting.counting.explanation;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.rechain.dao.tally.outcome.Trace.Answer;
 import com.rechain.dao.tally.rules.Method.TieBreak;
@@ -13,6 +14,7 @@ import org.jspecify.annotations.Nullable;
  * @param left the money that was left when its turn came
  * @param tieBreak the rule that put it before others with equal support, if there were any
  */
+@JsonInclude(JsonInclude.Include.ALWAYS)
 record OfferStep(
         int choice,
         String label,

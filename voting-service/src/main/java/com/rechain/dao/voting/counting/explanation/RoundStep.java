@@ -1,5 +1,6 @@
 package com.rechain.dao.voting.counting.explanation;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.rechain.dao.tally.rules.Method.TieBreak;
 import java.util.ArrayList;
@@ -21,6 +22,7 @@ import org.jspecify.annotations.Nullable;
  * @param eliminated the options that are eliminated after this round
  * @param tieBreak the rule that decided between options with equal weight
  */
+@JsonInclude(JsonInclude.Include.ALWAYS)
 record RoundStep(
         int round,
         List<Standing> standing,

@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * One step from the ballots to the outcome. Its sentence is made only from its own fields. Fields
- * without a value are left out.
+ * without a value are left out, but are null in rounds and offers, whose contract requires them.
  */
 @JsonPropertyOrder({"code", "text"})
 @JsonInclude(JsonInclude.Include.NON_NULL)

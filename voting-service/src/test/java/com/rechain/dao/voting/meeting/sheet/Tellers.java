@@ -107,8 +107,8 @@ public class Tellers {
     public ValidatableResponse result(Hall hall, Proposal vote) {
         Votes.await(() -> Set.of("CLOSED", "HELD").contains(ledger.state(vote.id())));
         assertThat(ledger.state(vote.id())).isEqualTo("CLOSED");
-        Votes.await(() -> hall.chair.get("/result", vote).statusCode() == 200);
-        return hall.chair.get("/result", vote).then();
+        Votes.await(() -> hall.chair.get("/result?explain=true", vote).statusCode() == 200);
+        return hall.chair.get("/result?explain=true", vote).then();
     }
 
     /**
