@@ -35,6 +35,7 @@ import java.util.stream.Collectors;
  */
 public record VoteRoll(Box box, Map<UUID, BigInteger> own, List<Flow> flows, Set<UUID> voted) {
     private static final int PAGE = 5_000;
+    private static final int PAGE_OF_FLOWS = 500;
     private static final String ENTRIES =
             """
             SELECT entry.voter_id, entry.own_weight, ballot.revision
@@ -43,7 +44,7 @@ public record VoteRoll(Box box, Map<UUID, BigInteger> own, List<Flow> flows, Set
             WHERE entry.proposal_id = ? AND entry.voter_id > ? ORDER BY entry.voter_id LIMIT ?\
             """;
     private static final String FLOWS =
-            "SELECT owner_id, path, amount FROM electorate_flow WHERE proposal_id = ? ORDER BY flow_no";
+            "SELECT owner_id, path, amount FROM electorate_flow WHERE proposal_id = ? AND flow_no >= ? ORDER BY flow_no LIMIT ?";
 
     private record Entry(UUID voterId, BigInteger weight, boolean hasBallot) {}
 
@@ -71,7 +72,7 @@ public record VoteRoll(Box box, Map<UUID, BigInteger> own, List<Flow> flows, Set
         return new VoteRoll(
                 box,
                 entries.stream().collect(Collectors.toMap(Entry::voterId, Entry::weight)),
-                Sql.of(FLOWS).with(box.proposalId()).list(connection, VoteRoll::flow),
+                flows(connection, box),
                 entries.stream()
                         .filter(Entry::hasBallot)
                         .map(Entry::voterId)
@@ -96,6 +97,20 @@ public record VoteRoll(Box box, Map<UUID, BigInteger> own, List<Flow> flows, Set
     /** The number of members who have voted, in person or by proxy. */
     public long turnout() {
         return Attendance.of(own, flows, voted).present().voters();
+    }
+
+    /** Flows are numbered from 0 without gaps. */
+    private static List<Flow> flows(Connection connection, Box box) throws SQLException {
+        List<Flow> all = new ArrayList<>();
+        List<Flow> page;
+        do {
+            page =
+                    Sql.of(FLOWS)
+                            .with(box.proposalId(), all.size(), PAGE_OF_FLOWS)
+                            .list(connection, VoteRoll::flow);
+            all.addAll(page);
+        } while (page.size() == PAGE_OF_FLOWS);
+        return all;
     }
 
     private static Flow flow(ResultSet row) throws SQLException {

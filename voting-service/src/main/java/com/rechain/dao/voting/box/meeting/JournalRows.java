@@ -8,18 +8,22 @@ import com.rechain.dao.tally.meeting.JournalLine;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
 
 /** The SQL of the journals of meetings. */
 public final class JournalRows {
+    /** Vitess refuses a result of more than 10,000 rows. */
+    static final int PAGE = 1_000;
+
     private static final String COLUMNS =
             "meeting_id, entry_no, pending, kind, member_id, holder_id, entered_at, held_at, entered_by, confirmed_by";
     private static final String INSERT = "INSERT INTO meeting_journal (" + COLUMNS + ") VALUES ";
     private static final String AFTER =
             "SELECT "
                     + COLUMNS
-                    + " FROM meeting_journal WHERE meeting_id = ? AND entry_no > ? ORDER BY entry_no";
+                    + " FROM meeting_journal WHERE meeting_id = ? AND entry_no > ? ORDER BY entry_no LIMIT ?";
     private static final String ABOUT =
             "SELECT "
                     + COLUMNS
@@ -56,11 +60,20 @@ public final class JournalRows {
 
     static List<JournalEntry> after(Connection connection, UUID meetingId, int number)
             throws SQLException {
-        return Sql.of(AFTER)
-                .with(meetingId, number)
-                .list(
-                        connection,
-                        row -> new JournalEntry(row.getInt(2), row.getBoolean(3), line(row)));
+        List<JournalEntry> all = new ArrayList<>();
+        List<JournalEntry> page;
+        do {
+            page =
+                    Sql.of(AFTER)
+                            .with(meetingId, number + all.size(), PAGE)
+                            .list(
+                                    connection,
+                                    row ->
+                                            new JournalEntry(
+                                                    row.getInt(2), row.getBoolean(3), line(row)));
+            all.addAll(page);
+        } while (page.size() == PAGE);
+        return all;
     }
 
     public static PageQuery<PersonalEntry> ofMember(UUID personId) {

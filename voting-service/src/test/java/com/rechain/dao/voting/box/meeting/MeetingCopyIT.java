@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.rechain.dao.platform.domain.meeting.MeetingEvent;
 import com.rechain.dao.platform.id.Ids;
 import com.rechain.dao.platform.storage.sql.Primary;
+import com.rechain.dao.tally.meeting.JournalLine;
 import com.rechain.dao.tally.record.VoteRecord;
 import com.rechain.dao.test.fake.FakeProposalService;
 import com.rechain.dao.test.fake.FakeUserService;
@@ -13,7 +14,10 @@ import com.rechain.dao.voting.support.Hall;
 import com.rechain.dao.voting.support.Votes;
 import io.quarkus.test.junit.QuarkusTest;
 import jakarta.inject.Inject;
+import java.time.Instant;
+import java.util.List;
 import java.util.UUID;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 /** The copy of a meeting follows proposal-service, and each step is logged once. */
@@ -60,6 +64,36 @@ class MeetingCopyIT {
         }
 
         Votes.await(() -> "CANCELED".equals(hall.get(hall.chair, "").extract().path("state")));
+    }
+
+    @Test
+    void aJournalOfSeveralPagesIsReadWhole() {
+        Hall hall = new Hall(proposals, users.aSpace(), "HALL");
+        announce(hall);
+        UUID chair = hall.chair.userId();
+        JournalLine line =
+                new JournalLine(
+                        JournalLine.Kind.IN,
+                        chair,
+                        null,
+                        Instant.parse("2026-01-01T00:00:00Z"),
+                        null,
+                        chair,
+                        null);
+        List<JournalEntry> entries =
+                IntStream.rangeClosed(1, JournalRows.PAGE + 2)
+                        .mapToObj(number -> new JournalEntry(number, false, line))
+                        .toList();
+        // The first statement of a shape goes into the catalogue of queries, so it is kept short.
+        List<JournalEntry> read =
+                primary.transact(connection -> {
+                    JournalRows.append(connection, hall.meeting.id(), entries.subList(0, 1));
+                    JournalRows.append(
+                            connection, hall.meeting.id(), entries.subList(1, entries.size()));
+                    return JournalRows.after(connection, hall.meeting.id(), 0);
+                });
+
+        assertThat(read).isEqualTo(entries);
     }
 
     @Test

@@ -77,9 +77,7 @@ class SheetIT {
                         "paper.weight",
                         equalTo("16"),
                         "paper.setAside",
-                        contains(ada.userId().toString()));
-        ada.get("/result?explain=true", vote)
-                .then()
+                        contains(ada.userId().toString()))
                 .body("explanation[0]", containsString("5 with a weight of 20 were present"));
 
         assertThat(ledger.entriesAtOdds(vote.id())).isZero();
@@ -183,7 +181,7 @@ class SheetIT {
         hall = new Hall(proposals, hall.space, "POSTAL");
         List<VoterClient> givers =
                 Stream.generate(() -> new VoterClient(hall.space.aMember(1), ""))
-                        .limit(450)
+                        .limit(550)
                         .toList();
         givers.forEach(giver -> hall.space.delegate(giver.userId(), ada.userId(), "SPACE", 10_000));
         Proposal vote = hall.vote(hall.meeting.open(hall.motion()).toString());
@@ -201,7 +199,7 @@ class SheetIT {
                                                         .skip(40)
                                                         .map(giver -> row(giver, 2)))
                                         .toArray(Map<?, ?>[]::new)))
-                .body("result.scores.score", contains("43", "410", "0"));
+                .body("result.scores.score", contains("43", "510", "0"));
 
         Tellers.verified(hall);
     }
