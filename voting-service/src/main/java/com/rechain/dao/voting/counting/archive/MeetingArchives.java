@@ -4,7 +4,9 @@ import com.rechain.dao.platform.domain.meeting.Meeting;
 import com.rechain.dao.platform.domain.meeting.MeetingVote;
 import com.rechain.dao.platform.storage.replica.PrimaryFirstReads;
 import com.rechain.dao.tally.json.CanonicalJson;
+import com.rechain.dao.tally.json.StrictJson;
 import com.rechain.dao.tally.record.ArchiveFile;
+import com.rechain.dao.tally.record.ArchivePage;
 import com.rechain.dao.tally.record.VoteRecord;
 import com.rechain.dao.voting.box.Boxes;
 import com.rechain.dao.voting.box.meeting.FloorState;
@@ -78,10 +80,26 @@ public class MeetingArchives {
         zip.writeLog();
         zip.file(ArchiveFile.JOURNAL, content.floor().journal().text());
         zip.file(ArchiveFile.NOTES, notes(meeting));
+        zip.file(
+                ArchiveFile.PAGE,
+                ArchivePage.ofMeeting(meeting.details().title(), titles(content)));
         for (MeetingVote vote : meeting.votes()) {
             write(content.decided().get(vote.proposalId()), zip.nested(vote.proposalId()));
         }
         zip.finish();
+    }
+
+    private static Map<UUID, String> titles(Content content) {
+        Map<UUID, String> titles = new HashMap<>();
+        content.decided()
+                .forEach((id, vote) ->
+                        titles.put(
+                                id,
+                                StrictJson.parse(vote.vote())
+                                        .orElseThrow()
+                                        .path("title")
+                                        .asText()));
+        return titles;
     }
 
     /** A canceled vote has only its part of the log. */
