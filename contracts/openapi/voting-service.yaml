@@ -1423,8 +1423,10 @@ components:
       - closing
       - paper
       - excluded
+      - withdrawn
       - voted
       - of
+      - tooFewOnline
       properties:
         proposalId:
           $ref: "#/components/schemas/UUID"
@@ -1471,6 +1473,12 @@ components:
             format: uuid
             pattern: "[a-fA-F0-9]{8}-[a-fA-F0-9]{4}-[a-fA-F0-9]{4}-[a-fA-F0-9]{4}-[a-fA-F0-9]{12}"
           description: The members who may not vote in it
+        withdrawn:
+          type: array
+          items:
+            type: integer
+            format: int32
+          description: The numbers of the candidates who have withdrawn
         voted:
           type: integer
           format: int64
@@ -1479,6 +1487,9 @@ components:
           type: integer
           format: int64
           description: The members who are present or represented in this vote
+        tooFewOnline:
+          type: boolean
+          description: "Whether it has secret online ballots, but too few to decrypt"
     FloorVoteState:
       type: object
       required:
@@ -2415,6 +2426,7 @@ components:
       - weight
       - urn
       - fewVoters
+      - tooFewOnline
       properties:
         proposalId:
           $ref: "#/components/schemas/UUID"
@@ -2471,6 +2483,9 @@ components:
           type: boolean
           description: Whether the urn has so few voters that its totals give choices
             away
+        tooFewOnline:
+          type: boolean
+          description: Whether the vote has too few secret online ballots for a result
     SheetRequest:
       type: object
       required:

@@ -52,7 +52,7 @@ class MeetingCopies {
     boolean fetch(UUID meetingId) {
         Meeting meeting;
         try {
-            meeting = RemoteCalls.ask(() -> meetings.meeting(meetingId));
+            meeting = meetings.meeting(meetingId);
         } catch (NotFoundException _) {
             return false;
         }

@@ -104,6 +104,12 @@ public final class SheetRows {
         Sql.of(REMOVE).with(proposalId).update(connection);
     }
 
+    /** Removes the rows and the totals of a sheet that cannot count. */
+    public static void discard(Connection connection, UUID proposalId) throws SQLException {
+        clear(connection, proposalId);
+        put(connection, proposalId, Sheet.UNTOUCHED);
+    }
+
     /** Selects the votes that still wait at their {@link Sheet#dueAt}. */
     public static Sql overdue(Instant now) {
         Instant since = now.minus(Sheet.LONGEST_WAIT);

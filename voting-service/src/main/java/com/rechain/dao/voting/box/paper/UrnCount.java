@@ -6,8 +6,10 @@ import com.rechain.dao.tally.meeting.Urn;
 import com.rechain.dao.tally.outcome.Decision;
 import com.rechain.dao.tally.outcome.Eligibility;
 import com.rechain.dao.tally.outcome.Ruling;
+import com.rechain.dao.tally.rules.SystemName;
 import com.rechain.dao.tally.system.SealedDecision;
 import com.rechain.dao.voting.box.Box;
+import com.rechain.dao.voting.box.ballot.TallyRows;
 import java.math.BigInteger;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -32,6 +34,20 @@ public record UrnCount(Box box, @Nullable Urn urn, Count inUrn) {
                 .filter(sheet -> sheet.urn() != null)
                 .map(sheet -> new UrnCount(box, sheet.urn(), sheet.cast()))
                 .orElseGet(() -> withoutUrn(box));
+    }
+
+    /**
+     * Whether a vote has encrypted ballots, but so few that no urn can give it a result. An
+     * optimistic vote can pass undecrypted, so it always needs its urn. Reads nothing for an open
+     * vote.
+     */
+    public static boolean hasTooFewOnline(Connection connection, Box box) throws SQLException {
+        long least = box.rules().provisions().leastBallots();
+        if (least <= 1 || box.rules().system() == SystemName.OPTIMISTIC) {
+            return false;
+        }
+        long online = find(connection, box).encrypted(TallyRows.running(connection, box)).ballots();
+        return online > 0 && online < least;
     }
 
     /** Whether the stored ballots can give the totals. */

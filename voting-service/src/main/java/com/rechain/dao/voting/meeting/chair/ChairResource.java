@@ -90,7 +90,8 @@ public class ChairResource {
     public Response open(@PathParam("id") UUID meetingId, @NotNull @Valid OpenVoteRequest request) {
         chair.open(
                 request.heldAt() == null ? access.chair(meetingId) : access.officer(meetingId),
-                request.by(access.userId()));
+                access.userId(),
+                request);
         return FloorResponses.of(reads.view(meetingId));
     }
 

@@ -9,7 +9,6 @@ import com.rechain.dao.voting.box.Boxes;
 import com.rechain.dao.voting.box.meeting.FloorState;
 import com.rechain.dao.voting.box.meeting.Floors;
 import com.rechain.dao.voting.box.meeting.PlacedVote;
-import com.rechain.dao.voting.box.meeting.RemoteCalls;
 import com.rechain.dao.voting.meeting.floor.FieldProblems;
 import com.rechain.dao.voting.meeting.floor.FloorMetrics;
 import com.rechain.dao.voting.meeting.floor.FloorPhase;
@@ -33,6 +32,7 @@ class ChairService {
     private final Registers registers;
     private final OutcomeReports outcomes;
     private final BoxOpener opener;
+    private final PostalRepeatCheck postal;
     private final VoteEnds ends;
     private final Boxes boxes;
     private final FloorMetrics metrics;
@@ -44,6 +44,7 @@ class ChairService {
             Registers registers,
             OutcomeReports outcomes,
             BoxOpener opener,
+            PostalRepeatCheck postal,
             VoteEnds ends,
             Boxes boxes,
             FloorMetrics metrics) {
@@ -53,6 +54,7 @@ class ChairService {
         this.registers = registers;
         this.outcomes = outcomes;
         this.opener = opener;
+        this.postal = postal;
         this.ends = ends;
         this.boxes = boxes;
         this.metrics = metrics;
@@ -73,18 +75,23 @@ class ChairService {
 
     /**
      * Publishes the vote, makes its box and freezes its electorate. A repeated request goes on with
-     * the same vote.
+     * the same vote. proposal-service refuses it if a vote has opened since {@code floor} was read.
      */
-    void open(FloorState floor, MeetingsApi.Opening opening) {
+    void open(FloorState floor, UUID by, OpenVoteRequest request) {
         long startedAt = System.nanoTime();
-        requireLive(floor);
+        MeetingsApi.Opening opening = request.by(by, floor.meeting());
+        if (floor.isPostal()) {
+            postal.requireAllowed(floor, opening);
+        } else {
+            requireLive(floor);
+        }
         requireNoOtherVote(floor, opening.subjectId());
         registers.require(floor, "excluded", opening.excluded());
         outcomes.report(floor);
-        MeetingsApi.Opened opened = RemoteCalls.ask(() -> meetings.open(floor.id(), opening));
+        MeetingsApi.Opened opened = meetings.open(floor.id(), opening);
         opener.open(opened.publication());
         floors.store(opened.meeting());
-        if (!opening.subjectId().equals(floor.subjectId())) {
+        if (!floor.isPostal() && !opening.subjectId().equals(floor.subjectId())) {
             floors.show(floor.id(), opening.subjectId());
         }
         metrics.opened(startedAt);
@@ -104,9 +111,7 @@ class ChairService {
         }
         List<Box> all = open.stream().map(vote -> boxes.find(vote.id()).orElseThrow()).toList();
         VoteEnds.requireLater(all.getFirst(), floor.meeting().details().endsAt(), endsAt);
-        Meeting extended =
-                RemoteCalls.ask(
-                        () -> meetings.extend(floor.id(), new MeetingsApi.Extension(by, endsAt)));
+        Meeting extended = meetings.extend(floor.id(), new MeetingsApi.Extension(by, endsAt));
         all.forEach(box -> ends.extend(box, by, extended.details().endsAt()));
         floors.store(extended);
     }
@@ -114,7 +119,7 @@ class ChairService {
     void end(FloorState floor, UUID by) {
         requireNoOtherVote(floor, null);
         outcomes.report(floor);
-        floors.store(RemoteCalls.ask(() -> meetings.end(floor.id(), new MeetingsApi.Act(by))));
+        floors.store(meetings.end(floor.id(), new MeetingsApi.Act(by)));
     }
 
     private static void requireLive(FloorState floor) {

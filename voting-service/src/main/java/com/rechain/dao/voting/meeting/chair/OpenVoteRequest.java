@@ -1,5 +1,6 @@
 package com.rechain.dao.voting.meeting.chair;
 
+import com.rechain.dao.platform.domain.meeting.Meeting;
 import com.rechain.dao.platform.domain.meeting.MeetingVote;
 import com.rechain.dao.platform.domain.proposalservice.MeetingsApi;
 import jakarta.validation.constraints.NotNull;
@@ -23,13 +24,14 @@ public record OpenVoteRequest(
         @Schema(description = "When it was held on paper, if it is entered afterwards")
                 @Nullable Instant heldAt) {
 
-    MeetingsApi.Opening by(UUID officerId) {
+    MeetingsApi.Opening by(UUID officerId, Meeting seen) {
         return new MeetingsApi.Opening(
                 officerId,
                 subjectId,
                 textHash,
                 Objects.requireNonNullElse(kind, MeetingVote.VoteKind.FIRST),
                 excluded == null ? List.of() : excluded.stream().distinct().toList(),
-                heldAt);
+                heldAt,
+                seen.votes().size());
     }
 }

@@ -216,7 +216,7 @@ final class JournalChange {
         }
         if (floor.isPostal() && !now.isBefore(floor.meeting().details().startsAt())) {
             throw floor.refusal(
-                    "The proxies of a postal meeting are frozen at its start. Your own ballot still takes yours back.");
+                    "The proxies of a postal meeting are frozen at its start. An own ballot still takes one back. If paper is allowed, a later holder hands in the giver's paper ballot.");
         }
     }
 

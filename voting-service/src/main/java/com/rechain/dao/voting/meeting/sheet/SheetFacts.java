@@ -9,6 +9,7 @@ import com.rechain.dao.voting.box.attendance.VoteRoll;
 import com.rechain.dao.voting.box.paper.ConfirmedSheet;
 import com.rechain.dao.voting.box.paper.Sheet;
 import com.rechain.dao.voting.box.paper.SheetRows;
+import com.rechain.dao.voting.box.paper.UrnCount;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.HashSet;
@@ -29,6 +30,7 @@ record SheetFacts(
         Sheet sheet,
         List<Sheet.Line> lines,
         @Nullable UUID confirmedBy,
+        boolean tooFewOnline,
         SheetCheck check) {
 
     /**
@@ -51,6 +53,7 @@ record SheetFacts(
                 sheet,
                 lines,
                 confirmed.map(ConfirmedSheet::confirmedBy).orElse(null),
+                UrnCount.hasTooFewOnline(connection, box),
                 new SheetCheck(
                         box,
                         roll.own(),

@@ -15,11 +15,13 @@ import com.rechain.dao.tally.record.VoteRecord;
 import com.rechain.dao.voting.VotingProblem;
 import com.rechain.dao.voting.box.Box;
 import com.rechain.dao.voting.box.BoxRows;
+import com.rechain.dao.voting.box.BoxState;
 import com.rechain.dao.voting.box.BoxStatus;
 import com.rechain.dao.voting.box.meeting.FloorState;
 import com.rechain.dao.voting.box.paper.PaperCount;
 import com.rechain.dao.voting.box.paper.Sheet;
 import com.rechain.dao.voting.box.paper.SheetRows;
+import com.rechain.dao.voting.box.paper.UrnCount;
 import com.rechain.dao.voting.casting.writer.sql.PaperBallotRows;
 import com.rechain.dao.voting.counting.closing.MeetingClosing;
 import com.rechain.dao.voting.counting.closing.VoteCloser;
@@ -120,6 +122,10 @@ class SheetLifecycle {
                 floor,
                 connection -> {
                     BoxStatus status = BoxRows.lock(connection, box.proposalId()).orElseThrow();
+                    if (status.state() == BoxState.AWAITING_PAPER
+                            && UrnCount.hasTooFewOnline(connection, box)) {
+                        SheetRows.discard(connection, box.proposalId());
+                    }
                     boolean hasRows = SheetRows.size(connection, box.proposalId()) > 0;
                     if (SheetRefusals.isFinal(status) && !hasRows) {
                         return Optional.empty();

@@ -41,7 +41,9 @@ public record SheetView(
         @Schema(ref = "WholeNumber", description = "Of all rows that count") String weight,
         @Nullable UrnTotals urn,
         @Schema(description = "Whether the urn has so few voters that its totals give choices away")
-                boolean fewVoters) {
+                boolean fewVoters,
+        @Schema(description = "Whether the vote has too few secret online ballots for a result")
+                boolean tooFewOnline) {
 
     private static final int ENOUGH_FOR_SECRECY = 5;
 
@@ -108,7 +110,8 @@ public record SheetView(
                         .toList(),
                 SheetCheck.sum(weights).toString(),
                 UrnTotals.of(sheet.urn()),
-                isUrn && !weights.isEmpty() && weights.size() < ENOUGH_FOR_SECRECY);
+                isUrn && !weights.isEmpty() && weights.size() < ENOUGH_FOR_SECRECY,
+                facts.tooFewOnline());
     }
 
     private static SheetState state(SheetFacts facts) {

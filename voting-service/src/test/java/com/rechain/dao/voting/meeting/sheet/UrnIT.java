@@ -1,6 +1,7 @@
 package com.rechain.dao.voting.meeting.sheet;
 
 import static com.rechain.dao.voting.meeting.sheet.Tellers.assertInvalid;
+import static com.rechain.dao.voting.meeting.sheet.Tellers.assertRefused;
 import static com.rechain.dao.voting.meeting.sheet.Tellers.named;
 import static com.rechain.dao.voting.meeting.sheet.Tellers.row;
 import static com.rechain.dao.voting.meeting.sheet.Tellers.sheet;
@@ -9,6 +10,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.hamcrest.Matchers.contains;
 import static org.hamcrest.Matchers.equalTo;
+import static org.hamcrest.Matchers.nullValue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.rechain.dao.tally.cli.TallyMain;
@@ -17,6 +19,7 @@ import com.rechain.dao.tally.rules.SystemName;
 import com.rechain.dao.test.backing.SkippedInContainers;
 import com.rechain.dao.test.fake.FakeProposalService;
 import com.rechain.dao.test.fake.FakeUserService;
+import com.rechain.dao.test.fake.MovableClock;
 import com.rechain.dao.voting.secret.decryption.SecretFixture;
 import com.rechain.dao.voting.support.ApiSchemas;
 import com.rechain.dao.voting.support.Hall;
@@ -24,7 +27,9 @@ import com.rechain.dao.voting.support.Ledger;
 import com.rechain.dao.voting.support.Proposal;
 import com.rechain.dao.voting.support.SampleVotes;
 import com.rechain.dao.voting.support.VoterClient;
+import com.rechain.dao.voting.support.Votes;
 import io.quarkus.test.junit.QuarkusTest;
+import io.restassured.response.ValidatableResponse;
 import jakarta.inject.Inject;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -32,6 +37,8 @@ import java.io.PrintStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
@@ -51,6 +58,8 @@ class UrnIT {
     FakeUserService users;
     FakeProposalService proposals;
     @Inject Ledger ledger;
+    @Inject Votes votes;
+    @Inject MovableClock clock;
     @Inject Tellers tellers;
 
     private Hall hall;
@@ -148,6 +157,60 @@ class UrnIT {
     }
 
     @Test
+    void chairAndTellersAreWarnedWhileOnlineBallotsAreTooFew() {
+        Proposal vote = open(SystemName.BASIC, SECRET.formatted(2));
+        assertTooFewOnline(vote, false);
+        castSecretly(ada, vote);
+        assertTooFewOnline(vote, true);
+        castSecretly(ben, vote);
+        assertTooFewOnline(vote, false);
+    }
+
+    @Test
+    void aPostalVoteWithTooFewOnlineBallotsIsRepeatedOnPaper() {
+        hall = new Hall(proposals, hall.space, "POSTAL");
+        UUID item = Tellers.item(hall, SystemName.BASIC, SECRET.formatted(3));
+        // The repeat has the electorate of the end, which must have passed for user-service too.
+        Instant end = Instant.now().plusSeconds(2).truncatedTo(ChronoUnit.MICROS);
+        hall.meeting
+                .json()
+                .put("noticedEndsAt", end.toString())
+                .withObjectProperty("details")
+                .put("endsAt", end.toString());
+        clock.stopAt(end.minusMillis(1));
+        Proposal first = openByPostAndCast(item);
+        clock.run();
+        Votes.await(() -> ledger.state(first.id()).equals("AWAITING_PAPER"));
+
+        hall.put(hall.secretary, sheet(first), urn("0 6 0", "0", ben, cem))
+                .body("tooFewOnline", equalTo(true));
+        assertRefused(repeat(), "meeting-state");
+        hall.post(hall.chair, sheet(first) + "/waiver", Map.of())
+                .body("state", equalTo("WAIVED"), "urn", nullValue());
+        tellers.result(hall, first).body("result.sealed", equalTo("FEW_BALLOTS"));
+
+        Proposal again = hall.vote(repeat().statusCode(200).extract().path("votes[1].proposalId"));
+        Votes.await(() -> ledger.state(again.id()).equals("AWAITING_PAPER"));
+        tellers.enter(hall, again, urn("7 2 0", "0", ada, ben, cem))
+                .body("outcome", equalTo("SUCCEEDED"));
+
+        assertRefused(repeat(), "meeting-state");
+        assertThat(Tellers.verified(hall)).contains("The weight 9 of 9 rests on");
+    }
+
+    @Test
+    void aPostalVoteIsNotRepeatedAfterAResultOrAnUrn() {
+        Proposal decided = postalWithABallotOfAda(1);
+        hall.post(hall.chair, sheet(decided) + "/waiver", Map.of()).statusCode(200);
+        tellers.result(hall, decided);
+        assertRefused(repeat(), "meeting-state");
+
+        Proposal withUrn = postalWithABallotOfAda(3);
+        tellers.enter(hall, withUrn, urn("0 6 0", "0", ben, cem));
+        assertRefused(repeat(), "meeting-state");
+    }
+
+    @Test
     void anUrnAloneDecidesASecretVote() {
         Proposal vote = open(SystemName.BASIC, SECRET.formatted(3));
         tellers.close(hall, vote);
@@ -181,11 +244,52 @@ class UrnIT {
 
     private Proposal secretWithABallotOfAda(int leastBallots) {
         Proposal vote = open(SystemName.BASIC, SECRET.formatted(leastBallots));
-        SecretFixture.put(ada, vote, SecretFixture.encrypt(ada, vote, List.of(1, 0, 0)))
-                .then()
-                .statusCode(201);
+        castSecretly(ada, vote);
         tellers.close(hall, vote);
         return vote;
+    }
+
+    /** Begins a postal meeting, and lets its one vote end. */
+    private Proposal postalWithABallotOfAda(int leastBallots) {
+        hall = new Hall(proposals, hall.space, "POSTAL");
+        Proposal vote =
+                openByPostAndCast(
+                        Tellers.item(hall, SystemName.BASIC, SECRET.formatted(leastBallots)));
+        tellers.letEnd(vote);
+        return vote;
+    }
+
+    private Proposal openByPostAndCast(UUID item) {
+        Proposal vote = hall.vote(hall.meeting.open(item).toString());
+        hall.get(hall.chair, sheet(vote)).statusCode(200);
+        votes.awaitElectorate(vote.id());
+        castSecretly(ada, vote);
+        return vote;
+    }
+
+    private ValidatableResponse repeat() {
+        JsonNode meeting = hall.meeting.json();
+        return hall.post(
+                hall.chair,
+                "/votes",
+                Map.of(
+                        "subjectId",
+                        meeting.at("/items/0/id").asText(),
+                        "kind",
+                        "AGAIN",
+                        "heldAt",
+                        meeting.at("/details/endsAt").asText()));
+    }
+
+    private static void castSecretly(VoterClient voter, Proposal vote) {
+        SecretFixture.put(voter, vote, SecretFixture.encrypt(voter, vote, List.of(1, 0, 0)))
+                .then()
+                .statusCode(201);
+    }
+
+    private void assertTooFewOnline(Proposal vote, boolean expected) {
+        hall.get(hall.chair, "").body("vote.tooFewOnline", equalTo(expected));
+        hall.get(hall.secretary, sheet(vote)).body("tooFewOnline", equalTo(expected));
     }
 
     private Proposal open(SystemName system, String rules) {
