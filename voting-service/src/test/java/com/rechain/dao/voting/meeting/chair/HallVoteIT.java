@@ -1,14 +1,18 @@
 package com.rechain.dao.voting.meeting.chair;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.hamcrest.Matchers.equalTo;
 
 import com.rechain.dao.platform.id.Ids;
+import com.rechain.dao.platform.problem.ProblemException;
 import com.rechain.dao.platform.storage.sql.Primary;
 import com.rechain.dao.tally.record.VoteRecord;
 import com.rechain.dao.test.fake.FakeProposalService;
 import com.rechain.dao.test.fake.FakeUserService;
 import com.rechain.dao.test.fake.MovableClock;
+import com.rechain.dao.voting.box.meeting.FloorState;
+import com.rechain.dao.voting.box.meeting.Floors;
 import com.rechain.dao.voting.support.Hall;
 import com.rechain.dao.voting.support.Proposal;
 import com.rechain.dao.voting.support.VoterClient;
@@ -33,6 +37,8 @@ class HallVoteIT {
     @Inject Votes votes;
     @Inject MovableClock clock;
     @Inject Primary primary;
+    @Inject Floors floors;
+    @Inject ChairService chair;
 
     private Hall hall;
     private VoterClient ada;
@@ -115,6 +121,16 @@ class HallVoteIT {
     }
 
     @Test
+    void anExcludedMemberGetsNoVoteByAcceptingAnInvitation() {
+        UUID invitation = hall.space.invitations().invite(2);
+        Proposal vote = hall.open(hall.motion(), ben);
+        hall.space.invitations().accept(invitation, ben.userId());
+        hall.checkIn(ben);
+
+        ben.cast(vote, 1).then().body("code", equalTo("not-eligible"));
+    }
+
+    @Test
     void aProxyIsNeitherHandedOnNorLeftWithAFormerMember() {
         VoterClient former = hall.member(0);
         hall.proxy(hall.member(10), ben).statusCode(200);
@@ -172,6 +188,20 @@ class HallVoteIT {
         hall.post(hall.secretary, "/end", Map.of()).body("code", equalTo("vote-open"));
         hall.put(hall.chair, "/item", Map.of("subjectId", Ids.next()))
                 .body("errors[0].rule", equalTo("agenda"));
+    }
+
+    @Test
+    void ofTwoOpeningsThatSawNoOpenVoteTheSecondIsRefused() {
+        UUID first = hall.motion();
+        OpenVoteRequest second = new OpenVoteRequest(hall.motion(), null, null, null, null);
+        FloorState seen = floors.read(hall.meeting.id()).orElseThrow();
+        hall.open(first);
+
+        assertThatThrownBy(() -> chair.open(seen, hall.chair.userId(), second))
+                .isInstanceOfSatisfying(
+                        ProblemException.class,
+                        refusal ->
+                                assertThat(refusal.problem().code()).isEqualTo("vote-undecided"));
     }
 
     @Test

@@ -1,6 +1,5 @@
 package com.rechain.dao.voting.box.electorate.invitee;
 
-import com.rechain.dao.platform.domain.meeting.MeetingPart;
 import com.rechain.dao.platform.domain.userservice.ElectorateApi;
 import com.rechain.dao.platform.domain.userservice.ElectorateApi.Acceptance;
 import com.rechain.dao.platform.domain.userservice.PeopleApi.JoinedSpace;
@@ -8,6 +7,7 @@ import com.rechain.dao.platform.domain.userservice.UserServiceClient;
 import com.rechain.dao.platform.storage.replica.PrimaryFirstReads;
 import com.rechain.dao.platform.storage.sql.Primary;
 import com.rechain.dao.voting.box.Box;
+import com.rechain.dao.voting.box.Boxes;
 import com.rechain.dao.voting.box.electorate.invitee.InviteeRows.Invitee;
 import com.rechain.dao.voting.box.electorate.store.VoterSpaceRows;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -26,6 +26,7 @@ import org.eclipse.microprofile.rest.client.inject.RestClient;
 public class InviteeService {
     private final UserServiceClient users;
     private final ElectorateApi spaces;
+    private final Boxes boxes;
     private final Primary primary;
     private final PrimaryFirstReads reads;
     private final Clock clock;
@@ -33,11 +34,13 @@ public class InviteeService {
     InviteeService(
             UserServiceClient users,
             @RestClient ElectorateApi spaces,
+            Boxes boxes,
             Primary primary,
             PrimaryFirstReads reads,
             Clock clock) {
         this.users = users;
         this.spaces = spaces;
+        this.boxes = boxes;
         this.primary = primary;
         this.reads = reads;
         this.clock = clock;
@@ -79,12 +82,9 @@ public class InviteeService {
         if (unclaimed.isEmpty()) {
             return;
         }
-        // A vote that is entered afterwards can exclude a member who was an invitee then.
-        MeetingPart part = box.meeting();
-        List<UUID> excluded = part == null ? List.of() : part.excluded();
         for (Acceptance accepted : spaces.acceptances(box.spaceId(), box.startsAt().toString())) {
             UUID inviteeId = unclaimed.get(accepted.invitationId());
-            if (inviteeId != null && !excluded.contains(accepted.userId())) {
+            if (inviteeId != null) {
                 claim(
                         new Invitee(
                                 box.proposalId(),
@@ -112,6 +112,13 @@ public class InviteeService {
     }
 
     private void claim(Invitee invitee, UUID userId) {
+        // An excluded member has no entry whose key would refuse the claim.
+        if (boxes.find(invitee.proposalId())
+                .map(Box::meeting)
+                .filter(part -> part.excluded().contains(userId))
+                .isPresent()) {
+            return;
+        }
         // This row is written first and by itself: it is in another shard, and does no harm without
         // an entry.
         primary.call(
