@@ -196,11 +196,15 @@ it("does not call a secret vote encrypted if it was held on paper alone", () => 
   expect(withPaper(1).join()).toContain("Secret ballot | Encrypted");
 });
 
-it("keeps the signatures on the page of the last result", () => {
-  const [{ blocks }] = meetingDocuments(RECORDS);
+it.each([
+  [2, "Result"],
+  [3, "Item 3: The fee"],
+])("keeps the signatures after %i items on the page of %s", (items, start) => {
+  const meeting = { ...RECORDS.meeting, items: RECORDS.meeting.items.slice(0, items) };
+  const [{ blocks }] = meetingDocuments({ ...RECORDS, meeting });
   const lastPage = blocks.slice(blocks.findLastIndex(({ keepWithPrevious }) => !keepWithPrevious));
 
-  expect([lastPage[0].text, lastPage.at(-1).type]).toEqual(["Result", "SIGNATURES"]);
+  expect([lastPage[0].text, lastPage.at(-1).type]).toEqual([start, "SIGNATURES"]);
 });
 
 it("gives a draft no lines to sign", () => {
