@@ -162,6 +162,7 @@ components:
       - GIVEN_UP
       - DROPPED
       - TURNED_OFF
+      - ADDED_LATER
     Notification:
       type: object
       required:
