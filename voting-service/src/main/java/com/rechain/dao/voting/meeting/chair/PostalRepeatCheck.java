@@ -55,7 +55,6 @@ class PostalRepeatCheck {
         }
     }
 
-    /** The totals of an urn are public, so those of a repeat would give the online ballots away. */
     private static boolean lackResult(Connection connection, List<Box> votes) throws SQLException {
         for (Box repeat : votes.subList(1, votes.size())) {
             if (COUNTED.contains(state(connection, repeat))
@@ -65,7 +64,6 @@ class PostalRepeatCheck {
         }
         Box first = votes.getFirst();
         return state(connection, first) == BoxState.CLOSED
-                && ConfirmedSheet.find(connection, first).isEmpty()
                 && UrnCount.hasTooFewOnline(connection, first);
     }
 

@@ -65,6 +65,7 @@ record SheetFacts(
     /** Why it cannot be handed over or confirmed as it is. */
     Optional<Problem> unlessComplete() {
         return SheetRefusals.unlessAwaited(status)
+                .or(() -> SheetRefusals.unlessDecryptable(tooFewOnline))
                 .or(() -> SheetRefusals.of(check.ofComplete(lines, sheet.urn())));
     }
 }

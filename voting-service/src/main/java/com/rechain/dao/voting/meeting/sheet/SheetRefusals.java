@@ -43,6 +43,14 @@ final class SheetRefusals {
                                 "Members can still vote themselves. Wait until the vote has closed."));
     }
 
+    /** The totals of an urn are public, so those of a repeat would give the online ballots away. */
+    static Optional<Problem> unlessDecryptable(boolean tooFewOnline) {
+        return when(
+                tooFewOnline,
+                VotingProblem.SHEET_CLOSED,
+                "Too few secret ballots were cast online for a result. Keep the urn shut, count without paper, and vote again on paper.");
+    }
+
     static Optional<Problem> unlessSeen(Sheet sheet, int version) {
         return when(
                         sheet.version() != version,

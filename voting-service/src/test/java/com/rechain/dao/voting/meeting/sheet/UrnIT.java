@@ -144,15 +144,17 @@ class UrnIT {
     }
 
     @Test
-    void anUrnDoesNotHelpToDecryptTooFewBallots() {
+    void anUrnBesideTooFewOnlineBallotsIsRefusedAndNeverPublished() {
         Proposal vote = secretWithABallotOfAda(2);
+        hall.put(hall.secretary, sheet(vote), urn("6 0 0", "0", ben, cem)).statusCode(200);
 
-        tellers.enter(hall, vote, urn("6 0 0", "0", ben, cem))
-                .body("result.sealed", equalTo("FEW_BALLOTS"));
+        assertRefused(
+                hall.post(hall.secretary, sheet(vote) + "/handover", Map.of("version", 1)),
+                "sheet-closed");
 
-        ada.get("/tally", vote)
-                .then()
-                .body("scores.score", contains("0", "0", "0"), "weight", equalTo("9"));
+        hall.post(hall.chair, sheet(vote) + "/waiver", Map.of()).body("urn", nullValue());
+        tellers.result(hall, vote)
+                .body("result.sealed", equalTo("FEW_BALLOTS"), "paper", nullValue());
         Tellers.verified(hall);
     }
 
@@ -199,14 +201,10 @@ class UrnIT {
     }
 
     @Test
-    void aPostalVoteIsNotRepeatedAfterAResultOrAnUrn() {
+    void aPostalVoteIsNotRepeatedAfterAResult() {
         Proposal decided = postalWithABallotOfAda(1);
         hall.post(hall.chair, sheet(decided) + "/waiver", Map.of()).statusCode(200);
         tellers.result(hall, decided);
-        assertRefused(repeat(), "meeting-state");
-
-        Proposal withUrn = postalWithABallotOfAda(3);
-        tellers.enter(hall, withUrn, urn("0 6 0", "0", ben, cem));
         assertRefused(repeat(), "meeting-state");
     }
 
