@@ -26,7 +26,8 @@ public record WrittenSql(String site, String text) {
 
     private static final Pattern STATEMENT =
             Pattern.compile(
-                    "[\\s\u0001]*(SELECT|INSERT|UPDATE|DELETE|REPLACE)\\b[ (\n].*", Pattern.DOTALL);
+                    "[\\s\u0001]*(SELECT|INSERT|UPDATE|DELETE(?! /\\w)|REPLACE)\\b[ (\n].*",
+                    Pattern.DOTALL);
     private static final Pattern PART =
             Pattern.compile(
                     "[\\s\u0001,]*(AND|OR|FROM|((LEFT|INNER|STRAIGHT) )?JOIN|ON|SET|VALUES|WHERE|(GROUP|ORDER) BY|HAVING|LIMIT"
