@@ -26,10 +26,11 @@ record MailContent(
         return new MailContent(null, space, item.title(), List.of(item), null);
     }
 
-    /** Greets a reader who shares an address, so that both can tell whose mail and link it is. */
+    /** Names a reader who shares an address, so that both can tell whose mail and link it is. */
     MailContent to(Contact reader) {
+        String whose = reader.displayName();
         return reader.sharesAddress()
-                ? new MailContent(reader.displayName(), space, subject, items, code)
+                ? new MailContent(whose, space, whose + " · " + subject, items, code)
                 : this;
     }
 

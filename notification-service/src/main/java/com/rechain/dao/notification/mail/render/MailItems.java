@@ -21,6 +21,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /** Writes what a mail says about one notification. */
 @ApplicationScoped
@@ -39,11 +40,12 @@ class MailItems {
         NotificationEvent news = notification.news();
         Language language = Language.of(reader.locale());
         Optional<Link> personal = buttons.personal(notification, language, facts);
+        // A plain link asks for a sign-in, which a member with a shared address does not have.
         return write(
                 notification,
                 reader,
                 facts,
-                personal.orElseGet(() -> buttons.plain(news, language, facts)),
+                personal.orElseGet(() -> reader.sharesAddress() ? null : buttons.plain(news, language, facts)),
                 personal.isPresent() && news.kind().asksToVote());
     }
 
@@ -54,7 +56,7 @@ class MailItems {
             Notification notification,
             Contact reader,
             MailFacts facts,
-            Link button,
+            @Nullable Link button,
             boolean canVote) {
         NotificationEvent news = notification.news();
         Language language = Language.of(reader.locale());

@@ -69,7 +69,8 @@ record MeetingMailText(
                     .forEach(
                             item -> item.allVotes().forEach(vote -> items.add(result(item, vote))));
         }
-        return new MailContent(reader.contact().displayName(), facts.space(), title, items, null);
+        return new MailContent(reader.contact().displayName(), facts.space(), title, items, null)
+                .to(reader.contact());
     }
 
     private List<String> lead(MeetingMail mail) {

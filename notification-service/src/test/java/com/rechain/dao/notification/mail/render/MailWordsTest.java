@@ -53,9 +53,18 @@ class MailWordsTest {
         SampleMails mails = new SampleMails(Language.EN, true);
 
         assertThat(mails.of("VOTE_OPENED").text()).contains("Hello Ada Okafor");
+        assertThat(mails.of("VOTE_OPENED").subject()).startsWith("Ada Okafor · ");
         assertThat(mails.of("BALLOT").text())
                 .contains("Hello Ada Okafor", "Tell an admin")
                 .doesNotContain("Sign out");
+    }
+
+    @Test
+    void aMailToASharedAddressHasNoButtonThatNeedsASignIn() throws IOException {
+        assertThat(new SampleMails(Language.EN).of("JOINED").text()).contains("Open the space");
+        assertThat(new SampleMails(Language.EN, true).of("JOINED").text())
+                .contains("Welcome")
+                .doesNotContain("Open the space");
     }
 
     @Test
