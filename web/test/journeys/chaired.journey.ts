@@ -36,6 +36,16 @@ it("marks a vote of a meeting, and leads to the meeting", async () => {
   expect(await page.getByRole("radio").count(), "a guest has no ballot").toBe(0);
 });
 
+it("heads an amendment with the title that it proposes", async () => {
+  const { meeting, floor } = mock().data;
+  const [amendment] = meeting.items.find(({ id }) => id === idOf("fee")).amendments;
+  amendment.text.title = "A fee of 50";
+  Object.assign(floor, { itemId: idOf("fee"), subjectId: amendment.id, vote: null });
+  const page = await open(`/m/${MEETING_ID}/screen`);
+
+  expect(await page.locator(".subject-heading h2").textContent()).toBe("A fee of 50");
+});
+
 it("lets an admin extend and close a single vote", async () => {
   quay().rules = { ...quay().rules, ending: { chair: true } };
   const sent = [];

@@ -26,7 +26,7 @@ it("tells the chair of a withdrawal, of too few online ballots, and of the missi
   electionIs("ACTIVE", { withdrawn: [2], tooFewOnline: true });
   const page = await open(`/m/${MEETING_ID}/chair`, { as: "ada" });
   await page.getByText("Bruno Withdrawn").waitFor();
-  await page.getByText("No result unless at least 3 vote online.").waitFor();
+  await page.getByText("a result needs 3 online ballots, not counting proxies.").waitFor();
 
   const trustees = ["ada", "mei"].map((name, i) => ({ userId: idOf(name), hasOpened: i === 0 }));
   const json = { step: "AWAITING_TRUSTEES", ballots: 3, voters: 5, threshold: 2, openBy: mock().data.at(9), trustees };

@@ -216,11 +216,23 @@ async function finish({ secretary, byMail }) {
   for (const words of ["The boathouse", "The fee is 50 a year.", "Gus"]) {
     expect(wording.postData()).toContain(words);
   }
+  expect(wording.postData(), "a result names its item").toMatch(/Item \d[^"]+Amendment 1[^"]+Result"/);
   expect(wording.postData(), "no proxy holder beside a secret vote").not.toMatch(/to \W?Mira/);
   await secretary.tap("link", "Check the archive");
   await secretary.sees("Verified: all results follow from the records of the meeting.");
   await secretary.sees(/rest on the tellers’ word: 2 of 5/);
   await mailTo(mira.email, "Results: Spring meeting");
+}
+
+/** The floor answers like this once a reprint has ended the code. */
+async function loseTheCode({ byLetter }) {
+  const json = { status: 404, code: "not-found", title: "Not found" };
+  await setLocked(byLetter, true);
+  await byLetter.page.route(/\/floor(\/stream)?$/, (route) =>
+    route.fulfill({ status: 404, contentType: "application/problem+json", json }),
+  );
+  await setLocked(byLetter, false);
+  await byLetter.sees("Your link or code no longer works.");
 }
 
 it("holds a meeting from the notice to the minutes", async () => {
@@ -229,6 +241,7 @@ it("holds a meeting from the notice to the minutes", async () => {
   await voteOnAMotion(hall);
   await amendAndCountPaper(hall);
   await electInSecret(hall);
+  await loseTheCode(hall);
   await finish(hall);
 });
 

@@ -17,5 +17,6 @@ export function OutcomeBadge({
   system: string | undefined;
 }) {
   const state = phase === "ACTIVE" || phase === "PENDING" ? phase : ((outcome as ApiState | null) ?? "TALLYING");
-  return state === "NO_QUORUM" ? <Badge>{text("no-quorum")}</Badge> : <StateBadge state={state} system={system} />;
+  // A secret vote with too few ballots ends so too, even if the meeting has its quorum.
+  return state === "NO_QUORUM" ? <Badge>{text("few-voters")}</Badge> : <StateBadge state={state} system={system} />;
 }

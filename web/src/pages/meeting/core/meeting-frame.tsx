@@ -77,6 +77,9 @@ function FrameOfUser({ id, page, narrow = false, children }: Props) {
 
 function ConnectionStatus({ problem }: { problem: DisplayError | null }) {
   const describeError = useDescribeError();
+  if (problem?.code === "not-found" && linkAccess.value !== null) {
+    return <Notice remedy={<a href="/code">{text("code")}</a>}>{text("code.ended")}</Notice>;
+  }
   return (
     <div class="connection" role="status">
       {problem && <p class="offline">{problem.code === "no-answer" ? text("reconnecting") : describeError(problem)}</p>}

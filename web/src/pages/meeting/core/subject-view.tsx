@@ -25,7 +25,7 @@ export function SubjectHeading({
         {!item.inNotice && <NotInNotice />}
         {vote?.heldAt && <Badge tone="accent">{text("afterwards")}</Badge>}
       </p>
-      <h2 dir="auto">{item.text.title}</h2>
+      <h2 dir="auto">{(amendment ?? item).text.title}</h2>
     </div>
   );
 }

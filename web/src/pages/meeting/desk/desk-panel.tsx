@@ -27,6 +27,8 @@ import { WaitingProxies } from "./waiting-proxies";
 
 const text = messages<typeof import("../../../i18n/meeting-officers.en.json")>("meeting-officers");
 
+const SHORT_REGISTER = 500;
+
 /** The attendance, the proxies that wait, and the list of members with its search. */
 export default function DeskPanel({ live }: { live: LiveMeeting }) {
   const loaded = useDesk(live);
@@ -65,7 +67,8 @@ function LoadedDesk({ live, register, desk, onChange, onNewMember }: Props) {
   useEffect(() => (unknown ? onNewMember() : undefined), [unknown, onNewMember]);
 
   // An invitee who accepts at the door changes no number of the floor.
-  usePolling(onNewMember, typed !== "" && found.length === 1 && found.some(({ invited }) => invited));
+  const isWorthPolling = found.length === 1 || register.people.length <= SHORT_REGISTER;
+  usePolling(onNewMember, isWorthPolling && found.some(({ invited }) => invited));
 
   // The stream throttles its counts, and the bar must agree with the list.
   const floor =

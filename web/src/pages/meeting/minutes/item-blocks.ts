@@ -47,7 +47,7 @@ export function itemBlocks(item: Item, number: number, records: MeetingRecords):
   const votesOn = (subject: Amendment | null) =>
     labelledVotes(item)
       .filter(({ amendment }) => amendment === subject)
-      .flatMap((vote) => voteBlocks(vote, records));
+      .flatMap((vote) => voteBlocks(vote, titleOf(item, number), records));
   const whole = ({ title, body, choices }: Item["text"]) => [
     ...paragraphs(title, "SUBHEADING"),
     ...context.textBlocks(body),
@@ -105,7 +105,7 @@ function marked(before: string, after: string): string {
     .join("");
 }
 
-function voteBlocks({ vote, label }: LabelledVote, { votes, context }: MeetingRecords): Block[] {
+function voteBlocks({ vote, label }: LabelledVote, item: string, { votes, context }: MeetingRecords): Block[] {
   const decided = votes.get(vote.proposalId);
   const declaration: Block = {
     type: "FACTS",
@@ -116,7 +116,8 @@ function voteBlocks({ vote, label }: LabelledVote, { votes, context }: MeetingRe
     ? [
         ...procedure(decided, context, commonRules(votes)),
         ...attendance(decided.proposal, decided.result.result, [], true),
-        ...outcome(decided, text("result")),
+        // A result often begins a page.
+        ...outcome(decided, [item, label, text("result")].join(" · ")),
         declaration,
         { type: "HASHES", rows: hashesOf(decided), keepWithPrevious: true },
       ]
