@@ -36,6 +36,7 @@ async function choose(page: Page, author: string, action: string): Promise<void>
 
 async function giveReason(page: Page, reason: string, action: string): Promise<void> {
   const dialog = page.getByRole("dialog");
+  await dialog.waitFor();
   await expectAccessible(page);
   await dialog.getByRole("textbox").fill(reason);
   await dialog.getByRole("button", { name: action, exact: true }).click();

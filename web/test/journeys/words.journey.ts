@@ -21,7 +21,7 @@ function visibleWords(root, data) {
     const isShown = parent.checkVisibility({ visibilityProperty: true }) && !isForScreenReaders(parent);
     const isByPeople = parent.closest("[dir=auto], bdi") && data.includes(JSON.stringify(text.trim()).slice(1, -1));
     if (isShown && !isByPeople && !parent.closest(".avatar")) {
-      words.push(...text.split(/\s+/).filter((word) => /\p{L}/u.test(word)));
+      words.push(...text.split(/\s+/).filter((word) => /\p{L}/u.test(word.replace(/-SNAPSHOT$/, ""))));
     }
   }
   return words;
