@@ -197,7 +197,7 @@ it("does not call a secret vote encrypted if it was held on paper alone", () => 
 });
 
 it.each([
-  [2, "Result"],
+  [2, "Item 2: The fee (not in the notice) · Repeated vote · Result"],
   [3, "Item 3: The fee"],
 ])("keeps the signatures after %i items on the page of %s", (items, start) => {
   const meeting = { ...RECORDS.meeting, items: RECORDS.meeting.items.slice(0, items) };
