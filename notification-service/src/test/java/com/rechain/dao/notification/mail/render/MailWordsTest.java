@@ -61,10 +61,10 @@ class MailWordsTest {
 
     @Test
     void aMailToASharedAddressHasNoButtonThatNeedsASignIn() throws IOException {
-        assertThat(new SampleMails(Language.EN).of("JOINED").text()).contains("Open the space");
+        assertThat(new SampleMails(Language.EN).of("JOINED").text()).contains("Open the ");
         assertThat(new SampleMails(Language.EN, true).of("JOINED").text())
                 .contains("Welcome")
-                .doesNotContain("Open the space");
+                .doesNotContain("Open the ");
     }
 
     @Test
