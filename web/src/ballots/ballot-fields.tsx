@@ -1,5 +1,5 @@
 import type { ComponentType } from "preact";
-import { useId } from "preact/hooks";
+import { useId } from "../components/form/use-id";
 import { isElection } from "../count/model";
 import { messages } from "../i18n/messages";
 import { ApprovalBallot, hasSoleCandidate } from "./approval-ballot";

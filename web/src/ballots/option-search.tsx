@@ -1,4 +1,5 @@
-import { useId, useState } from "preact/hooks";
+import { useState } from "preact/hooks";
+import { useId } from "../components/form/use-id";
 import { messages } from "../i18n/messages";
 
 const text = messages<typeof import("../i18n/ballot.en.json")>("ballot");

@@ -1,4 +1,4 @@
-import { useId } from "preact/hooks";
+import { useId } from "../components/form/use-id";
 import type { BallotProps } from "./kinds";
 import { useOptionSearch } from "./option-search";
 

@@ -1,6 +1,7 @@
 // Form fields with a label, a hint and an error message: input, text area, select, and radio or checkbox group.
 import { type ComponentChildren, createContext, type JSX } from "preact";
-import { useContext, useId } from "preact/hooks";
+import { useContext } from "preact/hooks";
+import { useId } from "./use-id";
 
 /** The errors of the enclosing form, by field name. */
 export const FieldErrors = createContext<ReadonlyMap<string, string>>(new Map());

@@ -1,6 +1,7 @@
 // A search field that searches while the user types.
-import { useEffect, useId, useRef } from "preact/hooks";
+import { useEffect, useRef } from "preact/hooks";
 import { messages } from "../../i18n/messages";
+import { useId } from "../form/use-id";
 import { Icon } from "../picture/icon";
 
 const text = messages<typeof import("../../i18n/common.en.json")>("common");

@@ -1,6 +1,7 @@
 // A button with a dropdown menu. It closes on Escape, on a choice, and when the focus leaves it.
 import type { ComponentChildren } from "preact";
-import { useEffect, useId, useRef, useState } from "preact/hooks";
+import { useEffect, useRef, useState } from "preact/hooks";
+import { useId } from "../form/use-id";
 
 interface Props {
   /** What the button says to screen readers, if its content is a picture. */

@@ -1,7 +1,8 @@
 // One attachment while it uploads. For a picture, the author enters the alternative text in the meantime.
 import type { ComponentChildren } from "preact";
-import { useEffect, useId, useRef, useState } from "preact/hooks";
+import { useEffect, useRef, useState } from "preact/hooks";
 import type { Schemas } from "../../api/types";
+import { useId } from "../../components/form/use-id";
 import { Icon } from "../../components/picture/icon";
 import { messages } from "../../i18n/messages";
 import { Thumbnail } from "../thumbnail";

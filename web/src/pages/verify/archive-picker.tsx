@@ -1,5 +1,5 @@
-import { useId } from "preact/hooks";
 import type { ArchiveSource } from "../../audit/verify/archive";
+import { useId } from "../../components/form/use-id";
 import { messages } from "../../i18n/messages";
 
 const text = messages<typeof import("../../i18n/check.en.json")>("check");

@@ -1,4 +1,5 @@
-import { useId, useState } from "preact/hooks";
+import { useState } from "preact/hooks";
+import { useId } from "../../components/form/use-id";
 import { Icon } from "../../components/picture/icon";
 import type { ResultDocument, Rules } from "../../count/model";
 import {

@@ -1,7 +1,8 @@
-import { useEffect, useId, useState } from "preact/hooks";
+import { useEffect, useState } from "preact/hooks";
 import { Problem } from "../../api/problem";
 import { Field } from "../../components/form/field";
 import { Form } from "../../components/form/form";
+import { useId } from "../../components/form/use-id";
 import { type DisplayError, useDescribeError } from "../../i18n/errors";
 import { messages } from "../../i18n/messages";
 import { keep } from "../device-store";

@@ -1,4 +1,4 @@
-import { useId, useRef, useState } from "preact/hooks";
+import { useRef, useState } from "preact/hooks";
 import { account } from "../../../api/account/session";
 import { api } from "../../../api/client";
 import type { Problem } from "../../../api/problem";
@@ -9,6 +9,7 @@ import { Findings } from "../../../audit/verify/findings";
 import { isGenuine, placeInLog, placeInResult } from "../../../audit/verify/verify-receipt";
 import { ChoiceSummary } from "../../../ballots/choice-summary";
 import { ActionButton } from "../../../components/form/action-button";
+import { useId } from "../../../components/form/use-id";
 import { Notice } from "../../../components/page/notice";
 import { Time } from "../../../components/text/time";
 import { type DisplayError, useDescribeError } from "../../../i18n/errors";

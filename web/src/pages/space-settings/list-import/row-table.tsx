@@ -1,8 +1,9 @@
 // All rows of an imported list in one table. Mistakes come first, and are corrected in place.
 import type { ComponentChildren } from "preact";
-import { useId, useMemo, useState } from "preact/hooks";
+import { useMemo, useState } from "preact/hooks";
 import type { Schemas } from "../../../api/types";
 import { Field } from "../../../components/form/field";
+import { useId } from "../../../components/form/use-id";
 import { messages } from "../../../i18n/messages";
 import type { ListPreview, PreviewedList } from "./use-import-preview";
 
