@@ -45,7 +45,8 @@ class MailItems {
                 notification,
                 reader,
                 facts,
-                personal.orElseGet(() -> reader.sharesAddress() ? null : buttons.plain(news, language, facts)),
+                personal.orElseGet(
+                        () -> reader.sharesAddress() ? null : buttons.plain(news, language, facts)),
                 personal.isPresent() && news.kind().asksToVote());
     }
 
