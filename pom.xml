@@ -20,6 +20,7 @@
     <modules>
         <module>tally/counting</module>
         <module>tally/proofs</module>
+        <module>tally/chain</module>
         <module>tally/verifier</module>
         <module>tally</module>
         <module>platform/core</module>
@@ -215,6 +216,11 @@
             <dependency>
                 <groupId>com.rechain.dao</groupId>
                 <artifactId>tally-proofs</artifactId>
+                <version>${project.version}</version>
+            </dependency>
+            <dependency>
+                <groupId>com.rechain.dao</groupId>
+                <artifactId>tally-chain</artifactId>
                 <version>${project.version}</version>
             </dependency>
             <dependency>

@@ -11,7 +11,7 @@
     </parent>
 
     <artifactId>tally</artifactId>
-    <description>Brings counting, proofs and the verifier together, and packs them into dao-verify.jar.</description>
+    <description>Brings counting, proofs, chain and the verifier together, and packs them into dao-verify.jar.</description>
 
     <dependencies>
         <dependency>
@@ -21,6 +21,10 @@
         <dependency>
             <groupId>com.rechain.dao</groupId>
             <artifactId>tally-proofs</artifactId>
+        </dependency>
+        <dependency>
+            <groupId>com.rechain.dao</groupId>
+            <artifactId>tally-chain</artifactId>
         </dependency>
         <dependency>
             <groupId>com.rechain.dao</groupId>

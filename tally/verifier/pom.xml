@@ -23,6 +23,10 @@
             <artifactId>tally-proofs</artifactId>
         </dependency>
         <dependency>
+            <groupId>com.rechain.dao</groupId>
+            <artifactId>tally-chain</artifactId>
+        </dependency>
+        <dependency>
             <groupId>org.jspecify</groupId>
             <artifactId>jspecify</artifactId>
         </dependency>

@@ -112,6 +112,16 @@ public final class ObjectReader {
         return missingOr(field, value, "string", "A string is expected.");
     }
 
+    /** The texts in a required list. */
+    public List<String> texts(String field) {
+        JsonNode list = object.path(field);
+        if (list.isArray() && list.valueStream().allMatch(JsonNode::isTextual)) {
+            return list.valueStream().map(JsonNode::textValue).toList();
+        }
+        missingOr(field, list, "strings", "A list of strings is expected.");
+        return List.of();
+    }
+
     /** The constant whose code is in a required field. */
     public <E extends Enum<E> & Coded> Optional<E> coded(String field, Class<E> type) {
         Optional<String> text = text(field);

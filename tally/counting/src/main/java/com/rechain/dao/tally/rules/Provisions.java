@@ -26,6 +26,7 @@ import org.jspecify.annotations.Nullable;
  * @param paper whether tellers can enter ballots after the end
  * @param mostOwners how many members one delegate can represent, or 0 for any number; in JSON, it
  *     is a field of {@code delegation}
+ * @param token the token whose holders vote; null if the members of the space do
  */
 public record Provisions(
         @Nullable VetoRule veto,
@@ -42,11 +43,48 @@ public record Provisions(
         boolean secondRound,
         boolean chairEnds,
         boolean paper,
-        long mostOwners) {
+        long mostOwners,
+        @Nullable TokenRule token) {
 
     /** The default values. */
     public static final Provisions USUAL =
             new Provisions(null, null, null, 0, EndingRule.FIXED, DelegationRule.DIRECT, false);
+
+    /** Provisions of a vote without a token. */
+    public Provisions(
+            @Nullable VetoRule veto,
+            @Nullable DefaultOption defaultOption,
+            @Nullable String tieSeed,
+            long finalMinutes,
+            EndingRule ending,
+            DelegationRule delegation,
+            boolean survey,
+            boolean inviteesEligible,
+            @Nullable SecretProtocol secret,
+            boolean oneMemberOneVote,
+            long leastBallots,
+            boolean secondRound,
+            boolean chairEnds,
+            boolean paper,
+            long mostOwners) {
+        this(
+                veto,
+                defaultOption,
+                tieSeed,
+                finalMinutes,
+                ending,
+                delegation,
+                survey,
+                inviteesEligible,
+                secret,
+                oneMemberOneVote,
+                leastBallots,
+                secondRound,
+                chairEnds,
+                paper,
+                mostOwners,
+                null);
+    }
 
     /** Provisions with the weights of the space, under which a single ballot is decrypted. */
     public Provisions(
@@ -74,7 +112,8 @@ public record Provisions(
                 false,
                 false,
                 false,
-                0);
+                0,
+                null);
     }
 
     /** Provisions of a vote that is not secret. */
@@ -135,6 +174,9 @@ public record Provisions(
         }
         if (mostOwners > 0) {
             target.withObjectProperty("delegation").put("mostOwners", Long.toString(mostOwners));
+        }
+        if (token != null) {
+            target.set("token", token.toJson());
         }
         if (paper) {
             target.put("paper", true);

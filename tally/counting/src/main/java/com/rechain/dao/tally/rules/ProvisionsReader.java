@@ -40,7 +40,8 @@ final class ProvisionsReader {
                                 .flatMap(ending -> ending.flag("chair"))
                                 .orElse(false),
                 flag("paper"),
-                json.path("delegation").has("mostOwners") ? mostOwners() : 0);
+                json.path("delegation").has("mostOwners") ? mostOwners() : 0,
+                part("token", TokenReader::read));
     }
 
     private long mostOwners() {

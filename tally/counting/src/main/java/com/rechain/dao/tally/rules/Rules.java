@@ -184,6 +184,11 @@ public record Rules(
         if (given.has("secret") || given.path("paper").booleanValue()) {
             complete.put("visibility", Visibility.HIDDEN_UNTIL_CLOSE.code());
         }
+        if (given.has("token")
+                && TokenRule.parse(given.get("token"))
+                        instanceof Parsed.Accepted<TokenRule>(var token)) {
+            token.delegationRule().write(complete.putObject("delegation"));
+        }
         complete.setAll(given);
         complete.remove("preset");
         if (base.toJson().get("method") instanceof ObjectNode usual
@@ -231,6 +236,11 @@ public record Rules(
                 visibility,
                 ties,
                 provisions);
+    }
+
+    /** The token whose holders vote; null if the members of the space do. */
+    public @Nullable TokenRule token() {
+        return provisions.token();
     }
 
     /** How members can delegate their weight. */

@@ -38,6 +38,7 @@ final class RulesReader {
                 "oneMemberOneVote",
                 "leastBallots",
                 "paper",
+                "token",
                 "edition");
         Optional<SystemName> system = reader.coded("system", SystemName.class);
         Optional<Method> method = system.flatMap(this::method);
@@ -80,6 +81,7 @@ final class RulesReader {
                         provisions,
                         edition);
         MeetingConsistency.check(rules, reader);
+        TokenReader.checkFit(rules, reader);
         return reader.isFaultless()
                 ? new Parsed.Accepted<>(rules)
                 : new Parsed.Refused<>(reader.faults());

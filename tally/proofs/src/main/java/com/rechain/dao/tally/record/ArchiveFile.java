@@ -45,6 +45,9 @@ public enum ArchiveFile {
     /** The format of a meeting, of its votes, and of any vote that a chair can end. */
     public static final int MEETING_FORMAT = 4;
 
+    /** The format of a vote of token holders, whose signatures older verifiers would not check. */
+    public static final int TOKEN_FORMAT = 5;
+
     private final String path;
 
     ArchiveFile(String path) {

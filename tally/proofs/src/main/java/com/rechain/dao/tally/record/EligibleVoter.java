@@ -20,7 +20,13 @@ public record EligibleVoter(
 
     /** The RFC 8785 text: its fields in order, nothing to escape. */
     public String canonical() {
-        return "{\"ownWeight\":\""
+        return canonical(null);
+    }
+
+    /** The RFC 8785 text with the lower-case address of a holder; null for a member. */
+    public String canonical(@Nullable String address) {
+        return (address == null ? "{" : "{\"address\":\"" + address + "\",")
+                + "\"ownWeight\":\""
                 + ownWeight
                 + "\",\"receivedWeight\":\""
                 + receivedWeight
@@ -32,6 +38,10 @@ public record EligibleVoter(
 
     /** The entry's leaf in the electorate's Merkle tree. */
     public byte[] leafHash() {
-        return MerkleTree.leafHash(canonical().getBytes(StandardCharsets.US_ASCII));
+        return leafHash(null);
+    }
+
+    public byte[] leafHash(@Nullable String address) {
+        return MerkleTree.leafHash(canonical(address).getBytes(StandardCharsets.US_ASCII));
     }
 }

@@ -7,7 +7,8 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A ballot as it was recorded.
+ * A ballot as it was recorded. The texts of a holder's ballot also have its {@link
+ * BallotSignature}.
  *
  * @param choice the canonical text of the choice
  * @param nonce 32 random hexadecimal digits
@@ -25,24 +26,36 @@ public record RecordedBallot(
 
     /** The identifier of the ballot: the SHA-256 of its canonical text. */
     public String hash() {
-        return Sha256.hex(canonical());
+        return hash(null);
+    }
+
+    public String hash(@Nullable BallotSignature signature) {
+        return Sha256.hex(canonical(signature));
     }
 
     /** The canonical ballot (RFC 8785). */
     public String canonical() {
-        return "{" + fields();
+        return canonical(null);
+    }
+
+    public String canonical(@Nullable BallotSignature signature) {
+        return "{" + fields(signature);
     }
 
     /** The canonical receipt (RFC 8785): the ballot with its hash. */
     public String receipt(String hash) {
-        return "{\"ballotHash\":\"" + hash + "\"," + fields();
+        return receipt(hash, null);
+    }
+
+    public String receipt(String hash, @Nullable BallotSignature signature) {
+        return "{\"ballotHash\":\"" + hash + "\"," + fields(signature);
     }
 
     /**
      * Written by hand, because this runs for every ballot. The names are in order, and no value
      * needs an escape.
      */
-    private String fields() {
+    private String fields(@Nullable BallotSignature signature) {
         return "\"castAt\":\""
                 + castAt
                 + "\",\"choice\":"
@@ -57,7 +70,9 @@ public record RecordedBallot(
                 + revision
                 + ",\"rulesHash\":\""
                 + rulesHash
-                + "\",\"voterId\":\""
+                + "\","
+                + (signature == null ? "" : signature.fields())
+                + "\"voterId\":\""
                 + voterId
                 + "\",\"weight\":\""
                 + weight

@@ -1,0 +1,37 @@
+package com.rechain.dao.tally.chain.node;
+
+import com.rechain.dao.tally.chain.Hex;
+import java.util.List;
+import java.util.Optional;
+
+/** Checks that the nodes of a chain offer all that a vote needs. */
+public final class ChainProbe {
+
+    /** A full node keeps the states of 128 blocks, which is too few. */
+    private static final long OLD_STATE = 200;
+
+    private ChainProbe() {}
+
+    /** Says what the nodes lack; empty if they lack nothing. */
+    public static Optional<String> problem(Nodes nodes) {
+        String needed = "a node that answers";
+        try {
+            Block latest = Blocks.latest(nodes);
+            needed = "the block tag finalized";
+            long finalized = Blocks.finalized(nodes).number();
+            needed = "Multicall3";
+            Multicall.run(nodes, latest, List.of());
+            needed = "logs";
+            Logs.of(nodes, Multicall.ADDRESS, List.of(), finalized, finalized);
+            needed = "old state";
+            nodes.read(
+                    result -> Hex.bytes(result.asText()),
+                    "eth_getCode",
+                    Multicall.ADDRESS.hex(),
+                    Hex.quantity(Math.max(0, finalized - OLD_STATE)));
+            return Optional.empty();
+        } catch (NodeException e) {
+            return Optional.of("The chain needs %s. %s".formatted(needed, e.getMessage()));
+        }
+    }
+}

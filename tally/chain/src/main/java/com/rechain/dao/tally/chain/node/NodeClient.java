@@ -1,0 +1,133 @@
+package com.rechain.dao.tally.chain.node;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.rechain.dao.tally.chain.Hex;
+import com.rechain.dao.tally.chain.node.NodeException.Failure;
+import java.io.IOException;
+import java.net.ConnectException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpConnectTimeoutException;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.net.http.HttpResponse.BodyHandlers;
+import java.time.Duration;
+import java.util.Base64;
+import java.util.Map;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.function.Function;
+import java.util.regex.Pattern;
+import javax.net.ssl.SSLException;
+
+/** Calls one node, within a deadline for the whole answer and a limit on its size. */
+final class NodeClient {
+
+    /** Twice the size of 10,000 logs, which is the usual limit of providers. */
+    static final int MOST_BYTES = 16 << 20;
+
+    private static final ObjectMapper JSON = new ObjectMapper();
+    private static final Pattern PRUNED =
+            Pattern.compile("missing trie node|pruned|historical state|archive|BlockOutOfRange");
+
+    private final HttpClient http;
+    private final HttpRequest.Builder template;
+    private final long chainId;
+    private final Duration timeout;
+    private volatile boolean isOnChain;
+
+    NodeClient(HttpClient http, URI url, long chainId, Duration timeout) {
+        this.http = http;
+        this.chainId = chainId;
+        this.timeout = timeout;
+        template = HttpRequest.newBuilder(url).header("Content-Type", "application/json");
+        if (url.getUserInfo() != null) {
+            template.header(
+                    "Authorization",
+                    "Basic "
+                            + Base64.getEncoder()
+                                    .encodeToString(url.getUserInfo().getBytes(UTF_8)));
+        }
+    }
+
+    /** The message of a failure continues a sentence that begins with the node. */
+    <T> T read(Function<JsonNode, T> reader, String method, Object... params) {
+        try {
+            requireChain();
+            return reader.apply(result(method, params));
+        } catch (IllegalArgumentException | IOException _) {
+            throw new NodeException("gave an answer that cannot be read");
+        }
+    }
+
+    private void requireChain() throws IOException {
+        if (!isOnChain) {
+            long actual = Hex.number(result("eth_chainId").asText());
+            if (actual != chainId) {
+                throw new NodeException(Failure.UNREACHABLE, "is on chain " + actual);
+            }
+            isOnChain = true;
+        }
+    }
+
+    private JsonNode result(String method, Object... params) throws IOException {
+        HttpResponse<byte[]> response =
+                post(
+                        JSON.writeValueAsBytes(
+                                Map.of(
+                                        "jsonrpc", "2.0", "id", 1, "method", method, "params",
+                                        params)));
+        int status = response.statusCode();
+        if (status != 200) {
+            throw new NodeException(
+                    status == 429 ? Failure.BUSY : Failure.REFUSED,
+                    "answered with HTTP status " + status);
+        }
+        JsonNode answer = JSON.readTree(response.body());
+        if (answer.hasNonNull("error")) {
+            throw refusal(answer.get("error"));
+        }
+        return answer.required("result");
+    }
+
+    private static NodeException refusal(JsonNode error) {
+        int code = error.path("code").asInt();
+        return PRUNED.matcher(error.path("message").asText()).find()
+                ? new NodeException("lacks the state of that block, which an archive node keeps")
+                : new NodeException(
+                        code == 429 ? Failure.BUSY : Failure.REFUSED,
+                        "answered with error " + code);
+    }
+
+    private HttpResponse<byte[]> post(byte[] body) {
+        var pending =
+                http.sendAsync(
+                        template.copy().POST(HttpRequest.BodyPublishers.ofByteArray(body)).build(),
+                        BodyHandlers.limiting(BodyHandlers.ofByteArray(), MOST_BYTES));
+        try {
+            return pending.get(timeout.toMillis(), TimeUnit.MILLISECONDS);
+        } catch (TimeoutException _) {
+            throw new NodeException(Failure.BUSY, "did not answer in time");
+        } catch (ExecutionException e) {
+            // Another node may come up under the same URL.
+            isOnChain = false;
+            throw switch (e.getCause()) {
+                case ConnectException _, HttpConnectTimeoutException _ ->
+                        new NodeException(Failure.UNREACHABLE, "cannot be reached");
+                case SSLException _ ->
+                        new NodeException(Failure.UNREACHABLE, "has no valid TLS connection");
+                case null, default ->
+                        new NodeException("gave an answer that is cut off or too large");
+            };
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+            throw new NodeException(Failure.UNREACHABLE, "was not awaited after an interrupt");
+        } finally {
+            pending.cancel(true);
+        }
+    }
+}

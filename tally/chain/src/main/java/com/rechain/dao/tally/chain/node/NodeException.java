@@ -1,0 +1,46 @@
+package com.rechain.dao.tally.chain.node;
+
+import java.util.Objects;
+
+/**
+ * No node has given a usable answer. The message is safe to show: it has neither a node's URL nor a
+ * node's own words, which can repeat the key in that URL. For the same reason there is no cause.
+ */
+public class NodeException extends RuntimeException {
+
+    private static final long serialVersionUID = 1L;
+
+    /** The kinds of failure, from the least to the most promising for another attempt. */
+    public enum Failure {
+        /** There is no connection to a node of this chain. */
+        UNREACHABLE,
+        /** A rate limit or a timeout: a later request may succeed. */
+        BUSY,
+        /** An error or an unusable answer: a smaller request may succeed. */
+        REFUSED
+    }
+
+    private final Failure failure;
+
+    public NodeException(String message) {
+        this(Failure.REFUSED, message);
+    }
+
+    public NodeException(Failure failure, String message) {
+        super(message);
+        this.failure = failure;
+    }
+
+    public Failure failure() {
+        return failure;
+    }
+
+    public boolean isRefusal() {
+        return failure == Failure.REFUSED;
+    }
+
+    @Override
+    public String getMessage() {
+        return Objects.requireNonNull(super.getMessage());
+    }
+}

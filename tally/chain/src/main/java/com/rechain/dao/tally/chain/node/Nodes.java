@@ -1,0 +1,115 @@
+package com.rechain.dao.tally.chain.node;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.function.Function;
+
+/**
+ * The nodes of one chain. A call tries each once, beginning with the last that has answered. A node
+ * is used only after it has named the right chain. Calls block, and can come from many threads.
+ */
+public final class Nodes implements AutoCloseable {
+
+    private static final Duration TIMEOUT = Duration.ofSeconds(30);
+    private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(5);
+
+    /** Hears of each call of a node, which is counted from 0. */
+    @FunctionalInterface
+    public interface Observer {
+        void called(String method, int node, boolean succeeded, Duration took);
+    }
+
+    private final long chainId;
+    private final HttpClient http;
+    private final List<NodeClient> clients;
+    private final Observer observer;
+    private volatile int preferred;
+
+    public Nodes(long chainId, List<URI> urls) {
+        this(chainId, urls, TIMEOUT);
+    }
+
+    public Nodes(long chainId, List<URI> urls, Duration timeout) {
+        this(chainId, urls, timeout, (_, _, _, _) -> {});
+    }
+
+    public Nodes(long chainId, List<URI> urls, Duration timeout, Observer observer) {
+        if (urls.isEmpty() || !urls.stream().allMatch(Nodes::isUsable)) {
+            throw new IllegalArgumentException(
+                    "Chain %d needs the URLs of its nodes, each with http:// or https:// and a host."
+                            .formatted(chainId));
+        }
+        this.chainId = chainId;
+        this.observer = observer;
+        HttpClient client =
+                HttpClient.newBuilder()
+                        .version(HttpClient.Version.HTTP_1_1)
+                        .followRedirects(HttpClient.Redirect.NEVER)
+                        .connectTimeout(CONNECT_TIMEOUT)
+                        .build();
+        http = client;
+        clients = urls.stream().map(url -> new NodeClient(client, url, chainId, timeout)).toList();
+    }
+
+    public static boolean isUsable(URI url) {
+        return url.getHost() != null
+                && ("http".equals(url.getScheme()) || "https".equals(url.getScheme()));
+    }
+
+    public long chainId() {
+        return chainId;
+    }
+
+    /** The result of a method, which can be JSON's null. */
+    public JsonNode call(String method, Object... params) {
+        return read(result -> result, method, params);
+    }
+
+    /**
+     * Calls a method and reads its result.
+     *
+     * @param reader throws {@link IllegalArgumentException} for a malformed result, so that the
+     *     next node is tried
+     * @throws NodeException if all nodes fail
+     */
+    public <T> T read(Function<JsonNode, T> reader, String method, Object... params) {
+        List<String> reasons = new ArrayList<>();
+        List<NodeException.Failure> failures = new ArrayList<>();
+        int first = preferred;
+        for (int tried = 0; tried < clients.size(); tried++) {
+            int node = (first + tried) % clients.size();
+            long start = System.nanoTime();
+            try {
+                T value = clients.get(node).read(reader, method, params);
+                observer.called(method, node, true, Duration.ofNanos(System.nanoTime() - start));
+                if (node != first) {
+                    preferred = node;
+                }
+                return value;
+            } catch (NodeException e) {
+                observer.called(method, node, false, Duration.ofNanos(System.nanoTime() - start));
+                reasons.add("node " + (node + 1) + " " + e.getMessage());
+                failures.add(e.failure());
+            }
+        }
+        throw new NodeException(
+                Collections.max(failures),
+                "Failed to call %s on chain %d: %s."
+                        .formatted(method, chainId, String.join("; ", reasons)));
+    }
+
+    /** Begins later calls with the next node, because the answers of this one did not add up. */
+    public synchronized void preferNext() {
+        preferred = (preferred + 1) % clients.size();
+    }
+
+    @Override
+    public void close() {
+        http.shutdownNow();
+    }
+}

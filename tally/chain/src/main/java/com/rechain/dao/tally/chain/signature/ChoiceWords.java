@@ -1,0 +1,63 @@
+package com.rechain.dao.tally.chain.signature;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.fasterxml.jackson.databind.node.TextNode;
+import com.rechain.dao.tally.ballot.EncryptedChoice;
+import com.rechain.dao.tally.json.CanonicalJson;
+import java.util.HashSet;
+import java.util.List;
+import java.util.stream.IntStream;
+
+/** Writes a choice with the words of its options, for the voter to read in the wallet. */
+public final class ChoiceWords {
+
+    private ChoiceWords() {}
+
+    /**
+     * The words of one option, the hash of a secret ballot, or else the choice's canonical JSON
+     * with words for the options' numbers.
+     *
+     * @param choice a valid choice, as a receipt has it
+     */
+    public static String of(JsonNode choice, List<String> options) {
+        if (choice.has(EncryptedChoice.FIELD)) {
+            return choice.get(EncryptedChoice.FIELD).asText();
+        }
+        JsonNode words = inWords(choice, distinct(options));
+        return words.isTextual() ? words.textValue() : CanonicalJson.text(words);
+    }
+
+    /** Numbers all options if two are alike, since one signature would fit both. */
+    private static List<String> distinct(List<String> options) {
+        return new HashSet<>(options).size() == options.size()
+                ? options
+                : IntStream.range(0, options.size())
+                        .mapToObj(i -> (i + 1) + ". " + options.get(i))
+                        .toList();
+    }
+
+    private static JsonNode inWords(JsonNode choice, List<String> options) {
+        if (choice.isArray()) {
+            ArrayNode list = JsonNodeFactory.instance.arrayNode();
+            choice.forEach(part -> list.add(inWords(part, options)));
+            return list;
+        }
+        if (choice.isObject()) {
+            ObjectNode points = JsonNodeFactory.instance.objectNode();
+            choice.forEachEntry((number, amount) ->
+                    points.set(option(Integer.parseInt(number), options), amount));
+            return points;
+        }
+        return TextNode.valueOf(option(choice.intValue(), options));
+    }
+
+    private static String option(int number, List<String> options) {
+        if (number < 1 || number > options.size()) {
+            throw new IllegalArgumentException("there is no option " + number);
+        }
+        return options.get(number - 1);
+    }
+}

@@ -1,0 +1,235 @@
+package com.rechain.dao.tally.chain.token;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.rechain.dao.tally.ballot.Weights;
+import com.rechain.dao.tally.chain.Abi;
+import com.rechain.dao.tally.chain.Address;
+import com.rechain.dao.tally.chain.Hex;
+import com.rechain.dao.tally.chain.node.Block;
+import com.rechain.dao.tally.chain.node.Multicall;
+import com.rechain.dao.tally.chain.node.Multicall.Answer;
+import com.rechain.dao.tally.chain.node.Multicall.Call;
+import com.rechain.dao.tally.chain.node.NodeException;
+import com.rechain.dao.tally.chain.node.Nodes;
+import com.rechain.dao.tally.json.Parsed;
+import com.rechain.dao.tally.rules.TokenRule;
+import java.math.BigInteger;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Reads the state of an ERC-20 token. A failure is a {@link NodeException}, and never a balance of
+ * 0.
+ */
+public final class Erc20 {
+
+    /** With delegates, such a call takes about 7 million gas. */
+    public static final int HOLDERS_PER_CALL = 500;
+
+    private static final byte[] BALANCE_OF = Abi.selector("balanceOf(address)");
+    private static final byte[] DELEGATES = Abi.selector("delegates(address)");
+
+    /** Stands for any holder. Some tokens refuse questions about the zero address. */
+    private static final Address SOME_HOLDER = Multicall.ADDRESS;
+
+    private final Nodes nodes;
+    private final Address contract;
+
+    public Erc20(Nodes nodes, Address contract) {
+        this.nodes = nodes;
+        this.contract = contract;
+    }
+
+    /** Describes the token, or says why the address is none. */
+    public Parsed<TokenFacts> facts(Block block) {
+        List<Answer> answers =
+                Multicall.run(
+                        nodes,
+                        block,
+                        List.of(
+                                call("totalSupply()"),
+                                call("decimals()"),
+                                call(BALANCE_OF, SOME_HOLDER),
+                                call("name()"),
+                                call("symbol()"),
+                                call(DELEGATES, SOME_HOLDER)));
+        if (!hasCode(block.number())) {
+            return Parsed.refused(
+                    "contract",
+                    "not-a-contract",
+                    "Chain %d has no contract at this address in block %d. Check the address and the chain."
+                            .formatted(nodes.chainId(), block.number()));
+        }
+        Optional<BigInteger> supply = answers.get(0).number();
+        Optional<Integer> decimals =
+                answers.get(1)
+                        .number()
+                        .filter(number ->
+                                number.compareTo(BigInteger.valueOf(TokenRule.MOST_DECIMALS)) <= 0)
+                        .map(BigInteger::intValue);
+        if (supply.isEmpty() || decimals.isEmpty() || answers.get(2).number().isEmpty()) {
+            String lacking =
+                    supply.isEmpty()
+                            ? "totalSupply"
+                            : decimals.isEmpty() ? "decimals" : "balanceOf";
+            return notAToken(
+                    "This contract is no ERC-20 token: it has no valid answer to %s."
+                            .formatted(lacking));
+        }
+        if (supply.get().divide(BigInteger.TEN.pow(decimals.get())).compareTo(Weights.MAX) > 0) {
+            return notAToken("The supply of this token has more than the 38 digits of a weight.");
+        }
+        return new Parsed.Accepted<>(
+                new TokenFacts(
+                        text(answers.get(3)),
+                        text(answers.get(4)),
+                        decimals.get(),
+                        supply.get(),
+                        address(answers.get(5)).isPresent()));
+    }
+
+    /** The supply, which is 0 before the token is deployed. */
+    public BigInteger totalSupply(Block block) {
+        Answer answer = Multicall.run(nodes, block, List.of(call("totalSupply()"))).getFirst();
+        return isUndeployed(answer, block)
+                ? BigInteger.ZERO
+                : answer.number().orElseThrow(() -> failed("totalSupply()", block));
+    }
+
+    /**
+     * The first block with the contract's code, or an earlier one if the nodes lack such old state.
+     */
+    public long deploymentBlock(Block deployed) {
+        long earliest = 0;
+        long latest = deployed.number();
+        try {
+            while (earliest < latest) {
+                long middle = (earliest + latest) / 2;
+                if (hasCode(middle)) {
+                    latest = middle;
+                } else {
+                    earliest = middle + 1;
+                }
+            }
+        } catch (NodeException e) {
+            if (!e.isRefusal()) {
+                throw e;
+            }
+        }
+        return earliest;
+    }
+
+    /**
+     * One holding for each address, in their order. Calls are halved if the nodes refuse their size
+     * or gas.
+     */
+    public List<Holding> holdings(Block block, List<Address> holders, boolean withDelegates) {
+        List<Holding> holdings = new ArrayList<>(holders.size());
+        int perCall = HOLDERS_PER_CALL;
+        while (holdings.size() < holders.size()) {
+            List<Address> batch =
+                    holders.subList(
+                            holdings.size(), Math.min(holders.size(), holdings.size() + perCall));
+            try {
+                holdings.addAll(inOneCall(block, batch, withDelegates));
+            } catch (NodeException e) {
+                if (!e.isRefusal() || batch.size() == 1) {
+                    throw e;
+                }
+                perCall = batch.size() / 2;
+            }
+        }
+        return holdings;
+    }
+
+    private List<Holding> inOneCall(Block block, List<Address> holders, boolean withDelegates) {
+        List<Call> calls = new ArrayList<>();
+        holders.forEach(holder -> calls.add(call(BALANCE_OF, holder)));
+        if (withDelegates) {
+            holders.forEach(holder -> calls.add(call(DELEGATES, holder)));
+        }
+        List<Answer> answers = Multicall.run(nodes, block, calls);
+        if (isUndeployed(answers.getFirst(), block)) {
+            return holders.stream()
+                    .map(holder -> new Holding(holder, BigInteger.ZERO, null))
+                    .toList();
+        }
+        return IntStream.range(0, holders.size())
+                .mapToObj(i ->
+                        holding(
+                                block,
+                                holders.get(i),
+                                answers.get(i),
+                                withDelegates ? answers.get(holders.size() + i) : null))
+                .toList();
+    }
+
+    private Holding holding(
+            Block block, Address holder, Answer balance, @Nullable Answer delegates) {
+        if (holder.equals(Address.ZERO)) {
+            // This balance only completes the sum, which shows if a refusal has hidden one.
+            return new Holding(holder, balance.number().orElse(BigInteger.ZERO), null);
+        }
+        BigInteger amount =
+                balance.number().orElseThrow(() -> failed("balanceOf(" + holder + ")", block));
+        Address delegate =
+                delegates == null
+                        ? Address.ZERO
+                        : address(delegates)
+                                .orElseThrow(() -> failed("delegates(" + holder + ")", block));
+        return new Holding(holder, amount, delegate.equals(Address.ZERO) ? null : delegate);
+    }
+
+    /** Multicall3 has answered, so the missing code is no sign of a node without that state. */
+    private boolean isUndeployed(Answer answer, Block block) {
+        return answer.success() && answer.data().length == 0 && !hasCode(block.number());
+    }
+
+    private boolean hasCode(long block) {
+        return nodes.read(
+                code -> Hex.bytes(code.asText()).length > 0,
+                "eth_getCode",
+                contract.hex(),
+                Hex.quantity(block));
+    }
+
+    private Call call(String function) {
+        return new Call(contract, Abi.call(function));
+    }
+
+    private Call call(byte[] selector, Address holder) {
+        return new Call(contract, Abi.call(selector, holder));
+    }
+
+    private TokenException failed(String call, Block block) {
+        return new TokenException(
+                "The token %s has no valid answer to %s at block %d."
+                        .formatted(contract, call, block.number()));
+    }
+
+    private static Parsed<TokenFacts> notAToken(String message) {
+        return Parsed.refused("contract", "not-a-token", message);
+    }
+
+    private static Optional<Address> address(Answer answer) {
+        return answer.number()
+                .filter(word -> word.bitLength() <= Address.BYTES * Byte.SIZE)
+                .map(_ -> Abi.address(answer.data(), 0));
+    }
+
+    /** Name and symbol are optional, and early tokens return them as {@code bytes32}. */
+    private static String text(Answer answer) {
+        byte[] data = answer.data();
+        try {
+            return answer.success()
+                    ? new String(data.length == Abi.WORD ? data : Abi.bytes(data, 0, 0), UTF_8)
+                    : "";
+        } catch (IllegalArgumentException _) {
+            return "";
+        }
+    }
+}

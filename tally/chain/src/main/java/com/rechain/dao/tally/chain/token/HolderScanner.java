@@ -1,0 +1,149 @@
+package com.rechain.dao.tally.chain.token;
+
+import com.rechain.dao.tally.chain.Address;
+import com.rechain.dao.tally.chain.Hex;
+import com.rechain.dao.tally.chain.Keccak;
+import com.rechain.dao.tally.chain.node.Logs;
+import com.rechain.dao.tally.chain.node.Logs.Log;
+import com.rechain.dao.tally.chain.node.NodeException;
+import com.rechain.dao.tally.chain.node.Nodes;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * Learns the addresses in a token's transfers, one range of blocks at a time. Providers limit
+ * ranges and answers, and their errors differ. So the range is halved on any error, and grows again
+ * after an answer. An instance serves one thread at a time.
+ */
+public final class HolderScanner {
+
+    private static final String TRANSFER = Hex.of(Keccak.of("Transfer(address,address,uint256)"));
+    private static final long FIRST_RANGE = 2_000;
+    private static final long WIDEST_RANGE = 1_000_000;
+
+    /** The range stops growing at half the usual limit of providers. */
+    private static final int ENOUGH_LOGS = 5_000;
+
+    /**
+     * The progress of one call.
+     *
+     * @param lastBlock the scan goes on after this block
+     * @param addresses senders and recipients, without the zero address
+     */
+    public record Step(long lastBlock, Set<Address> addresses) {}
+
+    private final Nodes nodes;
+    private final Address contract;
+    private final long mostBlocks;
+    private final boolean expectsCuts;
+    private long range;
+    private boolean hasMetLimit;
+    private int longestAnswer = 1;
+
+    public HolderScanner(Nodes nodes, Address contract) {
+        this(nodes, contract, WIDEST_RANGE);
+    }
+
+    public HolderScanner(Nodes nodes, Address contract, long mostBlocks) {
+        this(nodes, contract, mostBlocks, false);
+    }
+
+    private HolderScanner(Nodes nodes, Address contract, long mostBlocks, boolean expectsCuts) {
+        this.nodes = nodes;
+        this.contract = contract;
+        this.mostBlocks = mostBlocks;
+        this.expectsCuts = expectsCuts;
+        range = Math.min(FIRST_RANGE, mostBlocks);
+    }
+
+    /**
+     * A slower scanner, for a token whose balances did not add up. A node that cuts answers
+     * silently does so at one length, so this scanner splits each answer that is as long as the
+     * longest so far.
+     *
+     * @param attempt from 1 to 3; each has a tenth of the range before it
+     */
+    public static HolderScanner again(Nodes nodes, Address contract, int attempt) {
+        return new HolderScanner(
+                nodes, contract, WIDEST_RANGE / Math.powExact(10, Math.clamp(attempt, 1, 3)), true);
+    }
+
+    /** Scans at least the block {@code from}, and at most up to the block {@code to}. */
+    public Step next(long from, long to) {
+        if (from > to) {
+            throw new IllegalArgumentException("no blocks from %d to %d".formatted(from, to));
+        }
+        while (true) {
+            long last = Math.min(to, from + range - 1);
+            List<Log> logs;
+            try {
+                logs = Logs.of(nodes, contract, List.of(TRANSFER), from, last);
+            } catch (NodeException e) {
+                halve(from, last);
+                if (!e.isRefusal()) {
+                    throw e;
+                }
+                if (from == last) {
+                    return step(from, wholeBlock(from).orElseThrow(() -> e));
+                }
+                continue;
+            }
+            if (!expectsCuts || logs.size() < longestAnswer) {
+                grow(logs.size());
+                return step(completeUntil(logs, from, last), logs);
+            }
+            longestAnswer = logs.size();
+            if (from == last) {
+                return step(from, wholeBlock(from).orElse(logs));
+            }
+            halve(from, last);
+        }
+    }
+
+    /**
+     * An answer may be cut after any log, so the next step begins with the block of its last one.
+     */
+    private static long completeUntil(List<Log> logs, long from, long last) {
+        return Math.max(from, logs.stream().mapToLong(log -> log.block() - 1).max().orElse(last));
+    }
+
+    private Optional<List<Log>> wholeBlock(long block) {
+        try {
+            return Optional.of(Logs.fromReceipts(nodes, contract, block));
+        } catch (NodeException e) {
+            if (!e.isRefusal()) {
+                throw e;
+            }
+            return Optional.empty();
+        }
+    }
+
+    private void halve(long from, long last) {
+        range = Math.max(1, (last - from + 1) / 2);
+        hasMetLimit = true;
+    }
+
+    /** Grows slowly once a limit is known, so that few calls fail. */
+    private void grow(int logs) {
+        if (logs < ENOUGH_LOGS) {
+            range = Math.min(mostBlocks, range + (hasMetLimit ? range / 8 + 1 : range));
+        }
+    }
+
+    private static Step step(long lastBlock, List<Log> logs) {
+        Set<Address> addresses = new HashSet<>();
+        for (Log log : logs) {
+            if (log.topics().size() >= 3 && log.topics().getFirst().equals(TRANSFER)) {
+                log.topics().subList(1, 3).forEach(topic -> addresses.add(address(topic)));
+            }
+        }
+        addresses.remove(Address.ZERO);
+        return new Step(lastBlock, addresses);
+    }
+
+    private static Address address(String topic) {
+        return new Address("0x" + topic.substring(topic.length() - 2 * Address.BYTES));
+    }
+}

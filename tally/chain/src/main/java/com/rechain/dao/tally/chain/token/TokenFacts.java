@@ -1,0 +1,35 @@
+package com.rechain.dao.tally.chain.token;
+
+import java.math.BigInteger;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+
+/**
+ * A token's description of itself. Name and symbol are a stranger's text, and can be empty.
+ *
+ * @param delegates whether the token has the function {@code delegates(address)}
+ */
+public record TokenFacts(
+        String name, String symbol, int decimals, BigInteger totalSupply, boolean delegates) {
+
+    public static final int LONGEST_NAME = 64;
+    public static final int LONGEST_SYMBOL = 16;
+
+    private static final Pattern INVISIBLE = Pattern.compile("[\\p{C}\\p{Zl}\\p{Zp}]");
+
+    public TokenFacts {
+        name = printable(name, LONGEST_NAME);
+        symbol = printable(symbol, LONGEST_SYMBOL);
+    }
+
+    private static String printable(String text, int longest) {
+        return INVISIBLE
+                .matcher(text)
+                .replaceAll("")
+                .strip()
+                .codePoints()
+                .limit(longest)
+                .mapToObj(Character::toString)
+                .collect(Collectors.joining());
+    }
+}

@@ -1,0 +1,26 @@
+package com.rechain.dao.tally.record;
+
+import com.rechain.dao.tally.json.Sha256;
+import java.util.HexFormat;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Stands for a wallet's signature in a receipt.
+ *
+ * @param hash the SHA-256 of the signature's bytes, in hexadecimal
+ * @param block the block at which a contract accepted the signature; null if a key has signed
+ */
+public record BallotSignature(String hash, @Nullable Long block) {
+
+    public static BallotSignature of(byte[] signature, @Nullable Long block) {
+        return new BallotSignature(HexFormat.of().formatHex(Sha256.of(signature)), block);
+    }
+
+    /** The fields in a canonical ballot, each with a comma after it. */
+    String fields() {
+        return (block == null ? "" : "\"signatureBlock\":\"" + block + "\",")
+                + "\"signatureHash\":\""
+                + hash
+                + "\",";
+    }
+}
