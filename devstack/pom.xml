@@ -56,6 +56,11 @@
             <groupId>com.fasterxml.jackson.core</groupId>
             <artifactId>jackson-databind</artifactId>
         </dependency>
+        <dependency>
+            <!-- Signs for the wallets of the demo and of tests. -->
+            <groupId>org.bouncycastle</groupId>
+            <artifactId>bcprov-jdk18on</artifactId>
+        </dependency>
         <!-- Of the mail catcher, which runs in a JVM of its own. Optional, so that they do not reach other modules. -->
         <dependency>
             <groupId>com.github.davidmoten</groupId>

@@ -1,5 +1,6 @@
 package com.rechain.dao.devstack.binaries;
 
+import com.rechain.dao.devstack.launch.Folders;
 import com.rechain.dao.devstack.launch.LaunchException;
 import java.io.IOException;
 import java.io.InputStream;
@@ -91,7 +92,7 @@ public final class Binaries {
                 .resolve("redis-server");
     }
 
-    private Path unpacked(String name, Unpacking unpacking) {
+    Path unpacked(String name, Unpacking unpacking) {
         Path target = folder.resolve(name);
         if (Files.isDirectory(target)) {
             return target;
@@ -106,8 +107,12 @@ public final class Binaries {
                     FileLock _ = channel.lock()) {
                 if (!Files.isDirectory(target)) {
                     Path unfinished = Files.createTempDirectory(folder, name);
-                    unpacking.into(unfinished);
-                    Files.move(unfinished, target, StandardCopyOption.ATOMIC_MOVE);
+                    try {
+                        unpacking.into(unfinished);
+                        Files.move(unfinished, target, StandardCopyOption.ATOMIC_MOVE);
+                    } finally {
+                        Folders.delete(unfinished);
+                    }
                 }
             }
             return target;
@@ -140,7 +145,7 @@ public final class Binaries {
         return url;
     }
 
-    private static void executable(Path program) {
+    static void executable(Path program) {
         if (!program.toFile().setExecutable(true)) {
             throw new UncheckedIOException(
                     new IOException(program + " could not be made executable"));
@@ -164,7 +169,7 @@ public final class Binaries {
         }
     }
 
-    private interface Unpacking {
+    interface Unpacking {
         void into(Path folder) throws IOException;
     }
 }

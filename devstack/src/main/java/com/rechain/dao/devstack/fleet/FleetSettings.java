@@ -1,5 +1,7 @@
 package com.rechain.dao.devstack.fleet;
 
+import com.rechain.dao.devstack.chain.Anvil;
+import com.rechain.dao.devstack.chain.LocalChain;
 import com.rechain.dao.devstack.process.QuickJvm;
 import com.rechain.dao.services.ServiceName;
 import java.nio.file.Path;
@@ -94,6 +96,16 @@ public record FleetSettings(
                 .withVariable(sender, "DAO_SMTP_TLS", "DISABLED")
                 .withVariable(sender, "DAO_MAIL_CONNECTIONS", "20")
                 .withVariable(sender, "DAO_MAIL_PER_MINUTE", "0");
+    }
+
+    /**
+     * Lets the platform read a local chain, with so short a lead that a transfer counts at once.
+     */
+    public FleetSettings withChain(Anvil anvil) {
+        String prefix = "DAO_CHAINS_" + LocalChain.ID;
+        return withVariable(ServiceName.USER_SERVICE, prefix + "_NAME", "Local chain")
+                .withVariable(ServiceName.USER_SERVICE, prefix + "_RPC_URLS", anvil.advancingUrl())
+                .withVariable(ServiceName.USER_SERVICE, prefix + "_LEAD_SECONDS", "1");
     }
 
     /**

@@ -1,6 +1,8 @@
 package com.rechain.dao.e2e.support;
 
 import com.rechain.dao.devstack.backing.BackingServices;
+import com.rechain.dao.devstack.chain.Anvil;
+import com.rechain.dao.devstack.chain.LocalChain;
 import com.rechain.dao.devstack.fleet.Fleet;
 import com.rechain.dao.devstack.fleet.FleetSettings;
 import com.rechain.dao.devstack.fleet.ServiceInstance;
@@ -10,6 +12,7 @@ import com.rechain.dao.test.backing.SharedBacking;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 
 /**
  * The platform of this test run: a process for every service, and two for voting-service. Starts at
@@ -38,11 +41,17 @@ public final class Suite {
     private final BackingServices backing;
     private final ShippedPlatform platform;
     private final Collector collector;
+    private final Optional<Anvil> anvil;
 
-    private Suite(BackingServices backing, ShippedPlatform platform, Collector collector) {
+    private Suite(
+            BackingServices backing,
+            ShippedPlatform platform,
+            Collector collector,
+            Optional<Anvil> anvil) {
         this.backing = backing;
         this.platform = platform;
         this.collector = collector;
+        this.anvil = anvil;
     }
 
     public static Suite get() {
@@ -82,21 +91,30 @@ public final class Suite {
         return collector;
     }
 
+    /** The chain that the platform reads. The main journeys run without one. */
+    public LocalChain chain() {
+        return anvil.orElseThrow(() -> new IllegalStateException("This platform has no chain"))
+                .chain();
+    }
+
     private static Suite start() {
         BackingServices backing = SharedBacking.get();
         Path state = Path.of("target", "fleet-" + ProcessHandle.current().pid()).toAbsolutePath();
         Collector collector = new Collector();
+        boolean plain = Boolean.getBoolean(PLAIN);
+        Optional<Anvil> anvil = plain ? Optional.empty() : Optional.of(Anvil.start(state));
         ShippedPlatform platform =
                 new ShippedPlatform(
                         backing,
                         state,
                         shipped ->
-                                Boolean.getBoolean(PLAIN)
+                                plain
                                         ? forManyPeople(shipped)
-                                        : withDoubles(forManyPeople(shipped), collector));
+                                        : withDoubles(forManyPeople(shipped), collector)
+                                                .withChain(anvil.orElseThrow()));
         Runtime.getRuntime().addShutdownHook(new Thread(platform::close));
         platform.start();
-        return new Suite(backing, platform, collector);
+        return new Suite(backing, platform, collector, anvil);
     }
 
     private static FleetSettings forManyPeople(FleetSettings shipped) {

@@ -1,0 +1,69 @@
+package com.rechain.dao.devstack.chain;
+
+import com.sun.net.httpserver.HttpExchange;
+import com.sun.net.httpserver.HttpServer;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.nio.charset.StandardCharsets;
+import java.time.Instant;
+import java.util.concurrent.Executors;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Lets the chain advance when the platform asks for its final block. Anvil keeps a copy of the
+ * whole state for each block, so mining by a timer would soon fill the memory or push out the
+ * states that earlier votes are checked against.
+ */
+final class MiningProxy implements AutoCloseable {
+
+    private final LocalChain chain;
+    private final HttpServer server;
+    private LocalChain.@Nullable Block lastMined;
+
+    MiningProxy(LocalChain chain, int port) {
+        this.chain = chain;
+        try {
+            server =
+                    HttpServer.create(
+                            new InetSocketAddress(InetAddress.ofLiteral("127.0.0.1"), port), 0);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        server.setExecutor(Executors.newVirtualThreadPerTaskExecutor());
+        server.createContext("/", this::forward);
+        // The server's thread inherits being a daemon, so it keeps no JVM alive.
+        Thread.ofVirtual().start(server::start);
+    }
+
+    @Override
+    public void close() {
+        server.stop(0);
+    }
+
+    private void forward(HttpExchange exchange) throws IOException {
+        try (exchange) {
+            byte[] request = exchange.getRequestBody().readAllBytes();
+            if (new String(request, StandardCharsets.UTF_8).contains("\"finalized\"")) {
+                advance();
+            }
+            byte[] answer = chain.exchange(request);
+            exchange.getResponseHeaders().set("Content-Type", "application/json");
+            exchange.sendResponseHeaders(200, answer.length);
+            exchange.getResponseBody().write(answer);
+        }
+    }
+
+    private synchronized void advance() {
+        long now = Instant.now().getEpochSecond();
+        if (chain.latest().time().getEpochSecond() < now) {
+            // Also sets anvil's clock, which goes on from its last block after a restart.
+            chain.rpc("evm_mine", now);
+        }
+        if (!chain.latest().equals(lastMined)) {
+            chain.finalizeAll();
+            lastMined = chain.latest();
+        }
+    }
+}
