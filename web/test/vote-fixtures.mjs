@@ -21,3 +21,15 @@ export function casesOf(file, list = "cases") {
   }
   return cases;
 }
+
+/** The rule of a vote by the holders of a token. */
+export const TOKEN_RULE = {
+  chainId: "31337",
+  contract: "0x5fbdb2315678afecb367f032d93f642f64180aa3",
+  decimals: "18",
+  weightDecimals: "0",
+  minimum: "10",
+  excluded: [`0x${"e".repeat(40)}`],
+  delegation: "TOKEN",
+  leadSeconds: "1800",
+};

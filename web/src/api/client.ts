@@ -175,7 +175,12 @@ function encode(body: unknown, headers: Headers): string | Blob {
   return isFile ? body : JSON.stringify(body);
 }
 
-async function readResponse(method: Method, response: Response, { isFile }: Request): Promise<ApiResponse<unknown>> {
+async function readResponse(
+  method: Method,
+  response: Response,
+  { isFile, onHeaders }: Request,
+): Promise<ApiResponse<unknown>> {
+  onHeaders?.(response.headers);
   return isFile ? { data: await readFile(response), etag: null } : readJson(method, response);
 }
 

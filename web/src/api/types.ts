@@ -76,6 +76,8 @@ export interface RequestOptions {
   key?: string;
   /** The secret of an auditor's link, in place of a sign-in. */
   auditorLink?: string;
+  /** Gets the headers of a successful response. */
+  onHeaders?(headers: Headers): void;
   signal?: AbortSignal;
 }
 

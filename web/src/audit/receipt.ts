@@ -24,11 +24,12 @@ export async function readReceipt(saved: Blob): Promise<KeptReceipt | null> {
   }
 }
 
-const HASHED = "castAt,choice,nonce,proposalId,reasonHash,revision,rulesHash,voterId,weight";
+const HASHED =
+  /^castAt,choice,nonce,proposalId,reasonHash,revision,rulesHash,((signatureBlock,)?signatureHash,)?voterId,weight$/;
 
 /** Whether the receipt's hash matches its content. With a further field, it could also pass for a record. */
 export async function hasValidHash({ ballotHash, ...ballot }: Schemas["Receipt"]): Promise<boolean> {
-  return Object.keys(ballot).sort().join() === HASHED && (await sha256Hex(canonicalJson(ballot))) === ballotHash;
+  return HASHED.test(Object.keys(ballot).sort().join()) && (await sha256Hex(canonicalJson(ballot))) === ballotHash;
 }
 
 /** The hash of the record that stands before the ballot in the log. */

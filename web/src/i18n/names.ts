@@ -1,4 +1,4 @@
-// Normalizes names for searching, and for slugs and handles.
+// Normalizes names for searching, and for slugs and handles. Shortens the addresses that name wallets.
 
 /** A name without case and accents, to compare it as the platform does. */
 export function foldName(name: string): string {
@@ -14,4 +14,11 @@ export function slugify(name: string): string {
     /[^a-z0-9]+/g,
     "-",
   );
+}
+
+export const isAddress = (text: unknown): text is string => typeof text === "string" && /^0x[\da-fA-F]{40}$/.test(text);
+
+/** "0xf39f…2266", as wallets show it. Any other name stays as it is. */
+export function shortAddress(name: string): string {
+  return isAddress(name) ? `${name.slice(0, 6)}…${name.slice(-4)}` : name;
 }

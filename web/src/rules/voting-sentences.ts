@@ -33,18 +33,33 @@ export function votingSentences(
   const others = delegationSentences(rules.delegation, scale);
   return [
     system && howToVote(system, rules),
+    ...(rules.token ? tokenSentences(rules.token, scale) : []),
     ...(rules.survey ? [text("survey")] : needed(rules, system, scale)),
     rules.oneMemberOneVote ? text("one-vote") : forMinutes && text("by-weight"),
     rules.inviteesEligible && text("invitees"),
     !forMinutes && changes(rules),
     rules.secret ? text("secret") : text(`count.${rules.visibility ?? "PUBLIC_LIVE"}`),
+    rules.secret && rules.token && text("token.secret"),
     Number(rules.leastBallots) > 1 && text("least-ballots", { least: Number(rules.leastBallots) }),
     ...ending(rules.ending, scale),
     rules.paper && text("paper"),
     rules.delegation?.mostOwners && text("most-proxies", { count: Number(rules.delegation.mostOwners) }),
     // A proposal only mentions delegation if it is forbidden: once its vote is open, it is too late to delegate.
-    ...(system === undefined || rules.delegation?.depth === "0" ? others : []),
+    ...(!rules.token && (system === undefined || rules.delegation?.depth === "0") ? others : []),
   ].filter((sentence) => typeof sentence === "string" && sentence !== "") as string[];
+}
+
+/** Says whose balances count, and at which time. */
+function tokenSentences(
+  { chainId, contract, leadSeconds, minimum, excluded, delegation }: NonNullable<Rules["token"]>,
+  scale: WeightScale,
+) {
+  return [
+    text("token", { contract, chain: `${chainId}`, time: formatDuration(Number(leadSeconds)) }),
+    BigInt(minimum) > 1n && text("token.minimum", { weight: formatWeight(minimum, scale) }),
+    excluded.length > 0 && text("token.excluded", { addresses: excluded.join(", ") }),
+    text(delegation === "TOKEN" ? "token.delegation" : "delegation.never"),
+  ];
 }
 
 /** The amount of a preset means whole units. */

@@ -1,10 +1,12 @@
 // Browser tests of casting ballots, including lost responses, and of tallies and results.
+
 import { readFile } from "node:fs/promises";
 import type { Page } from "playwright-core";
 import { describe, expect, it } from "vitest";
 import { SYSTEMS } from "../vote-fixtures.mjs";
 import { expectAccessible, journey } from "./harness";
 import { layoutShift, watchLayoutShifts } from "./layout-checks";
+import { BALLOTS } from "./survey-ballots";
 
 const { open, mock } = journey();
 const PHONE = { viewport: { width: 320, height: 640 } };
@@ -274,24 +276,6 @@ describe("the running count", () => {
     await expectAccessible(page);
   });
 });
-
-/** What people press in each system, and what is then sent. */
-const BALLOTS: Record<string, [press: (page: Page) => Promise<void>, choice: unknown]> = {
-  basic: [(page) => page.getByRole("radio", { name: "Alps" }).check(), 1],
-  optimistic: [(page) => page.getByRole("radio", { name: "Carpathians" }).check(), 2],
-  "single-choice": [(page) => page.getByRole("radio", { name: "Highlands" }).check(), 3],
-  approval: [(page) => page.getByRole("checkbox", { name: "Highlands" }).check(), [3]],
-  budget: [(page) => page.getByRole("checkbox", { name: "Alps" }).check(), [1]],
-  weighted: [(page) => page.getByRole("button", { name: "More for Alps" }).click(), { "1": 1 }],
-  quadratic: [(page) => page.getByRole("textbox", { name: "Carpathians" }).fill("7"), { "2": 7 }],
-  score: [(page) => page.getByRole("slider", { name: "Alps" }).press("End"), { "1": 10 }],
-  ...Object.fromEntries(
-    ["borda", "copeland", "schulze", "ranked-choice", "stv"].map((system) => [
-      system,
-      [(page: Page) => page.getByRole("button", { name: "Highlands", exact: true }).click(), [3]],
-    ]),
-  ),
-};
 
 describe.each(SYSTEMS)("%s", (system) => {
   const [press, choice] = BALLOTS[system];

@@ -111,12 +111,13 @@ async function matches(ballot: StoredBallot, receipt: Schemas["Receipt"], propos
 }
 
 function keepsToRules(
-  { voterId, castAt, revision, choice }: Schemas["Receipt"],
+  { voterId, castAt, revision, choice, signatureHash }: Schemas["Receipt"],
   { rules, result, choices }: ShownVote,
   sheet: Sheet,
 ): boolean {
   const at = microsOf(castAt);
   return (
+    (signatureHash === undefined) === !rules.token &&
     microsOf(result.startsAt) <= at &&
     (at < microsOf(result.endsAt) || sheet.has(voterId)) &&
     (revision === 1 || (Number.isInteger(revision) && revision > 1 && rules.changeOfVote !== "NONE")) &&

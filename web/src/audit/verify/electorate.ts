@@ -39,10 +39,11 @@ export async function checkElectorate(
   const withoutVote: string[] = [];
   let total = 0n;
   for await (const line of archive.lines("electorate.jsonl")) {
-    const { voterId, ownWeight, receivedWeight, sourcesRoot } = parseJson(line);
+    const { voterId, address, ownWeight, receivedWeight, sourcesRoot } = parseJson(line);
     const [own, received] = [BigInt(ownWeight), BigInt(receivedWeight)];
     findings.require(isNew(voterId, weights) && own >= 0n && received >= 0n, "electorate", voterId);
     findings.require(!rules.oneMemberOneVote || own === 0n || own === oneVote, "electorate", voterId);
+    findings.require(!!rules.token || address === undefined, "electorate", voterId);
     weights.set(voterId, own + received);
     leaves.push(await leafHash(line));
     total += own;

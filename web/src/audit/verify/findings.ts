@@ -32,8 +32,8 @@ export type Kind =
   | "receipt-vote"
   | "receipt-uncounted";
 
-/** What the log of a vote cannot prove. Each has a text `limit.<name>`. */
-export type Limit = "replaced" | "invitees" | "decrypted" | "text";
+/** What the log of a vote, or a browser, cannot prove. Each has a text `limit.<name>`. */
+export type Limit = "replaced" | "invitees" | "decrypted" | "text" | "token";
 
 /** A fact about a vote of a meeting that its reader must not miss. Each has a text `note.<name>`. */
 export type Note =
@@ -57,7 +57,7 @@ export class Findings {
 
   /** Whether the vote passes only because it has the first format of the log. */
   get reliesOnFormat1(): boolean {
-    return [...this.limits].some((limit) => limit !== "text");
+    return [...this.limits].some((limit) => limit !== "text" && limit !== "token");
   }
 
   /** Notes a discrepancy unless `holds`, and returns `holds`. */

@@ -88,7 +88,11 @@ export class Records {
 
 /** Whether the rules are younger than the labels of ballots. */
 const needsFormat2 = (rules: Rules) =>
-  rules.oneMemberOneVote === true || Number(rules.leastBallots) > 1 || !!rules.ending?.chair || needsMeeting(rules);
+  !!rules.token ||
+  rules.oneMemberOneVote === true ||
+  Number(rules.leastBallots) > 1 ||
+  !!rules.ending?.chair ||
+  needsMeeting(rules);
 
 export const needsMeeting = ({ paper, delegation, quorum, approval }: Rules): boolean =>
   !!paper ||
@@ -152,7 +156,7 @@ async function compare(records: Records, vote: ShownVote, hasEntries: boolean, f
     const rulesHash = await sha256Hex(canonicalJson(rules));
     expectOne("PUBLISHED", { title, choices, bodyHash, rulesHash, spaceId, startsAt, endsAt }, "wording");
     if (bodyHash === null) {
-      findings.require(!rules.ending?.chair, "wording");
+      findings.require(!rules.ending?.chair && !rules.token, "wording");
       findings.limits.add("text");
     }
   }

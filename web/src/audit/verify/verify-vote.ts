@@ -88,7 +88,7 @@ export async function readVote(source: ArchiveSource): Promise<ShownVote> {
   const document = await archive.text("result.json");
   const result = JSON.parse(document);
   if (
-    ![1, 2, 3, 4].includes(format) ||
+    ![1, 2, 3, 4, 5].includes(format) ||
     typeof title !== "string" ||
     typeof body !== "string" ||
     canonicalJson(result) !== document
@@ -136,6 +136,9 @@ async function check(
     findings.require(await isPageOf(await archive.text("readme.html"), vote, scale.weightDecimals), "page");
   }
   const electorate = await checkElectorate(archive, vote, records, findings);
+  if (rules.token) {
+    await (await import("./token")).checkToken(archive, rules.token, { vote, records, electorate }, findings);
+  }
   const sheet = new Sheet(vote, records, entries.numbers, findings);
   const context = { vote, numbers: entries.numbers, records, electorate, sheet };
   const {

@@ -1,4 +1,5 @@
 // A person's avatar, alone or with their name.
+import { isAddress, shortAddress } from "../../i18n/names";
 
 /** As many colours as the style sheet has for avatars. */
 const COLOURS = 6;
@@ -16,7 +17,7 @@ interface Props {
 export function Avatar({ id, name, picture, size = "small" }: Props) {
   return (
     <span class={`avatar ${size} tone-${colourOf(id)}`} aria-hidden="true">
-      {initials(name ?? "")}
+      {isAddress(name) ? name.slice(2, 4) : initials(name ?? "")}
       {picture && <img alt="" loading="lazy" width="56" height="56" src={`/images/${picture}-400`} />}
     </span>
   );
@@ -27,8 +28,8 @@ export function Person({ id, name, picture, size = "small" }: Props) {
   return (
     <span class="person">
       <Avatar id={id} name={name} picture={picture} size={size} />
-      <span class={name === null ? "name unknown" : "name"} dir="auto">
-        {name ?? "\u00a0"}
+      <span class={name === null ? "name unknown" : "name"} dir="auto" title={isAddress(name) ? name : undefined}>
+        {shortAddress(name ?? "\u00a0")}
       </span>
     </span>
   );

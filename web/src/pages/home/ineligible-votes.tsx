@@ -1,3 +1,4 @@
+import { account } from "../../api/account/session";
 import type { Schemas } from "../../api/types";
 import { Section } from "../../components/page/page";
 import { messages } from "../../i18n/messages";
@@ -14,7 +15,7 @@ export default function IneligibleVotes({ votes }: { votes: readonly Schemas["In
             <h3 dir="auto">
               <a href={`/p/${proposalId}`}>{title ?? text("untitled")}</a>
             </h3>
-            <p class="quiet">{text(reason)}</p>
+            <p class="quiet">{text(reason === "NO_WEIGHT" && account.value?.wallet ? "NO_WEIGHT.wallet" : reason)}</p>
           </li>
         ))}
       </ul>

@@ -32,6 +32,8 @@ export interface DecidedVote {
   trustees?: readonly { name: string; hasOpened: boolean }[];
   /** Null if there are too many to name. */
   participants?: readonly Participant[] | null;
+  /** The block whose balances were the weights of a token's holders. */
+  block?: { number: number | string; hash: string } | null | undefined;
   /** The names of tellers and excluded members, by id. */
   names?: ReadonlyMap<string, string>;
 }
@@ -225,9 +227,10 @@ export function procedure(vote: DecidedVote, { zone, now }: MinutesContext, stat
   ];
 }
 
-export function hashesOf({ proposal, result }: DecidedVote): string[][] {
+export function hashesOf({ proposal, result, block }: DecidedVote): string[][] {
   return [
     [text("hash.rules"), proposal.rulesHash],
+    ...(block ? [[text("hash.block", { number: `${block.number}` }), block.hash]] : []),
     [text("hash.electorate"), result.result.electorateRoot],
     [text("hash.result"), result.resultHash],
   ].filter((row): row is string[] => row[1] != null);

@@ -30,6 +30,11 @@ export async function loadParticipants(
     allPages((query) => api.get("/api/v1/proposals/{id}/ballots", { path: { id }, query })),
     allPages((query) => api.get("/api/v1/proposals/{id}/electorate/voters", { path: { id }, query })),
   ]);
+  for (const { userId, address } of electorate) {
+    if (address) {
+      names.set(userId, address);
+    }
+  }
   const flows: Schemas["Flow"][] = [];
   for (const { userId } of electorate.filter(({ receivedWeight }) => receivedWeight !== "0")) {
     flows.push(

@@ -50,6 +50,7 @@ export async function loadVote(
     proposal,
     result,
     names,
+    block: proposal.rules?.token && (await api.get("/api/v1/proposals/{id}/electorate", { path: { id } })).data.block,
     trustees: proposal.rules?.secret ? await trusteesOf(id, names) : [],
     participants: withParticipants ? await loadParticipants(id, Number(result.result.eligible.voters), names) : [],
   };

@@ -5,7 +5,7 @@ import { messages } from "../../i18n/messages";
 
 const text = messages<typeof import("../../i18n/proposal.en.json")>("proposal");
 
-/** Cancels a secret vote that cannot have a result. */
+/** Cancels a vote that cannot have a result. */
 const PLATFORM = "00000000-0000-0000-0000-000000000000";
 
 /** The one notice above a proposal's text: that it is a draft, was stopped, or belongs to a runoff. */
@@ -65,6 +65,8 @@ function StoppedNotice({ kind, stop }: { kind: "withdrawn" | "canceled" | "vetoe
 /** The platform gives its reason in English. */
 function failureOf(reason: string | null | undefined) {
   const kinds = [
+    ["too many holders", "holders"],
+    ["nodes", "nodes"],
     ["too many voters", "too-large"],
     ["still members", "trustees-left"],
     ["restored", "restored"],

@@ -21,7 +21,7 @@ import { DiscardButton } from "./draft/discard-button";
 import { DraftSession } from "./draft/draft-session";
 import { emptyValues, ownRulesOf, validateDraft, valuesOf } from "./draft/draft-values";
 import { useDraftValues } from "./draft/use-draft-values";
-import { effectiveRules, hasOptions } from "./draft-rules";
+import { effectiveRules, hasOptions, type Rules } from "./draft-rules";
 import { MoreFields } from "./more-fields";
 import { DraftNotice } from "./publish/draft-notice";
 import { proposeRules } from "./publish/electorate-rules";
@@ -76,7 +76,8 @@ export default function DraftForm({ space, member, settings, saved, source, corr
   const [recounted, setRecounted] = useState<typeof loaded>(null);
   const size = recounted ?? loaded;
   const startsLater = values.start !== "";
-  const chosen = effectiveRules(ownRulesOf(values, settings), settings);
+  const token = settings.token as Rules["token"];
+  const chosen = { ...effectiveRules(ownRulesOf(values, settings), settings), ...(token && { token }) };
   const { rules: proposed, voters } = proposeRules(chosen, size, startsLater);
   const rules = { ...chosen, ...proposed };
   const trustees = useGet(member && rules.secret ? "/api/v1/spaces/{spaceId}/trustees" : null, {
@@ -134,7 +135,7 @@ export default function DraftForm({ space, member, settings, saved, source, corr
   };
 
   const fields = { values, settings, change };
-  const revealsBallots = rules.secret && size?.weightsDiffer && !rules.oneMemberOneVote;
+  const revealsBallots = rules.secret && !token && size?.weightsDiffer && !rules.oneMemberOneVote;
   const otherButtons = (
     <>
       {canPublish && !corrects && (
@@ -175,6 +176,7 @@ export default function DraftForm({ space, member, settings, saved, source, corr
             slug={space.slug}
             refusal={blocker ?? refusal}
             lacksTrustees={lacksTrustees}
+            revealsHolders={!!(rules.secret && token)}
             onOneVote={revealsBallots ? () => change({ rules: { ...values.rules, oneMemberOneVote: true } }) : null}
             onUndo={undo}
           />

@@ -42,7 +42,7 @@ export function MoreFields({ values, settings, change, rules, size, voters }: Pr
         ) : (
           <p class="quiet small">{text("secret.impossible")}</p>
         )}
-        {(size?.weightsDiffer || rules.oneMemberOneVote || values.rules.oneMemberOneVote === false) && (
+        {!rules.token && (size?.weightsDiffer || rules.oneMemberOneVote || values.rules.oneMemberOneVote === false) && (
           <Checkbox
             name="oneVote"
             label={text("voters.one-vote")}
@@ -50,7 +50,7 @@ export function MoreFields({ values, settings, change, rules, size, voters }: Pr
             onChange={(oneMemberOneVote) => setRule({ oneMemberOneVote })}
           />
         )}
-        {(!!size?.inviteesWithWeight || rules.inviteesEligible) && (
+        {!rules.token && (!!size?.inviteesWithWeight || rules.inviteesEligible) && (
           <Checkbox
             name="invitees"
             label={text("voters.invitees")}

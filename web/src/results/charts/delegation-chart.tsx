@@ -10,12 +10,13 @@ const text = messages<typeof import("../../i18n/result.en.json")>("result");
 interface Props {
   /** Who may vote with the weight of others. */
   delegateId: string;
+  delegateAddress?: string | null | undefined;
   flows: readonly Schemas["Flow"][];
   /** How the delegate voted; nothing if they did not, or if that is hidden. */
   vote?: ComponentChildren;
   scale?: WeightScale;
   /** Shows a person by their id. */
-  PersonView: ComponentType<{ id: string }>;
+  PersonView: ComponentType<{ id: string; address?: string | null | undefined }>;
 }
 
 /** Whole amounts without a unit are votes. */
@@ -24,7 +25,7 @@ function votesOf(weight: bigint, scale: WeightScale): string {
   return scale.weightUnit || weight % one !== 0n ? formatWeight(weight, scale) : text("votes", { count: weight / one });
 }
 
-export function DelegationChart({ delegateId, flows, vote, scale = {}, PersonView }: Props) {
+export function DelegationChart({ delegateId, delegateAddress, flows, vote, scale = {}, PersonView }: Props) {
   return (
     <figure class="delegation">
       <ul>
@@ -33,7 +34,7 @@ export function DelegationChart({ delegateId, flows, vote, scale = {}, PersonVie
           const via = flow.path.slice(0, -1);
           return (
             <li key={flow.number} class={isOverridden ? "back" : ""}>
-              <PersonView id={flow.ownerId} />
+              <PersonView id={flow.ownerId} address={flow.ownerAddress} />
               <span class="way">
                 <svg width="100%" height="16" aria-hidden="true">
                   <line x1="0" x2="100%" y1="8" y2="8" />
@@ -56,7 +57,7 @@ export function DelegationChart({ delegateId, flows, vote, scale = {}, PersonVie
         })}
       </ul>
       <figcaption>
-        <PersonView id={delegateId} />
+        <PersonView id={delegateId} address={delegateAddress} />
         {vote}
       </figcaption>
     </figure>

@@ -249,7 +249,7 @@ export default (data) => {
   };
   const mayVote = (asked, proposal) => {
     const me = signedIn(asked);
-    if (!memberOf(data, proposal.spaceId, me.id)) {
+    if (!proposal.rules.token && !memberOf(data, proposal.spaceId, me.id)) {
       return "NOT_ELIGIBLE";
     }
     return proposal.state === "ACTIVE" ? null : "NOT_OPEN";
@@ -308,13 +308,16 @@ export default (data) => {
             ...(before && { replaces: before.revision ?? 1 }),
           };
     },
-    "PUT /api/v1/proposals/{id}/ballot": (asked) => {
+    "PUT /api/v1/proposals/{id}/ballot": async (asked) => {
       const proposal = find(asked);
+      if (proposal.rules.token) {
+        asked.me = await data.signerOf(proposal, asked.body);
+      }
       const refused = mayVote(asked, proposal);
       if (refused) {
         throw refused === "NOT_OPEN" ? new ApiError(409, "state-conflict") : new ApiError(403, "not-eligible");
       }
-      const key = asked.request.headers["idempotency-key"];
+      const key = asked.body.signature ?? asked.request.headers["idempotency-key"];
       const before = mine(asked, proposal);
       if (data.isDown === "before") {
         asked.request.socket.destroy();
@@ -341,6 +344,8 @@ export default (data) => {
         return new Promise(() => {});
       }
       const { receipt } = mine(asked, proposal);
+      asked.response.setHeader("Receipt-Signature", data.log.signReceipt(canonicalJson(receipt)));
+      asked.response.setHeader("Key-Fingerprint", data.log.fingerprint);
       return receipt.revision === 1 ? created(receipt) : receipt;
     },
     "GET /api/v1/proposals/{id}/tally": (asked) => {
@@ -420,6 +425,7 @@ export default (data) => {
         totalWeight: "400",
         merkleRoot: electorateRootOf(find(asked)),
         readyAt: startsAt,
+        ...(data.waitingFor && { state: "WAITING", waitingFor: data.waitingFor }),
       };
     },
     "GET /api/v1/proposals/{id}/electorate/voters": (asked) => {

@@ -66,6 +66,14 @@ export const CALLS = {
     ["GET /notifications/unsubscribe/RESULT--mei", 200],
     ["POST /notifications/unsubscribe/RESULT--mei", 200, { body: { scope: "ALL" } }],
   ],
+  "accounts of wallets": [
+    ["POST /auth/wallet/challenge", 200, { body: { chainId: 1, address: `0x${"a".repeat(40)}` } }],
+    ["POST /auth/wallet", 200, { body: { message: `Sign in:\n0x${"a".repeat(40)}\n1`, signature: "0x" } }],
+    ["DELETE /users/me/email/notifications", 403],
+    ["POST /auth/confirm-password", 204, proof],
+    ["PUT /users/me/email/notifications", 202, { body: { email: zoe.email } }],
+    ["DELETE /users/me/email/notifications", 204],
+  ],
   "signing in": [
     ["POST /auth/register", 201, { body: zoe }],
     ["POST /auth/register", 409, { body: zoe }],
@@ -255,6 +263,8 @@ export const CALLS = {
     ["GET /users/me/ineligible-votes", 200],
     [`GET ${QUAY}/ballot`, 404],
     [`GET ${QUAY}/ballot/status`, 200, { as: "newcomer" }],
+    [`GET ${QUAY}/holders/0x${"a".repeat(40)}`, 200],
+    [`POST ${QUAY}/ballot/typed-data`, 200, { body: { voter: `0x${"a".repeat(40)}`, choice: 1 } }],
     [`POST ${QUAY}/ballot/preview`, 200, { body: { choice: 1 } }],
     [`PUT ${QUAY}/ballot`, 201, { body: { choice: 1, reason: "I swim." } }],
     [`PUT ${QUAY}/ballot`, 200, { body: { choice: 2 } }],

@@ -21,6 +21,7 @@ import { endAfter, readDuration, saveDuration } from "../../../src/pages/write/t
 import { fromZonedInput, toZonedInput } from "../../../src/pages/write/time/time-zone";
 import { timesOf, validateTimes, windowOf } from "../../../src/pages/write/time/times";
 import { parseAmount } from "../../../src/pages/write/vote/parse-amount";
+import { TOKEN_RULE as token } from "../../vote-fixtures.mjs";
 
 beforeAll(() => loadMessages(["roles", "write"], "en"));
 
@@ -188,5 +189,30 @@ describe("an election", () => {
       body: "## Ben\n\nI sail.",
       rules: { quorum: { amount: "2500" } },
     });
+  });
+});
+
+describe("in a token space", () => {
+  it("a secret vote stays weighted, has no invitees, and needs three ballots before holders are known", () => {
+    const size = { voters: 0, weightsDiffer: true, inviteesWithWeight: 2 };
+
+    expect(proposeRules({ token, secret: "belenios-3.3.0" }, size).rules).toEqual({
+      inviteesEligible: false,
+      oneMemberOneVote: false,
+      leastBallots: "3",
+    });
+  });
+
+  it("a copy leaves token and delegation to the space", () => {
+    const rules = { token, delegation: { depth: "0" }, changeOfVote: "NONE" };
+    const source = { id: "2", actions: [], timelock: null, ...contentOf(emptyValues({}), {}), rules };
+
+    expect(contentOf(copyValues(source, {}, {}, false), {}).rules).toEqual({ changeOfVote: "NONE" });
+  });
+
+  it("the weight of a membership does not keep a holder from publishing", () => {
+    const member = { space: { token }, role: "MEMBER", weight: "0" };
+
+    expect(publishBlocker(member, { proposing: { role: "MEMBER", threshold: "100" } }, [])).toBeNull();
   });
 });

@@ -16,6 +16,7 @@ import { type DisplayError, useDescribeError } from "../../../i18n/errors";
 import { messages } from "../../../i18n/messages";
 import { useStore } from "../../../store";
 import { ballotSpecOf } from "../vote/ballot-spec";
+import { signedBallots } from "../vote/cast/send-ballot";
 import { Discrepancies } from "./discrepancies";
 import type { Verifier } from "./use-verifier";
 
@@ -37,6 +38,8 @@ interface Checked {
 /** Verifies a receipt, and gives one verdict. It shows the receipt's content only if nothing is wrong. */
 export function ReceiptCheck({ proposal, verifier }: Props) {
   const me = useStore(account);
+  const [signed] = signedBallots(proposal.id);
+  const voterId = signed?.receipt.voterId ?? me?.id;
   const describeError = useDescribeError();
   const id = useId();
   const field = useRef<HTMLInputElement>(null);
@@ -65,19 +68,22 @@ export function ReceiptCheck({ proposal, verifier }: Props) {
       field.current.value = "";
     }
     return check(async () => {
+      if (signed && voterId !== me?.id) {
+        return signed;
+      }
       const stored = await api
         .get("/api/v1/proposals/{id}/ballot", { path: { id: proposal.id } })
         .catch((problem: Problem) => (problem.status === 404 ? null : Promise.reject(problem)));
-      return preferOwnReceipt(stored?.data ?? null, { proposalId: proposal.id, voterId });
+      return preferOwnReceipt(stored?.data ?? signed ?? null, { proposalId: proposal.id, voterId });
     }, text("receipt.no-vote"));
   };
 
   return (
     <div class="stack">
       <p>{text("receipt.hint")}</p>
-      {me && (
+      {voterId && (
         <p class="row">
-          <ActionButton onPress={() => checkMine(me.id)}>{text("receipt.mine")}</ActionButton>
+          <ActionButton onPress={() => checkMine(voterId)}>{text("receipt.mine")}</ActionButton>
         </p>
       )}
       <div class="field">
@@ -126,7 +132,8 @@ function Verdict({ proposal, receipt, findings, place }: Checked & Pick<Props, "
   if (place === null || findings.wrong.size > 0) {
     return <Discrepancies verdict={text("receipt.failed")} findings={findings} />;
   }
-  const isOfOther = account.value !== null && account.value.id !== receipt.voterId;
+  const isOfOwnWallet = signedBallots(proposal.id).some((own) => own.receipt.voterId === receipt.voterId);
+  const isOfOther = !isOfOwnWallet && account.value !== null && account.value.id !== receipt.voterId;
   const isGood = (place === "counted" || place === "logged") && !isOfOther;
   return (
     <div class="stack">

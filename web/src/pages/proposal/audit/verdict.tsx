@@ -22,7 +22,9 @@ export function Verdict({ result, findings, read, anchor }: Verification & { res
     : anchor === null
       ? "unconfirmed"
       : limits.length > 0
-        ? "limited"
+        ? limits.includes("token")
+          ? "limited.token"
+          : "limited"
         : anchor === "key"
           ? "verified.key"
           : "verified";
@@ -49,6 +51,11 @@ export function Verdict({ result, findings, read, anchor }: Verification & { res
         {limits.map((limit) => (
           <p key={limit}>{text(`limit.${limit}`)}</p>
         ))}
+        {limits.includes("token") && (
+          <code class="hash" dir="ltr">
+            java -jar dao-verify.jar archive.zip --rpc URL --scan
+          </code>
+        )}
         {((isLogged && anchor === "key") || anchor === "part-of-log") && <p>{text(`anchor.${anchor}`)}</p>}
         {read.ofMeeting && (
           <>

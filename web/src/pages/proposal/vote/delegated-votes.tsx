@@ -48,6 +48,7 @@ function DelegateVote({ proposal, userId, ballots }: Props) {
   return data === null || data.received.length === 0 ? null : (
     <DelegationChart
       delegateId={userId}
+      delegateAddress={data.address}
       flows={data.received}
       PersonView={PersonById}
       scale={proposal}

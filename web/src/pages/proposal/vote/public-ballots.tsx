@@ -23,7 +23,7 @@ export default function PublicBallots({ proposal }: { proposal: Schemas["Proposa
       empty={<p class="quiet">{text("standing.nothing")}</p>}
       frame={(rows) => <PeopleTable columns={columns}>{rows}</PeopleTable>}
     >
-      {({ voterId, choice, weight, reason, castAt }) => {
+      {({ voterId, address, choice, weight, reason, castAt }) => {
         const ballot = (
           <div class="public-ballot">
             <ChoiceSummary {...spec} choice={choice} />
@@ -33,7 +33,7 @@ export default function PublicBallots({ proposal }: { proposal: Schemas["Proposa
         );
         return (
           <PersonRow
-            person={<PersonById id={voterId} />}
+            person={<PersonById id={voterId} address={address} />}
             cells={[formatWeight(weight, proposal), ballot].slice(0, columns.length)}
           />
         );

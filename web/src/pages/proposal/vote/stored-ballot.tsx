@@ -16,6 +16,7 @@ import { isEncrypted } from "../../../count/model";
 import { canonicalJson } from "../../../crypto/canonical-json";
 import { messages } from "../../../i18n/messages";
 import { type BallotProposal, ballotSpecOf, isOnPaper } from "./ballot-spec";
+import { signedBallots } from "./cast/send-ballot";
 import { useVoter } from "./voter-context";
 
 const text = messages<typeof import("../../../i18n/vote.en.json")>("vote");
@@ -36,6 +37,7 @@ export function StoredBallot({ proposal, ballot, isNew = false, onChange, childr
   const heading = useRef<HTMLHeadingElement>(null);
   const isFinal = useIsFinal(proposal);
   const { hasOnlyLink, space } = useVoter();
+  const kept = signedBallots(proposal.id).find((one) => one.receipt.ballotHash === receipt.ballotHash);
   useEffect(() => {
     if (isNew) {
       heading.current?.focus();
@@ -43,11 +45,13 @@ export function StoredBallot({ proposal, ballot, isNew = false, onChange, childr
   }, [isNew]);
   const save = async () => {
     // Without a connection, the receipt is saved without its signature.
-    const mine = await api.get("/api/v1/proposals/{id}/ballot", { path: { id: proposal.id } }).then(
-      ({ data }) => data,
-      () => null,
-    );
-    const signed = mine?.ballotHash === receipt.ballotHash && {
+    const mine =
+      kept ??
+      (await api.get("/api/v1/proposals/{id}/ballot", { path: { id: proposal.id } }).then(
+        ({ data }) => data,
+        () => null,
+      ));
+    const signed = mine?.receipt.ballotHash === receipt.ballotHash && {
       receipt,
       receiptSignature: mine.receiptSignature,
       keyFingerprint: mine.keyFingerprint,
@@ -98,7 +102,7 @@ export function StoredBallot({ proposal, ballot, isNew = false, onChange, childr
               )}
             </p>
             <p>{text("save-signed.hint")}</p>
-            <KeyFingerprint id={proposal.id} />
+            <KeyFingerprint id={proposal.id} known={kept?.keyFingerprint} />
           </>
         )}
       </Disclosure>
@@ -106,8 +110,9 @@ export function StoredBallot({ proposal, ballot, isNew = false, onChange, childr
   );
 }
 
-function KeyFingerprint({ id }: { id: string }) {
-  const fingerprint = useGet("/api/v1/proposals/{id}/ballot", { path: { id } }).data?.keyFingerprint;
+function KeyFingerprint({ id, known }: { id: string; known: string | null | undefined }) {
+  const fingerprint =
+    useGet(known ? null : "/api/v1/proposals/{id}/ballot", { path: { id } }).data?.keyFingerprint ?? known;
   return fingerprint ? (
     <>
       <p>{text("receipt.key")}</p>

@@ -14,6 +14,7 @@ import { Icon } from "../../../components/picture/icon";
 import { messages } from "../../../i18n/messages";
 import { ResultView } from "../../../results/result-view";
 import { useStore } from "../../../store";
+import { signedBallots } from "./cast/send-ballot";
 import { CandidateProfiles, SealedOptions } from "./option-list";
 import { StoredBallot } from "./stored-ballot";
 import { WhoVotedHow } from "./who-voted-how";
@@ -32,7 +33,7 @@ export default function VoteOutcome({ proposal }: { proposal: Schemas["Proposal"
   const isCounting = useIsCounting(proposal);
   const result = useGet(isCounting === false ? "/api/v1/proposals/{id}/result" : null, { path: { id } });
   const status = useGet(me && "/api/v1/proposals/{id}/ballot/status", { path: { id } });
-  const mine = status.data?.ballot;
+  const mine = status.data?.ballot ?? signedBallots(id)[0];
   const { data, reload } = result;
   const isWaiting =
     (!isCounting && (data ?? result.problem) === null) || (me !== null && (status.data ?? status.problem) === null);

@@ -22,13 +22,13 @@ export default function VoterList({ proposal }: { proposal: Schemas["Proposal"] 
       empty={null}
       frame={(rows) => <PeopleTable columns={[text("weight")]}>{rows}</PeopleTable>}
     >
-      {({ userId, ownWeight, receivedWeight, invited, name }) => (
+      {({ userId, address, ownWeight, receivedWeight, invited, name }) => (
         <PersonRow
           person={
             invited ? (
               <Person id={userId} name={name ? text("voters.invited", { name }) : text("voters.invitee")} />
             ) : (
-              <PersonById id={userId} />
+              <PersonById id={userId} address={address} />
             )
           }
           cells={[weightOf(ownWeight, receivedWeight)]}

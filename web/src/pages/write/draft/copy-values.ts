@@ -27,7 +27,11 @@ export function copyValues(
   const defaults = withDefaultRules(source.system as System, effectiveRules(null, settings));
   // The form of an election would fill these two with defaults of its own.
   const usual = values.system === "election" ? { ...defaults, approval: null, ties: null } : defaults;
-  const renewed = ["edition", ...(isCorrection ? [] : ["inviteesEligible"])];
+  const renewed = [
+    "edition",
+    ...(source.rules?.token ? ["token", "delegation"] : []),
+    ...(isCorrection ? [] : ["inviteesEligible"]),
+  ];
   // Published rules are complete, and a draft holds only what differs.
   const own = Object.entries(values.rules).filter(
     ([name, rule]) =>

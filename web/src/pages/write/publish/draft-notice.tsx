@@ -8,6 +8,8 @@ interface Props {
   /** Why publishing was refused. */
   refusal: string | null;
   lacksTrustees: boolean;
+  /** Whether it is a secret vote by public balances. */
+  revealsHolders: boolean;
   /** Set if different weights would give secret ballots away. */
   onOneVote: (() => void) | null;
   /** Set if unsaved input was restored. */
@@ -15,7 +17,7 @@ interface Props {
 }
 
 /** The most urgent notice about a draft, with its remedy. */
-export function DraftNotice({ slug, refusal, lacksTrustees, onOneVote, onUndo }: Props) {
+export function DraftNotice({ slug, refusal, lacksTrustees, revealsHolders, onOneVote, onUndo }: Props) {
   const button = (label: string, onClick: () => void) => (
     <button type="button" class="button small" onClick={onClick}>
       {label}
@@ -39,6 +41,9 @@ export function DraftNotice({ slug, refusal, lacksTrustees, onOneVote, onUndo }:
         <p role="alert">{refusal}</p>
       </Notice>
     );
+  }
+  if (revealsHolders) {
+    return <Notice tone="danger">{text("secret.holders")}</Notice>;
   }
   if (onOneVote) {
     return (

@@ -17,10 +17,12 @@ export function proposeRules(
   startsLater = false,
 ): { rules: ElectorateRules; voters: number } {
   const invitees = size?.inviteesWithWeight ?? 0;
-  const inviteesEligible = set.inviteesEligible ?? invitees > 0;
+  const inviteesEligible = !set.token && (set.inviteesEligible ?? invitees > 0);
   const voters = (size?.voters ?? LEAST_BALLOTS) + (inviteesEligible ? invitees : 0);
-  const expected = startsLater && voters <= 1 ? LEAST_BALLOTS : voters;
+  const expected = (startsLater || set.token) && voters <= 1 ? LEAST_BALLOTS : voters;
   const leastBallots = set.leastBallots ?? String(Math.max(1, Math.min(LEAST_BALLOTS, expected)));
-  const oneMemberOneVote = set.oneMemberOneVote ?? (!!set.secret && (startsLater || size?.weightsDiffer === true));
+  // A holder can split a balance among any number of addresses.
+  const oneMemberOneVote =
+    !set.token && (set.oneMemberOneVote ?? (!!set.secret && (startsLater || size?.weightsDiffer === true)));
   return { voters, rules: { inviteesEligible, oneMemberOneVote, ...(set.secret && { leastBallots }) } };
 }

@@ -1,5 +1,7 @@
 // Explains which rule of a space keeps the user from publishing a proposal.
+
 import type { Schemas } from "../../../api/types";
+import { describeError } from "../../../i18n/errors";
 import { messages } from "../../../i18n/messages";
 import { formatWeight, type WeightScale } from "../../../i18n/weights";
 import { formatRolesFrom } from "../../../rules/role-names";
@@ -25,7 +27,8 @@ export function publishBlocker(
   if (!isAtLeast(role, proposing.role)) {
     return text("not.role", { roles: formatRolesFrom(proposing.role) });
   }
-  if (BigInt(weight) < BigInt(threshold)) {
+  // Only the server knows the balance of a holder.
+  if (!space.token && BigInt(weight) < BigInt(threshold)) {
     return text("not.weight", { least: formatWeight(threshold, space), weight: formatWeight(weight, space) });
   }
   if (openPerAuthor != null && mine.filter(({ state }) => UNDECIDED.includes(state)).length >= openPerAuthor) {
@@ -57,6 +60,10 @@ export function describePublishError(
       return text("not.closed", { reason: `${extensions["reason"] ?? ""}` });
     case "space-limit-reached":
       return text("not.space-limit", { count: Number(extensions["most"]) });
+    case "token-not-ready":
+    case "token-rules-unfit":
+      // Only the server's own sentence names the cause.
+      return `${describeError(problem as Error)} ${extensions["detail"]}`;
     case "forbidden":
       return text("not.any-more");
     default:

@@ -46,7 +46,7 @@ export function PublishFacts({ space, system, rules, size, voters, trustees, sig
           </>
         )}
       </Disclosure>
-      <p class="small">{who.filter(Boolean).join(" ")}</p>
+      <p class="small">{rules.token ? text("voters.holders") : who.filter(Boolean).join(" ")}</p>
       <p class="small">{how.filter(Boolean).join(" ")}</p>
     </>
   );

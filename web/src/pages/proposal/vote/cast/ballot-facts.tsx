@@ -1,5 +1,6 @@
 // Tells the voter, before casting, their weight, who will see the ballot, and whether it can be changed.
 
+import type { ComponentChildren } from "preact";
 import { Icon } from "../../../../components/picture/icon";
 import { messages } from "../../../../i18n/messages";
 import { formatWeight, unitWeight } from "../../../../i18n/weights";
@@ -14,9 +15,11 @@ interface Props {
   proposal: BallotProposal;
   /** Left out where the page has said it already. */
   weight?: string | undefined;
+  /** Further items of the list. */
+  children?: ComponentChildren;
 }
 
-export function BallotFacts({ proposal, weight }: Props) {
+export function BallotFacts({ proposal, weight, children }: Props) {
   const { rules } = proposal;
   const { space } = useVoter();
   const secret = useStore(checkedKeys)[proposal.id];
@@ -61,6 +64,7 @@ export function BallotFacts({ proposal, weight }: Props) {
         <Icon name={change === "NONE" ? "alert" : "clock"} />
         <span>{text(`fact.${change}`, { count: Number(rules?.finalMinutes ?? 0) })}</span>
       </li>
+      {children}
     </ul>
   );
 }

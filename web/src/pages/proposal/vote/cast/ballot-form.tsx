@@ -8,7 +8,6 @@ import type { KeyRefusedError } from "../../../../audit/election-key";
 import { BallotFields } from "../../../../ballots/ballot-fields";
 import { choiceToSend, isSameChoice, needsReview, validateBallot, withoutWithdrawn } from "../../../../ballots/kinds";
 import { useDraft } from "../../../../components/form/drafts";
-import { TextArea } from "../../../../components/form/field";
 import { ignoreEnter } from "../../../../components/form/ignore-enter";
 import { lazy } from "../../../../components/loading/lazy";
 import type { Choice } from "../../../../count/model";
@@ -19,6 +18,8 @@ import { ballotSpecOf } from "../ballot-spec";
 import { useBallotStorageKey } from "../voter-context";
 import { BallotFacts } from "./ballot-facts";
 import { BallotReview, useBallotReview } from "./ballot-review";
+import type { BallotSigner } from "./ballot-signer";
+import { ReasonDisclosure } from "./reason-disclosure";
 import { newPendingBallot } from "./send-ballot";
 import { UnconfirmedBallot } from "./unconfirmed-ballot";
 import { useCastBallot } from "./use-cast-ballot";
@@ -26,7 +27,6 @@ import { useEncryption } from "./use-encryption";
 
 const text = messages<typeof import("../../../../i18n/vote.en.json")>("vote");
 const ballotText = messages<typeof import("../../../../i18n/ballot.en.json")>("ballot");
-const MAX_REASON_LENGTH = 5000;
 
 const KeyRefusal = lazy(() => import("../secret/key-refusal"), ["check", "secret"], null);
 
@@ -34,8 +34,12 @@ interface Props {
   proposal: Schemas["Proposal"];
   /** The stored ballot that this one would replace. */
   ballot: Pick<Schemas["MyBallot"], "choice" | "reason"> | null;
+  /** Called before a wallet is connected, whose earlier ballot must not take the place of the form. */
+  onConnect(): void;
   onStored(receipt: Schemas["Receipt"], reason: string | null): void;
   onCancel: (() => void) | null;
+  /** Present in the vote of a token. The wallet shows the ballot, in place of the review. */
+  signer?: BallotSigner | undefined;
 }
 
 interface Draft {
@@ -43,14 +47,14 @@ interface Draft {
   reason: string;
 }
 
-export function BallotForm({ proposal, ballot, onStored, onCancel }: Props) {
+export function BallotForm({ proposal, ballot, onConnect, onStored, onCancel, signer }: Props) {
   const spec = ballotSpecOf(proposal);
   const isSecret = !!spec.rules.secret;
   const before: Draft = { choice: isSecret ? null : (ballot?.choice ?? null), reason: ballot?.reason ?? "" };
   const [kept, keep, removeDraft] = useDraft<Draft>(`ballot/${useBallotStorageKey(proposal.id)}`, before);
-  const inMemory = useState(before);
+  const inMemory = useState({ ...before, choice: signer?.resumed ?? before.choice });
   const [draft, setDraft] = isSecret ? inMemory : [kept, keep];
-  const { isChecking, encrypt, check } = useEncryption(proposal);
+  const { isChecking, encrypt, check } = useEncryption(proposal, signer?.isSignedIn);
   const [isCheckedLate, setCheckedLate] = useState(false);
   const [error, setError] = useState<string | null>(null);
   const [problem, setProblem] = useState<DisplayError | "offline" | null>(null);
@@ -71,8 +75,9 @@ export function BallotForm({ proposal, ballot, onStored, onCancel }: Props) {
     hadReview.current = preview !== null;
   }, [error, preview]);
 
-  const isLastStep = preview !== null || !needsReview(spec);
+  const isLastStep = preview !== null || !!signer || !needsReview(spec);
   const isSent = casting.name === "sending" || casting.name === "unsure";
+  const refusal = casting.name === "refused" ? casting.problem : null;
   const chosen = withoutWithdrawn(spec, draft.choice);
   const choice = choiceToSend(spec, chosen);
   const whileLoading = (work: Promise<unknown>) => {
@@ -83,6 +88,26 @@ export function BallotForm({ proposal, ballot, onStored, onCancel }: Props) {
     const body = { choice, reason: draft.reason.trim() || null };
     open((await api.post("/api/v1/proposals/{id}/ballot/preview", { path: { id: proposal.id }, body })).data);
   };
+  const send = async () => {
+    if (signer) {
+      onConnect();
+    }
+    const sign = signer && (await signer.connect(choice));
+    if (sign === null) {
+      return;
+    }
+    if (isSecret && !encrypt) {
+      return check().then(() => setCheckedLate(true));
+    }
+    const unsigned = encrypt ? await encrypt(choice) : newPendingBallot(preview?.choice ?? choice, draft.reason);
+    cast(sign ? await sign(unsigned, refusal) : unsigned);
+  };
+  // A wallet has signed in for this ballot. It is asked to sign once the page shows who holds the key.
+  useEffect(() => {
+    if (!isChecking && signer?.takeResumed()) {
+      whileLoading(send());
+    }
+  });
   const submit = (event: Event) => {
     event.preventDefault();
     const found = validateBallot(spec, chosen);
@@ -95,10 +120,8 @@ export function BallotForm({ proposal, ballot, onStored, onCancel }: Props) {
     }
     if (!isLastStep) {
       whileLoading(review());
-    } else if (navigator.onLine && isSecret) {
-      whileLoading(encrypt ? encrypt(choice).then(cast) : check().then(() => setCheckedLate(true)));
     } else if (navigator.onLine) {
-      cast(newPendingBallot(preview?.choice ?? choice, draft.reason));
+      whileLoading(send());
     } else {
       // Ballots are never queued offline, because the voter would think that they had voted.
       setProblem("offline");
@@ -106,7 +129,7 @@ export function BallotForm({ proposal, ballot, onStored, onCancel }: Props) {
   };
 
   const action = !isLastStep ? "go-on" : ballot === null ? "cast" : "cast.again";
-  const failure = problem ?? (casting.name === "refused" ? casting.problem : null);
+  const failure = problem ?? refusal;
   const messageOf = (one: DisplayError | "offline") =>
     one === "offline"
       ? text(isSecret ? "secret.offline" : "offline")
@@ -122,7 +145,7 @@ export function BallotForm({ proposal, ballot, onStored, onCancel }: Props) {
       {preview ? (
         <BallotReview proposal={proposal} preview={preview} reason={draft.reason} />
       ) : (
-        <fieldset class="stack tight" disabled={isSent || (isSecret && isLoading)}>
+        <fieldset class="stack tight" disabled={isSent || (isLastStep && isLoading)}>
           <BallotFields
             {...spec}
             value={chosen}
@@ -133,7 +156,7 @@ export function BallotForm({ proposal, ballot, onStored, onCancel }: Props) {
             error={error}
           />
           {!isSecret && <ReasonDisclosure value={draft.reason} onChange={(reason) => setDraft({ ...draft, reason })} />}
-          {isLastStep && <BallotFacts proposal={proposal} />}
+          {isLastStep && <BallotFacts proposal={proposal}>{signer?.facts}</BallotFacts>}
         </fieldset>
       )}
       <div role="alert">
@@ -158,7 +181,7 @@ export function BallotForm({ proposal, ballot, onStored, onCancel }: Props) {
               disabled={isChecking && isLastStep}
               aria-busy={isLoading || isSent || (isChecking && isLastStep)}
             >
-              {text(action)}
+              {signer?.action ?? text(action)}
             </button>
           )}
           {leave && !isSent && (
@@ -169,24 +192,5 @@ export function BallotForm({ proposal, ballot, onStored, onCancel }: Props) {
         </div>
       )}
     </form>
-  );
-}
-
-/** Closed while it is empty, so that the options and the button fit on the screen of a phone. */
-function ReasonDisclosure({ value, onChange }: { value: string; onChange(value: string): void }) {
-  const [wasGiven] = useState(value !== "");
-  return (
-    <details open={wasGiven}>
-      <summary>{text("reason.add")}</summary>
-      <TextArea
-        name="reason"
-        label={text("reason")}
-        hint={text("reason.hint")}
-        rows={2}
-        maxLength={MAX_REASON_LENGTH}
-        value={value}
-        onInput={(event) => onChange(event.currentTarget.value)}
-      />
-    </details>
   );
 }

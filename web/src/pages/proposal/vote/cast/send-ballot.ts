@@ -1,9 +1,11 @@
 // Sends a ballot exactly once: it stays in the browser's storage with its idempotency key until the outcome is known.
+
 import { api, newIdempotencyKey } from "../../../../api/client";
 import type { Problem } from "../../../../api/problem";
 import type { Schemas } from "../../../../api/types";
 import { isSameChoice } from "../../../../ballots/kinds";
 import { readDraft, removeDraft, writeDraft } from "../../../../components/form/drafts";
+import { deviceStorage } from "../../../../storage";
 
 /** A ballot that was sent and has no answer yet. */
 export interface PendingBallot {
@@ -13,6 +15,24 @@ export interface PendingBallot {
   reason: string | null;
   /** The text of a secret ballot. Then `choice` has only its hash. */
   encrypted?: string;
+  /** Present if a wallet has signed it. It then needs no sign-in. */
+  signed?: { voter: string; revision: number; signature: string };
+  /** The account of that wallet. */
+  voterId?: string;
+}
+
+export type CastBallot = Pick<Schemas["MyBallot"], "choice" | "reason" | "receipt">;
+
+type SignedBallot = CastBallot & { voter: string; receiptSignature: string | null; keyFingerprint: string | null };
+
+/** The last ballot of each wallet on this device, the newest first. Without a sign-in, the platform does not show them. */
+export function signedBallots(proposalId: string): SignedBallot[] {
+  return JSON.parse(deviceStorage.getItem(`signed-ballots/${proposalId}`) ?? "[]");
+}
+
+function keepSignedBallot(proposalId: string, ballot: SignedBallot): void {
+  const others = signedBallots(proposalId).filter(({ voter }) => voter !== ballot.voter);
+  deviceStorage.setItem(`signed-ballots/${proposalId}`, JSON.stringify([ballot, ...others]));
 }
 
 const draftKey = (name: string) => `sent-ballot/${name}`;
@@ -40,12 +60,32 @@ export async function sendBallot(
 ): Promise<Schemas["Receipt"]> {
   keepPendingBallot(name, sent);
   try {
-    const { choice, reason, key, encrypted } = sent;
-    const body = encrypted === undefined ? { choice, reason } : { encrypted };
+    const { choice, reason, key, encrypted, signed } = sent;
+    const body = encrypted === undefined ? { choice, reason, ...signed } : { encrypted, ...signed };
     const path = { id: proposalId };
-    const { data } = await api.put("/api/v1/proposals/{id}/ballot", { path, body, key, ...(signal && { signal }) });
-    if (!(await isReceiptOf(data, proposalId, voterId, sent))) {
+    let headers = new Headers();
+    const onHeaders = (received: Headers) => {
+      headers = received;
+    };
+    const { data } = await api.put("/api/v1/proposals/{id}/ballot", {
+      path,
+      body,
+      key,
+      onHeaders,
+      ...(signal && { signal }),
+    });
+    if (!(await isReceiptOf(data, proposalId, sent.voterId ?? voterId, sent))) {
       throw new Error("The answer is not the receipt of this ballot");
+    }
+    if (signed) {
+      keepSignedBallot(proposalId, {
+        voter: signed.voter,
+        choice: data.choice,
+        reason,
+        receipt: data,
+        receiptSignature: headers.get("Receipt-Signature"),
+        keyFingerprint: headers.get("Key-Fingerprint"),
+      });
     }
     removeDraft(draftKey(name));
     return data;
@@ -71,9 +111,9 @@ export async function isReceiptOf(
   );
 }
 
-/** Whether an error leaves open if the ballot was stored. */
+/** Whether an error leaves open if the ballot was stored. After 424, the signatures of a contract's owners are kept too. */
 export function isOutcomeUnknown({ isTransient, status }: Problem): boolean {
-  return isTransient || status === 500 || status === undefined;
+  return isTransient || status === 424 || status === 500 || status === undefined;
 }
 
 export function clearPendingBallot(name: string): void {
@@ -81,6 +121,11 @@ export function clearPendingBallot(name: string): void {
 }
 
 /** Whether a stored ballot is the one that was sent. */
-export function matchesStoredBallot({ choice, reason }: PendingBallot, ballot: Schemas["MyBallot"] | null): boolean {
-  return ballot !== null && isSameChoice(choice, ballot.choice) && reason === ballot.reason;
+export function matchesStoredBallot({ choice, reason, voterId }: PendingBallot, ballot: CastBallot | null): boolean {
+  return (
+    ballot !== null &&
+    (!voterId || voterId === ballot.receipt.voterId) &&
+    isSameChoice(choice, ballot.choice) &&
+    reason === ballot.reason
+  );
 }

@@ -1,11 +1,19 @@
 import { useEffect, useState } from "preact/hooks";
 import { Notice } from "../../../../components/page/notice";
+import { type DisplayError, describeError } from "../../../../i18n/errors";
 import { messages } from "../../../../i18n/messages";
 
 const text = messages<typeof import("../../../../i18n/vote.en.json")>("vote");
 
+interface Props {
+  wait: number;
+  isRetrying: boolean;
+  problem?: DisplayError;
+  retry(): void;
+}
+
 /** Says that a ballot got no response yet, counts down to the next retry, and offers to retry now. */
-export function UnconfirmedBallot({ wait, isRetrying, retry }: { wait: number; isRetrying: boolean; retry(): void }) {
+export function UnconfirmedBallot({ wait, isRetrying, problem, retry }: Props) {
   const [left, setLeft] = useState(Math.ceil(wait));
   useEffect(() => {
     setLeft(Math.ceil(wait));
@@ -15,7 +23,8 @@ export function UnconfirmedBallot({ wait, isRetrying, retry }: { wait: number; i
   return (
     <Notice icon="offline">
       <p role="alert">
-        <strong>{text("unsure")}</strong> {text("unsure.hint")}
+        <strong>{problem?.code === "chain-unavailable" ? describeError(problem) : text("unsure")}</strong>{" "}
+        {text("unsure.hint")}
       </p>
       <p class="quiet">{isRetrying ? text("unsure.asking") : text("unsure.wait", { count: left })}</p>
       <p class="row">

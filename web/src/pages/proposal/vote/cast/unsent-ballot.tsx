@@ -28,7 +28,7 @@ export function UnsentBallot({ proposal, sent, onStored, onDrop }: Props) {
   };
   return (
     <div class="stack">
-      <h3>{text("lost")}</h3>
+      <h3>{text(sent.signed ? "unsure" : "lost")}</h3>
       <p>{text("lost.hint")}</p>
       <div class="ballot-paper">
         <ChoiceSummary {...ballotSpecOf(proposal)} choice={sent.choice} />

@@ -14,7 +14,7 @@ export type CastState =
   | { name: "idle" }
   | { name: "sending" }
   /** It may be stored or not. The same is sent again, so that it counts once. */
-  | { name: "unsure"; wait: number; isRetrying: boolean }
+  | { name: "unsure"; wait: number; isRetrying: boolean; problem?: DisplayError }
   | { name: "refused"; problem: DisplayError };
 
 export function useCastBallot(
@@ -43,7 +43,7 @@ export function useCastBallot(
       const problem = cause as Problem;
       const wait = problem.retryAfter ?? RETRY_DELAYS[Math.min(attempts.current++, RETRY_DELAYS.length - 1)] ?? 30;
       setCasting(
-        isOutcomeUnknown(problem) ? { name: "unsure", wait, isRetrying: false } : { name: "refused", problem },
+        isOutcomeUnknown(problem) ? { name: "unsure", wait, isRetrying: false, problem } : { name: "refused", problem },
       );
     } finally {
       isBusy.current = false;

@@ -24,10 +24,11 @@ interface Encryption {
 }
 
 /** Encrypts the choice of a secret vote. The code and the credential load, and the key is checked, while the voter reads. */
-export function useEncryption(proposal: BallotProposal): Encryption {
+export function useEncryption(proposal: BallotProposal, isSignedIn = true): Encryption {
   const { id, title, body, rules, choices, endsAt } = proposal;
+  const canCheck = !!rules?.secret && isSignedIn;
   // A chair may set any end, so closing the vote must not start the check again.
-  const shown = JSON.stringify([id, title, body, rules, choices, rules?.ending?.chair || endsAt]);
+  const shown = JSON.stringify([id, title, body, rules, choices, rules?.ending?.chair || endsAt, canCheck]);
   const [checked, setChecked] = useState<{ shown: string; encrypt: Encrypt | null } | null>(null);
   const check = async (isWanted = () => true) => {
     checkedKeys.set({ ...checkedKeys.value, [id]: null });
@@ -44,7 +45,7 @@ export function useEncryption(proposal: BallotProposal): Encryption {
   // biome-ignore lint/correctness/useExhaustiveDependencies: `shown` has all that is checked
   useEffect(() => {
     let isCurrent = true;
-    if (rules?.secret) {
+    if (canCheck) {
       // If it fails, the press on the button tries again and shows why.
       check(() => isCurrent).catch(() => isCurrent && setChecked({ shown, encrypt: null }));
     }
@@ -54,7 +55,7 @@ export function useEncryption(proposal: BallotProposal): Encryption {
   }, [shown]);
   const isChecked = checked?.shown === shown;
   return {
-    isChecking: !!rules?.secret && !isChecked,
+    isChecking: canCheck && !isChecked,
     encrypt: isChecked ? checked.encrypt : null,
     check: () => check(),
   };

@@ -1,0 +1,63 @@
+// What a holder reads before signing: their weight, or why they have none, and what a wallet must know.
+import { useGet } from "../../../api/queries";
+import type { Schemas } from "../../../api/types";
+import { Notice } from "../../../components/page/notice";
+import { Icon } from "../../../components/picture/icon";
+import { intlFormatter } from "../../../i18n/intl-cache";
+import { messages } from "../../../i18n/messages";
+import { shortAddress } from "../../../i18n/names";
+import { formatWeight } from "../../../i18n/weights";
+
+const text = messages<typeof import("../../../i18n/token-vote.en.json")>("token-vote");
+
+interface Props {
+  proposal: Schemas["Proposal"];
+  holder: Schemas["HolderStanding"];
+}
+
+export function HolderWeight({ proposal, holder, hasVoted }: Props & { hasVoted: boolean }) {
+  const { weight, ownWeight, delegate } = holder;
+  const amounts = { weight: formatWeight(weight, proposal), own: formatWeight(ownWeight, proposal) };
+  return (
+    <p>
+      {text(weight === ownWeight ? "weight" : "weight.received", amounts)}{" "}
+      {delegate && !hasVoted && text("weight.given", { address: shortAddress(delegate) })}
+    </p>
+  );
+}
+
+export function NoVote({ proposal, holder: { block, balance, reason } }: Props) {
+  const { decimals, minimum = "0" } = proposal.rules?.token ?? {};
+  // With seconds and the zone, so that the holder can compare it with the time of a transfer.
+  const time = intlFormatter("DateTimeFormat", { dateStyle: "medium", timeStyle: "long" }).format(new Date(block.time));
+  return (
+    <Notice icon="people">
+      <p role="alert">
+        <strong>{text("no-vote")}</strong> {text("block", { number: `${block.number}`, time })}{" "}
+        {balance != null &&
+          text("balance", { balance: formatWeight(balance, { ...proposal, weightDecimals: Number(decimals) }) })}{" "}
+        {text(`reason.${reason ?? "NO_WEIGHT"}`, { minimum: formatWeight(minimum === "0" ? "1" : minimum, proposal) })}
+      </p>
+    </Notice>
+  );
+}
+
+/** Items for the list of facts above the form's button. */
+export function SigningFacts({ proposal: { rules } }: Pick<Props, "proposal">) {
+  const chainId = Number(rules?.token?.chainId);
+  const chain = useGet("/api/v1/chains").data?.items.find(({ id }) => id === chainId)?.name;
+  return (
+    <>
+      {rules?.secret && (
+        <li>
+          <Icon name="alert" />
+          <strong>{text("fact.secret")}</strong>
+        </li>
+      )}
+      <li>
+        <Icon name="vote" />
+        <span>{text("fact.signing", { chain: chain ?? text("chain", { id: `${chainId}` }) })}</span>
+      </li>
+    </>
+  );
+}

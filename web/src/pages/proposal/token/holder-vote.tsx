@@ -1,0 +1,129 @@
+import "../../chunks/ballot";
+import type { ComponentChildren, ComponentType } from "preact";
+import { useEffect, useState } from "preact/hooks";
+import { account } from "../../../api/account/session";
+import { useGet } from "../../../api/queries";
+import type { Schemas } from "../../../api/types";
+import { ActionButton } from "../../../components/form/action-button";
+import { ErrorNotice } from "../../../components/loading/error-notice";
+import { Skeleton } from "../../../components/loading/skeleton";
+import { messages } from "../../../i18n/messages";
+import { shortAddress } from "../../../i18n/names";
+import { useStore } from "../../../store";
+import { connect, connectedWallet, disconnect, reconnect } from "../../../wallet/wallet";
+import type { BallotStepsProps } from "../vote/cast/ballot-steps";
+import { type CastBallot, signedBallots } from "../vote/cast/send-ballot";
+import { useElectorate, WaitNotice } from "./chain-wait";
+import { HolderWeight, NoVote } from "./holder-facts";
+import { hasVote, useSigner } from "./use-signer";
+
+const text = messages<typeof import("../../../i18n/token-vote.en.json")>("token-vote");
+
+interface Props {
+  proposal: Schemas["Proposal"];
+  /** Passed in like `options`, because an import would split the files of ordinary votes. */
+  Steps: ComponentType<BallotStepsProps>;
+  /** Shown in place of the form. */
+  options: ComponentChildren;
+  onReady(): void;
+  onCast(revision: number): void;
+}
+
+/** The holder's part of a token's open vote. It needs a wallet, but neither an account nor a membership. */
+export default function HolderVote(props: Props) {
+  const { proposal, options, onReady } = props;
+  const { data, problem, reload } = useElectorate(proposal.id);
+  const status = useGet(account.value && data?.state === "READY" ? "/api/v1/proposals/{id}/ballot/status" : null, {
+    path: { id: proposal.id },
+  });
+  const isLoading =
+    data?.state === "READY"
+      ? account.value !== null && (status.data ?? status.problem) === null
+      : (data ?? problem) === null;
+  useEffect(() => {
+    if (!isLoading) {
+      onReady();
+    }
+  }, [isLoading, onReady]);
+  if (isLoading) {
+    return <Skeleton rows={2} lines={2} />;
+  }
+  if (data === null && problem) {
+    return <ErrorNotice problem={problem} reload={reload} />;
+  }
+  return data?.state === "READY" ? (
+    <WalletBallot {...props} session={status.data} />
+  ) : (
+    <>
+      <WaitNotice electorate={data} />
+      {options}
+    </>
+  );
+}
+
+/** `session` has the entry and the ballot of the account that is signed in, which need not be the wallet's. */
+function WalletBallot({
+  proposal,
+  Steps,
+  options,
+  onCast,
+  session,
+}: Props & { session: Schemas["BallotStatus"] | null }) {
+  const { id } = proposal;
+  const [kept, setKept] = useState(() => signedBallots(id));
+  // Stands in for a wallet that is locked.
+  const [lastAddress, setLastAddress] = useState(session?.voter?.address ?? kept[0]?.voter ?? null);
+  const address = useStore(connectedWallet)?.address ?? lastAddress;
+  useEffect(() => void reconnect(), []);
+  const holder = useGet(address ? "/api/v1/proposals/{id}/holders/{address}" : null, {
+    path: { id, address: address ?? "" },
+  }).data;
+  const signer = useSigner(proposal, !!session?.voter);
+  const ballot = newer(
+    kept.find(({ voter }) => voter === address),
+    session?.voter?.address === address ? session.ballot : null,
+  );
+  const leave = () => {
+    disconnect();
+    setLastAddress(null);
+  };
+  return (
+    <>
+      {holder && !hasVote(holder) && ballot === null ? (
+        <>
+          <NoVote proposal={proposal} holder={holder} />
+          {options}
+        </>
+      ) : (
+        <Steps
+          proposal={proposal}
+          ballot={ballot}
+          weight={holder && <HolderWeight proposal={proposal} holder={holder} hasVoted={ballot !== null} />}
+          signer={signer}
+          onStored={({ receipt }) => {
+            setKept(signedBallots(id));
+            onCast(receipt.revision);
+          }}
+        />
+      )}
+      <p class="row quiet small">
+        {address ? (
+          <>
+            <span title={address}>{text("wallet", { address: shortAddress(address) })}</span>
+            <button type="button" class="link" onClick={leave}>
+              {text("disconnect")}
+            </button>
+          </>
+        ) : (
+          <ActionButton kind="small" onPress={connect}>
+            {text("connect")}
+          </ActionButton>
+        )}
+      </p>
+    </>
+  );
+}
+
+function newer(one: CastBallot | undefined, other: CastBallot | null): CastBallot | null {
+  return one && one.receipt.revision > (other?.receipt.revision ?? 0) ? one : other;
+}

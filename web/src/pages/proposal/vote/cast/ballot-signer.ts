@@ -1,0 +1,23 @@
+import type { ComponentChildren } from "preact";
+import type { Choice } from "../../../../count/model";
+import type { DisplayError } from "../../../../i18n/errors";
+import type { PendingBallot } from "./send-ballot";
+
+/** The part of a wallet in casting a ballot. Only the votes of tokens load its code. */
+export interface BallotSigner {
+  /** The label of the form's button. */
+  action: string;
+  /** Items for the list of facts above that button. */
+  facts: ComponentChildren;
+  /** Whether the session is a holder's, which the credential of a secret vote needs. */
+  isSignedIn: boolean;
+  /** The secret choice for which the wallet has just signed in. A sign-in replaces the form by a new one. */
+  resumed: Choice | null;
+  /** Returns true once if there is such a choice. */
+  takeResumed(): boolean;
+  /** Returns null if this form does not go on: the wallet has no vote, or had to sign in. */
+  connect(choice: Choice): Promise<Sign | null>;
+}
+
+/** `refusal` is the answer to the last attempt, which can name the revision to sign. */
+type Sign = (ballot: PendingBallot, refusal: DisplayError | null) => Promise<PendingBallot>;
