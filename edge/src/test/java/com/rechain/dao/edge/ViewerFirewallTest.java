@@ -120,7 +120,7 @@ class ViewerFirewallTest {
 
         assertThat(rule.findValue("Limit").asInt()).isEqualTo(60);
         assertThat(CachingTest.documentedPaths().filter(counted.asPredicate()))
-                .containsExactly("/api/v1/auth/register");
+                .containsExactlyInAnyOrder("/api/v1/auth/register", "/api/v1/auth/wallet");
     }
 
     @Test

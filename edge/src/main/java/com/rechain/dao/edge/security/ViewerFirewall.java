@@ -29,8 +29,11 @@ public final class ViewerFirewall {
      */
     private static final StatementProperty SIGN_INS = postsTo("login|login/mail|forgot-password");
 
-    /** Apart from sign-ins, because user-service does not limit them for an address. */
-    private static final StatementProperty REGISTRATIONS = postsTo("register");
+    /**
+     * Requests that can create an account. They count apart from sign-ins, because user-service
+     * does not limit them for an address.
+     */
+    private static final StatementProperty REGISTRATIONS = postsTo("register|wallet");
 
     private final CfnWebACL firewall;
 

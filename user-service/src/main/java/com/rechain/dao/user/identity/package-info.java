@@ -12,7 +12,8 @@
  * <p>An account with a {@link com.rechain.dao.user.identity.secondfactor second factor} needs more
  * than the password: see {@link com.rechain.dao.user.identity.twostep}. A {@link
  * com.rechain.dao.user.identity.passkey passkey} alone is enough. People can also sign in with
- * their organization's provider: see {@link com.rechain.dao.user.identity.oidc}.
+ * their organization's provider: see {@link com.rechain.dao.user.identity.oidc}. A {@link
+ * com.rechain.dao.user.identity.wallet wallet} is an account of its own, without any of these.
  *
  * <p>An {@link com.rechain.dao.user.identity.address address} proves nothing until its holder has
  * used the {@link com.rechain.dao.user.identity.link link} that was mailed there. Links also reset

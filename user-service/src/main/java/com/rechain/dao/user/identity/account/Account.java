@@ -2,6 +2,7 @@ package com.rechain.dao.user.identity.account;
 
 import com.rechain.dao.user.identity.account.lookup.AccountStatus;
 import com.rechain.dao.user.identity.account.lookup.AccountView;
+import com.rechain.dao.user.identity.account.lookup.WalletView;
 import com.rechain.dao.user.shared.picture.PictureChange;
 import com.rechain.dao.user.shared.text.Handle;
 import com.rechain.dao.user.shared.text.email.EmailAddress;
@@ -58,6 +59,15 @@ public class Account {
     @Column(name = "shared_address")
     private @Nullable String sharedAddress;
 
+    @Column(name = "wallet_chain_id")
+    private @Nullable Long walletChainId;
+
+    @Column(name = "wallet_address")
+    private @Nullable String walletAddress;
+
+    @Column(name = "notification_address")
+    private @Nullable String notificationAddress;
+
     @Enumerated(EnumType.STRING)
     @Column(name = "status")
     private AccountStatus status;
@@ -110,6 +120,22 @@ public class Account {
         account.homeSpaceId = spaceId;
         account.sharedAddress = sharedAddress;
         return account;
+    }
+
+    /** Makes a new or closed account the active account of a wallet. */
+    void openFor(WalletView wallet, NewAccount names, Instant now) {
+        walletChainId = wallet.chainId();
+        walletAddress = wallet.address();
+        handle = names.handle().text();
+        displayName = names.displayName();
+        locale = names.locale();
+        loseAddress(now);
+        restore(now);
+    }
+
+    void notifyAt(@Nullable String address, Instant now) {
+        notificationAddress = address;
+        updatedAt = now;
     }
 
     boolean isAddressless() {
@@ -178,6 +204,9 @@ public class Account {
         timeZone = null;
         avatar = null;
         sharedAddress = null;
+        walletChainId = null;
+        walletAddress = null;
+        notificationAddress = null;
         status = AccountStatus.DELETED;
         updatedAt = now;
     }
@@ -207,6 +236,10 @@ public class Account {
                 status,
                 createdAt,
                 updatedAt,
+                walletChainId == null || walletAddress == null
+                        ? null
+                        : new WalletView(walletChainId, walletAddress),
+                notificationAddress,
                 version);
     }
 }

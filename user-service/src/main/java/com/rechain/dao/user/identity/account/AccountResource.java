@@ -96,7 +96,8 @@ public class AccountResource {
             summary = "Close my account",
             description =
                     "This cannot be undone. Handle, name and address are replaced, all sessions end, and the weight in"
-                            + " every space becomes 0 from now on. Ballots that were cast before still count.")
+                            + " every space becomes 0 from now on. Ballots that were cast before still count."
+                            + " A wallet that signs in again gets an account with the same id.")
     @APIResponse(responseCode = "204", description = "Closed")
     @Problems("not-found: the account was closed before")
     @Problems("last-owner: hand over your spaces first")

@@ -263,7 +263,8 @@ public class AccountService {
 
     private void append(AccountView about, AccountEvent event) {
         outbox.append(event.type(), about.id(), event);
-        if (!(event instanceof AccountEvent.Registered)) {
+        // The id of a wallet is known, and may be cached as missing, before it has an account.
+        if (!(event instanceof AccountEvent.Registered) || about.wallet() != null) {
             invalidations.afterCommit(List.of(PublicAccountView.tag(about.id())));
         }
     }

@@ -1,6 +1,7 @@
 package com.rechain.dao.user.identity.address;
 
 import com.rechain.dao.user.identity.account.AddressOwnership;
+import com.rechain.dao.user.identity.account.lookup.WalletView;
 import com.rechain.dao.user.identity.link.LinkKind;
 import com.rechain.dao.user.identity.link.MailLink;
 import com.rechain.dao.user.identity.link.action.LinkAction;
@@ -13,6 +14,7 @@ import com.rechain.dao.user.shared.web.Client;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.util.Map;
 import java.util.Objects;
+import java.util.UUID;
 
 /**
  * Gives an account its address once its holder has used the link that was mailed there. Another
@@ -22,16 +24,19 @@ import java.util.Objects;
 public class ConfirmAddressAction implements LinkAction {
     private final AddressLinks addressLinks;
     private final AddressOwnership addresses;
+    private final NotificationAddresses notifications;
     private final AccountPlaceholders words;
     private final SecurityLog log;
 
     ConfirmAddressAction(
             AddressLinks addressLinks,
             AddressOwnership addresses,
+            NotificationAddresses notifications,
             AccountPlaceholders words,
             SecurityLog log) {
         this.addressLinks = addressLinks;
         this.addresses = addresses;
+        this.notifications = notifications;
         this.words = words;
         this.log = log;
     }
@@ -48,6 +53,10 @@ public class ConfirmAddressAction implements LinkAction {
 
     @Override
     public LinkOutcome perform(MailLink link, LinkAnswers answers, Client client) {
+        UUID id = link.accountId();
+        if (id != null && WalletView.isWalletId(id)) {
+            return notifications.confirm(id, link);
+        }
         LinkOutcome outcome =
                 addressLinks.use(
                         link,

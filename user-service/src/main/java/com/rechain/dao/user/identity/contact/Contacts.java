@@ -3,6 +3,7 @@ package com.rechain.dao.user.identity.contact;
 import com.rechain.dao.platform.storage.sql.Columns;
 import com.rechain.dao.platform.storage.sql.Primary;
 import com.rechain.dao.platform.storage.sql.Sql;
+import com.rechain.dao.user.identity.account.lookup.WalletView;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -17,7 +18,7 @@ import java.util.UUID;
 @ApplicationScoped
 public class Contacts {
     private static final String ACTIVE =
-            "SELECT id, IF(email_verified_at IS NULL, shared_address, email) AS address, locale, time_zone, display_name, handle, shared_address"
+            "SELECT id, IF(email_verified_at IS NULL, COALESCE(shared_address, notification_address), email) AS address, locale, time_zone, display_name, handle, shared_address"
                     + " FROM account WHERE status = 'ACTIVE' AND id IN ";
 
     private final Primary primary;
@@ -36,9 +37,14 @@ public class Contacts {
         return primary.call(c -> select.list(c, Contacts::read));
     }
 
-    /** The address that an active account has confirmed, or shares. */
+    /**
+     * The address that an active account has confirmed, or shares, for a link that acts in its
+     * name. A wallet's account has none.
+     */
     public Optional<String> address(UUID accountId) {
-        return of(List.of(accountId)).stream().findFirst().map(ContactView::address);
+        return WalletView.isWalletId(accountId)
+                ? Optional.empty()
+                : of(List.of(accountId)).stream().findFirst().map(ContactView::address);
     }
 
     /** The language that an account has chosen, as a BCP 47 tag. */

@@ -39,7 +39,6 @@ import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.eclipse.microprofile.openapi.annotations.parameters.RequestBody;
 import org.eclipse.microprofile.openapi.annotations.responses.APIResponseSchema;
 import org.eclipse.microprofile.openapi.annotations.tags.Tag;
-import org.jspecify.annotations.Nullable;
 
 /** Signs people in over HTTP. */
 @Path("/api/v1/auth/login")
@@ -106,18 +105,9 @@ public class LoginResource {
                     ProblemResponses.of(
                             UserProblem.INVALID_CREDENTIALS.with(
                                     "Check the e-mail address and the password."));
-            case Suspended(String reason) -> ProblemResponses.of(suspended(reason));
+            case Suspended(String reason) -> ProblemResponses.of(SignIns.suspended(reason));
             case Throttled(Duration delay) -> LoginThrottle.refused(delay);
         };
-    }
-
-    private static Problem suspended(@Nullable String reason) {
-        String advice = "Write to the operators of this platform.";
-        return reason == null
-                ? UserProblem.ACCOUNT_SUSPENDED.with(advice)
-                : UserProblem.ACCOUNT_SUSPENDED
-                        .with("Reason: %s %s".formatted(reason, advice))
-                        .and("reason", reason);
     }
 
     private LoginOutcome login(LoginRequest request, Client client) {

@@ -1,16 +1,19 @@
 package com.rechain.dao.user.identity.login;
 
+import com.rechain.dao.platform.problem.Problem;
 import com.rechain.dao.user.identity.account.AccountService;
 import com.rechain.dao.user.identity.session.OpenedSession;
 import com.rechain.dao.user.identity.session.SessionService;
 import com.rechain.dao.user.shared.security.SecurityLog;
 import com.rechain.dao.user.shared.web.Client;
+import com.rechain.dao.user.shared.web.UserProblem;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.quarkus.narayana.jta.QuarkusTransaction;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.function.BooleanSupplier;
+import org.jspecify.annotations.Nullable;
 
 /** Completes sign-ins: starts the session of a person who has proved to hold the account. */
 @ApplicationScoped
@@ -29,6 +32,16 @@ public class SignIns {
         this.sessions = sessions;
         this.log = log;
         this.metrics = metrics;
+    }
+
+    /** The refusal for the proven holder of a suspended account. */
+    public static Problem suspended(@Nullable String reason) {
+        String advice = "Write to the operators of this platform.";
+        return reason == null
+                ? UserProblem.ACCOUNT_SUSPENDED.with(advice)
+                : UserProblem.ACCOUNT_SUSPENDED
+                        .with("Reason: %s %s".formatted(reason, advice))
+                        .and("reason", reason);
     }
 
     /** Starts a session, unless the account was closed or suspended meanwhile. */

@@ -3,6 +3,7 @@ package com.rechain.dao.user.identity.oidc;
 import com.rechain.dao.platform.http.problem.ProblemResponses;
 import com.rechain.dao.platform.openapi.Problems;
 import com.rechain.dao.platform.problem.Problem;
+import com.rechain.dao.user.chain.Chains;
 import com.rechain.dao.user.identity.account.lookup.AccountView;
 import com.rechain.dao.user.identity.login.cookie.KnownDevices;
 import com.rechain.dao.user.identity.login.cookie.SignedInResponses;
@@ -49,6 +50,7 @@ public class OidcResource {
     private final SignInCookie cookie;
     private final SignedInResponses responses;
     private final KnownDevices devices;
+    private final Chains chains;
 
     OidcResource(
             IdentityProvider provider,
@@ -56,22 +58,25 @@ public class OidcResource {
             ProviderSignIns signIns,
             SignInCookie cookie,
             SignedInResponses responses,
-            KnownDevices devices) {
+            KnownDevices devices,
+            Chains chains) {
         this.provider = provider;
         this.proofs = proofs;
         this.signIns = signIns;
         this.cookie = cookie;
         this.responses = responses;
         this.devices = devices;
+        this.chains = chains;
     }
 
     @GET
     @Operation(
             operationId = "getProviderOffer",
-            summary = "Whether I can sign in with a provider, and its name")
+            summary = "Whether I can sign in with a provider or a wallet")
     @APIResponse(responseCode = "200")
     public OfferView offer() {
-        return new OfferView(provider.name().isPresent(), provider.name().orElse(null));
+        return new OfferView(
+                provider.name().isPresent(), provider.name().orElse(null), !chains.isEmpty());
     }
 
     @POST

@@ -43,7 +43,7 @@ public class PasskeyOptionsResource {
                     "Pass the response to PublicKeyCredential.parseCreationOptionsFromJSON, and its result to"
                             + " navigator.credentials.create. The challenge works once, for ten minutes.")
     @APIResponseSchema(CreationOptions.class)
-    @Problems({"recent-sign-in-required", "passkeys-unavailable"})
+    @Problems({"recent-sign-in-required", "passkeys-unavailable", "wallet-only"})
     public Response options() {
         Caller me = caller.require();
         return recentSignIn.isGivenBy(me)

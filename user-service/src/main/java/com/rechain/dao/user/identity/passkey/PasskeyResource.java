@@ -135,7 +135,7 @@ public class PasskeyResource {
     @Path("/{id}")
     @Operation(operationId = "removePasskey", summary = "Remove a passkey")
     @APIResponse(responseCode = "204", description = "Removed")
-    @Problems("recent-sign-in-required")
+    @Problems({"recent-sign-in-required", "wallet-only"})
     @Problems("not-found: no passkey of mine")
     @Problems("last-sign-in-method: you could not sign in any more")
     public Response remove(@PathParam("id") UUID id) {

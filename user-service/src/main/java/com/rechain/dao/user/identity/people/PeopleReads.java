@@ -8,15 +8,12 @@ import com.rechain.dao.platform.id.Ids;
 import com.rechain.dao.platform.storage.replica.ReplicaReads;
 import com.rechain.dao.platform.storage.replica.Versioned;
 import com.rechain.dao.platform.storage.replica.freshness.Freshness;
-import com.rechain.dao.platform.storage.sql.Columns;
 import com.rechain.dao.platform.storage.sql.Sql;
-import com.rechain.dao.user.identity.account.lookup.AccountStatus;
+import com.rechain.dao.user.identity.account.lookup.AccountReads;
 import com.rechain.dao.user.identity.account.lookup.PublicAccountView;
 import com.rechain.dao.user.shared.text.Handle;
 import io.quarkus.runtime.Startup;
 import jakarta.enterprise.context.ApplicationScoped;
-import java.sql.ResultSet;
-import java.sql.SQLException;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.Comparator;
@@ -31,7 +28,7 @@ import java.util.stream.Collectors;
 @ApplicationScoped
 class PeopleReads {
     private static final String PEOPLE =
-            "SELECT id, handle, display_name, avatar, status, created_at FROM account";
+            "SELECT id, handle, display_name, avatar, status, created_at, wallet_chain_id, wallet_address FROM account";
 
     private static final int BYTES = 300;
     private static final long MAX_BYTES = 16L << 20;
@@ -60,8 +57,10 @@ class PeopleReads {
 
     /** The person with this handle. */
     Optional<PublicAccountView> find(Handle handle) {
-        return reads.read(
-                c -> Sql.of(PEOPLE).where("handle = ?", handle.text()).first(c, PeopleReads::view));
+        return reads.read(c ->
+                Sql.of(PEOPLE)
+                        .where("handle = ?", handle.text())
+                        .first(c, AccountReads::publicView));
     }
 
     /** The people with these ids, by id. Ids that no account has are left out. */
@@ -81,18 +80,8 @@ class PeopleReads {
         return reads.read(
                 required,
                 c ->
-                        people.list(c, PeopleReads::view).stream()
+                        people.list(c, AccountReads::publicView).stream()
                                 .collect(
                                         Collectors.toMap(PublicAccountView::id, person -> person)));
-    }
-
-    private static PublicAccountView view(ResultSet row) throws SQLException {
-        return new PublicAccountView(
-                Columns.id(row, "id"),
-                row.getString("handle"),
-                row.getString("display_name"),
-                row.getString("avatar"),
-                AccountStatus.valueOf(row.getString("status")),
-                Columns.instant(row, "created_at"));
     }
 }

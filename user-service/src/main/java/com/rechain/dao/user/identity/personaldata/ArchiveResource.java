@@ -7,7 +7,7 @@ import com.rechain.dao.platform.openapi.Problems;
 import com.rechain.dao.platform.problem.PlatformProblem;
 import com.rechain.dao.user.identity.account.AccountService;
 import com.rechain.dao.user.identity.account.lookup.AccountView;
-import com.rechain.dao.user.identity.login.throttle.DownloadThrottle;
+import com.rechain.dao.user.identity.login.throttle.CostlyRequestThrottle;
 import com.rechain.dao.user.shared.web.NotFound;
 import io.quarkus.security.Authenticated;
 import io.smallrye.common.annotation.RunOnVirtualThread;
@@ -43,14 +43,14 @@ public class ArchiveResource {
 
     private final ArchiveWriter archives;
     private final AccountService accounts;
-    private final DownloadThrottle throttle;
+    private final CostlyRequestThrottle throttle;
     private final CurrentCaller caller;
     private final Clock clock;
 
     ArchiveResource(
             ArchiveWriter archives,
             AccountService accounts,
-            DownloadThrottle throttle,
+            CostlyRequestThrottle throttle,
             CurrentCaller caller,
             Clock clock) {
         this.archives = archives;
@@ -95,7 +95,7 @@ public class ArchiveResource {
                                             + " a few minutes.")
                             .retryAfter(LATER));
         }
-        Optional<Duration> delay = throttle.delay(account.id());
+        Optional<Duration> delay = throttle.download(account.id());
         if (delay.isPresent()) {
             return ProblemResponses.of(
                     PlatformProblem.TOO_MANY_REQUESTS

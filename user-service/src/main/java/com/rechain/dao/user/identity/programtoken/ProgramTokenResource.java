@@ -74,7 +74,7 @@ public class ProgramTokenResource {
             value = NewProgramTokenView.class,
             responseCode = "201",
             responseDescription = "The token, with its secret")
-    @Problems({"wrong-password", "too-many-program-tokens"})
+    @Problems({"wrong-password", "too-many-program-tokens", "wallet-only"})
     @Problems("too-many-requests: too many failures, or overload")
     public Response create(
             @NotNull @Valid CreateTokenRequest request, @Context HttpServerRequest http) {

@@ -73,7 +73,7 @@ public class FirstPasswordResource {
             description = "Needs a sign-in in the last ten minutes.")
     @APIResponse(responseCode = "204", description = "Saved")
     @Problems("malformed-request: the password cannot be used")
-    @Problems({"recent-sign-in-required", "password-exists"})
+    @Problems({"recent-sign-in-required", "password-exists", "wallet-only"})
     @Problems("too-many-requests: hashing is overloaded")
     public Response choose(@NotNull @Valid FirstPasswordRequest request) {
         Caller me = caller.require();

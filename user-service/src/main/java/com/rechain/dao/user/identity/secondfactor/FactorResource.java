@@ -56,7 +56,7 @@ public class FactorResource {
                     "Ten codes, each of which works once in place of a passkey or an authenticator app. They are shown"
                             + " only in this response. The old ones stop working.")
     @APIResponseSchema(RecoveryCodesView.class)
-    @Problems({"recent-sign-in-required", "no-second-factor"})
+    @Problems({"recent-sign-in-required", "no-second-factor", "wallet-only"})
     @Problems("too-many-requests: hashing is overloaded")
     public Response replaceCodes() {
         Caller me = caller.require();

@@ -7,6 +7,7 @@ import jakarta.persistence.EnumType;
 import jakarta.persistence.Enumerated;
 import jakarta.persistence.Id;
 import jakarta.persistence.Table;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
@@ -58,13 +59,18 @@ class Session {
     protected Session() {}
 
     static Session start(
-            UUID id, UUID accountId, Client client, Instant now, SessionConfig config) {
+            UUID id,
+            UUID accountId,
+            Client client,
+            Instant now,
+            Duration lifetime,
+            SessionConfig config) {
         Session session = new Session();
         session.id = id;
         session.accountId = accountId;
         session.generation = 1;
         session.createdAt = now;
-        session.expiresAt = now.plus(config.absolute());
+        session.expiresAt = now.plus(lifetime);
         session.use(client, now, config);
         return session;
     }

@@ -8,6 +8,7 @@ import com.rechain.dao.platform.storage.sql.AfterCommit;
 import com.rechain.dao.user.identity.account.AccountClosingStep;
 import com.rechain.dao.user.identity.account.AccountService;
 import com.rechain.dao.user.identity.account.lookup.AccountView;
+import com.rechain.dao.user.identity.account.lookup.WalletView;
 import com.rechain.dao.user.identity.link.MailLinks;
 import com.rechain.dao.user.identity.session.RefreshDecision.Rotate;
 import com.rechain.dao.user.identity.session.RefreshDecision.RotateAgain;
@@ -23,6 +24,7 @@ import io.quarkus.scheduler.Scheduled;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.transaction.Transactional;
 import java.time.Clock;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -32,6 +34,9 @@ import org.jspecify.annotations.Nullable;
 /** Starts, refreshes, lists and ends sessions. All of their state is in the database. */
 @ApplicationScoped
 public class SessionService implements AccountClosingStep {
+
+    // The owners of a contract can change, and a former one must not stay signed in.
+    private static final Duration CONTRACT_LIFETIME = Duration.ofDays(1);
 
     private final SessionRepository sessions;
     private final AccountService accounts;
@@ -61,11 +66,25 @@ public class SessionService implements AccountClosingStep {
         this.clock = clock;
     }
 
-    /** Signs the account in on {@code client}. */
+    /** Signs the account in on {@code client}. It must not be a wallet's. */
     @Transactional
     public OpenedSession start(UUID accountId, Client client) {
+        if (WalletView.isWalletId(accountId)) {
+            throw new IllegalArgumentException("Only its wallet signs in to " + accountId);
+        }
+        return open(accountId, client, config.absolute());
+    }
+
+    /** Signs in the account of a wallet that has just signed. */
+    @Transactional
+    public OpenedSession startForWallet(UUID accountId, Client client, boolean isContract) {
+        boolean isCut = isContract && CONTRACT_LIFETIME.compareTo(config.absolute()) < 0;
+        return open(accountId, client, isCut ? CONTRACT_LIFETIME : config.absolute());
+    }
+
+    private OpenedSession open(UUID accountId, Client client, Duration lifetime) {
         Instant now = clock.instant();
-        Session session = Session.start(Ids.next(), accountId, client, now, config);
+        Session session = Session.start(Ids.next(), accountId, client, now, lifetime, config);
         sessions.persist(session);
         sessions.flush(); // the token's row refers to it
         return issue(session, now);

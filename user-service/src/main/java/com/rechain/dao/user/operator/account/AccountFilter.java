@@ -9,9 +9,11 @@ import org.jspecify.annotations.Nullable;
  *
  * @param handle the whole handle, in any case
  * @param email the whole address, in any spelling
+ * @param wallet the address of a wallet on any chain, in any case
  */
 record AccountFilter(
         @Nullable UUID id,
         @Nullable String handle,
         @Nullable String email,
+        @Nullable String wallet,
         @Nullable AccountStatus status) {}

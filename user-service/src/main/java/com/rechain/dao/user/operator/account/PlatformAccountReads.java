@@ -5,15 +5,20 @@ import com.rechain.dao.platform.http.paging.Page;
 import com.rechain.dao.platform.storage.replica.ReplicaReads;
 import com.rechain.dao.platform.storage.sql.Columns;
 import com.rechain.dao.platform.storage.sql.Sql;
+import com.rechain.dao.tally.chain.Address;
+import com.rechain.dao.tally.json.Parsed;
 import com.rechain.dao.user.identity.account.lookup.AccountStatus;
+import com.rechain.dao.user.identity.account.lookup.WalletView;
 import com.rechain.dao.user.operator.account.PlatformAccountView.Suspension;
 import com.rechain.dao.user.shared.text.Handle;
 import com.rechain.dao.user.shared.text.email.EmailAddress;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
@@ -25,7 +30,7 @@ class PlatformAccountReads {
             """
             SELECT a.id, a.handle, a.display_name, a.avatar, a.email_verified_at, a.status, a.created_at,
                 (SELECT COUNT(*) FROM membership m WHERE m.account_id = a.id AND m.state = 'ACTIVE') AS spaces,
-                s.reason, s.suspended_by, s.suspended_at
+                s.reason, s.suspended_by, s.suspended_at, a.wallet_chain_id, a.wallet_address
             FROM account a LEFT JOIN account_suspension s ON s.account_id = a.id\
             """;
 
@@ -48,8 +53,13 @@ class PlatformAccountReads {
 
     /** A page of the accounts that {@code filter} describes, newest first. */
     Page<PlatformAccountView> list(AccountFilter filter, int limit, @Nullable String cursor) {
-        UUID before = Cursor.before(cursor);
-        Sql select = Sql.of(SELECT).where("a.id < ?", before);
+        Sql select = Sql.of(SELECT);
+        if (cursor != null) {
+            UUID last = Cursor.before(cursor);
+            Instant created = find(last).map(PlatformAccountView::createdAt).orElse(Instant.EPOCH);
+            select.where(
+                    "a.created_at <= ? AND (a.created_at < ? OR a.id < ?)", created, created, last);
+        }
         if (filter.id() != null) {
             select.where("a.id = ?", filter.id());
         }
@@ -62,13 +72,24 @@ class PlatformAccountReads {
             List<String> keys = emailKeys(filter.email());
             select.where("a.email_key IN " + Sql.marks(keys.size()), keys.toArray());
         }
+        if (filter.wallet() != null) {
+            select.where("a.wallet_address = ?", walletKey(filter.wallet()));
+        }
         if (filter.status() != null) {
             select.where("a.status = ?", filter.status());
         }
-        select.add(" ORDER BY a.id DESC LIMIT ?", limit + 1);
+        // The ids of wallets are hashes, and tell nothing about age.
+        select.add(" ORDER BY a.created_at DESC, a.id DESC LIMIT ?", limit + 1);
         List<PlatformAccountView> rows =
                 reads.read(c -> select.list(c, PlatformAccountReads::view));
         return Page.of(rows, limit, last -> Cursor.encode(last.id()));
+    }
+
+    private static String walletKey(String text) {
+        return Address.parse(text.toLowerCase(Locale.ROOT))
+                        instanceof Parsed.Accepted<Address>(Address address)
+                ? address.hex()
+                : "";
     }
 
     private static List<String> emailKeys(String text) {
@@ -97,6 +118,7 @@ class PlatformAccountReads {
                         : new Suspension(
                                 reason,
                                 Columns.idOrNull(row, "suspended_by"),
-                                Columns.instant(row, "suspended_at")));
+                                Columns.instant(row, "suspended_at")),
+                WalletView.read(row));
     }
 }

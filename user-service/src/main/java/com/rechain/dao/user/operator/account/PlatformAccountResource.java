@@ -75,6 +75,9 @@ public class PlatformAccountResource {
             @Parameter(description = "The whole address", example = "ada@example.org")
                     @QueryParam("email")
                     @Nullable String email,
+            @Parameter(description = "The whole address of a wallet, on any chain")
+                    @QueryParam("wallet")
+                    @Nullable String wallet,
             @Parameter(schema = @Schema(implementation = AccountStatus.class)) @QueryParam("status")
                     @Nullable String status,
             @QueryParam("limit") @Nullable Integer limit,
@@ -85,6 +88,7 @@ public class PlatformAccountResource {
                         id,
                         handle,
                         email,
+                        wallet,
                         EnumParameters.of("status", status, AccountStatus.values()));
         return Response.ok(reads.list(filter, PageLimit.of(limit), cursor))
                 .header(HttpHeaders.CACHE_CONTROL, Caching.NO_STORE)

@@ -1,6 +1,8 @@
 package com.rechain.dao.user.operator.account;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import com.rechain.dao.user.identity.account.lookup.AccountStatus;
+import com.rechain.dao.user.identity.account.lookup.WalletView;
 import com.rechain.dao.user.shared.picture.PictureKey;
 import java.time.Instant;
 import java.util.UUID;
@@ -25,7 +27,8 @@ public record PlatformAccountView(
         AccountStatus status,
         Instant createdAt,
         @Schema(description = "How many spaces the person is a member of") int spaces,
-        @Schema(description = "Why the account is suspended") @Nullable Suspension suspension) {
+        @Schema(description = "Why the account is suspended") @Nullable Suspension suspension,
+        @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable WalletView wallet) {
     /** Why, when and by whom an account was suspended. */
     @Schema(name = "Suspension")
     public record Suspension(

@@ -91,10 +91,11 @@ public class Suspensions {
 
     /** An address that is not confirmed may belong to another person, who gets no mail about it. */
     private void tell(AccountView account, MailNotice notice, Map<String, String> more) {
-        if (account.emailVerifiedAt() != null) {
-            Map<String, String> words = new HashMap<>(AccountPlaceholders.of(account));
-            words.putAll(more);
-            mails.request(notice, account.email(), account.id(), words);
-        }
+        account.noticeAddress()
+                .ifPresent(address -> {
+                    Map<String, String> words = new HashMap<>(AccountPlaceholders.of(account));
+                    words.putAll(more);
+                    mails.request(notice, address, account.id(), words);
+                });
     }
 }

@@ -37,6 +37,10 @@ public class SecurityLog {
         LOG.warnf("event=provider-sign-in-failed reason=%s client=%s", reason, client);
     }
 
+    public void walletSignInFailed(String reason, String client) {
+        LOG.warnf("event=wallet-sign-in-failed reason=%s client=%s", reason, client);
+    }
+
     public void identityAdded(UUID account, UUID identity) {
         LOG.infof("event=identity-added account=%s identity=%s", account, identity);
     }

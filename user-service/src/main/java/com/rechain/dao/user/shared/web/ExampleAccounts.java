@@ -22,5 +22,8 @@ public final class ExampleAccounts {
     public static final String NEW_SIGN_IN =
             "{\"email\":\"" + NEW_EMAIL + "\",\"password\":\"" + NEW_PASSWORD + "\"}";
 
+    /** The first well-known account of anvil, the chain of {@code ./dao up --chain}. */
+    public static final String WALLET = "0xf39fd6e51aad88f6f4ce6ab8827279cfffb92266";
+
     private ExampleAccounts() {}
 }

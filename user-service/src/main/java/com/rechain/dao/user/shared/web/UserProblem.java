@@ -11,11 +11,13 @@ public enum UserProblem implements ProblemType {
     SECOND_FACTOR_REQUIRED(401, "The account needs a second factor after the password"),
     INVALID_SECOND_FACTOR(401, "The second factor was not accepted"),
     INVALID_PASSKEY(401, "The passkey was not accepted"),
+    INVALID_WALLET_SIGNATURE(401, "The wallet has not signed this message"),
     SIGN_IN_EXPIRED(401, "The sign-in took too long; begin again"),
     INVALID_CODE(401, "The code is wrong, was used or has expired"),
     FULL_SIGN_IN_REQUIRED(403, "The link is not enough; sign in"),
-    RECENT_SIGN_IN_REQUIRED(403, "Confirm your password first"),
+    RECENT_SIGN_IN_REQUIRED(403, "Confirm who you are first"),
     ACCOUNT_SUSPENDED(403, "The account is suspended"),
+    WALLET_ONLY(403, "The wallet is the only way into this account"),
     WRONG_PASSWORD(403, "The current password is wrong"),
     EMAIL_TAKEN(409, "The e-mail address belongs to another account"),
     HANDLE_TAKEN(409, "The handle belongs to another account"),
@@ -50,6 +52,9 @@ public enum UserProblem implements ProblemType {
     LINK_CLOSED(410, "The link was used before, has expired or was withdrawn"),
     SIGN_IN_CLOSED(410, "The sign-in was finished, has expired or began in another browser"),
     TOO_MANY_DELEGATIONS(409, "You have delegations for too many topics and proposals"),
+    NOT_IN_TOKEN_SPACE(409, "This is not possible in a space whose weights come from a token"),
+    TOKEN_REFUSED(422, "The token cannot give weights"),
+    TOO_MANY_HOLDERS(422, "A vote can have at most a million holders"),
     DELEGATE_NOT_A_MEMBER(422, "A delegate is not a member of the space");
 
     private final int status;

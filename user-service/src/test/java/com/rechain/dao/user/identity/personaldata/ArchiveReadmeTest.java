@@ -59,6 +59,8 @@ class ArchiveReadmeTest {
                 AccountStatus.ACTIVE,
                 NOW,
                 NOW,
+                null,
+                null,
                 0);
     }
 }

@@ -52,16 +52,20 @@ public class AccountReads {
                 AccountStatus.valueOf(row.getString("status")),
                 Columns.instant(row, "created_at"),
                 Columns.instant(row, "updated_at"),
+                WalletView.read(row),
+                row.getString("notification_address"),
                 row.getLong("version"));
     }
 
-    private static PublicAccountView publicView(ResultSet row) throws SQLException {
+    /** Reads a row of {@code account}. */
+    public static PublicAccountView publicView(ResultSet row) throws SQLException {
         return new PublicAccountView(
                 Columns.id(row, "id"),
                 row.getString("handle"),
                 row.getString("display_name"),
                 row.getString("avatar"),
                 AccountStatus.valueOf(row.getString("status")),
-                Columns.instant(row, "created_at"));
+                Columns.instant(row, "created_at"),
+                WalletView.read(row));
     }
 }

@@ -1,8 +1,10 @@
 package com.rechain.dao.user.identity.account.lookup;
 
 import com.fasterxml.jackson.annotation.JsonIgnore;
+import com.fasterxml.jackson.annotation.JsonInclude;
 import com.rechain.dao.user.shared.picture.PictureKey;
 import java.time.Instant;
+import java.util.Optional;
 import java.util.UUID;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.jspecify.annotations.Nullable;
@@ -24,4 +26,17 @@ public record AccountView(
         AccountStatus status,
         Instant createdAt,
         Instant updatedAt,
-        @JsonIgnore long version) {}
+        @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable WalletView wallet,
+        @JsonInclude(JsonInclude.Include.NON_NULL)
+                @Schema(
+                        examples = "ada@example.org",
+                        description =
+                                "Where a wallet's account gets mails. Its email is a placeholder")
+                @Nullable String notificationEmail,
+        @JsonIgnore long version) {
+
+    /** The confirmed address to which notices go. Never send a link there that gives access. */
+    public Optional<String> noticeAddress() {
+        return Optional.ofNullable(emailVerifiedAt == null ? notificationEmail : email);
+    }
+}

@@ -1,5 +1,6 @@
 package com.rechain.dao.user.identity.account.lookup;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import com.rechain.dao.platform.cache.spec.Tags;
 import com.rechain.dao.user.shared.picture.PictureKey;
 import java.time.Instant;
@@ -18,7 +19,8 @@ public record PublicAccountView(
                         description = "The key of their picture, which is at /images/{key}")
                 @Nullable String avatar,
         AccountStatus status,
-        Instant createdAt) {
+        Instant createdAt,
+        @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable WalletView wallet) {
     /** The tag of cache entries that show an account. */
     public static String tag(UUID id) {
         return Tags.of("person", id);

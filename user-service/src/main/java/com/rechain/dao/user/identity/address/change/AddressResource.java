@@ -51,7 +51,7 @@ public class AddressResource {
                     "The new address gets a link, and is yours once you have used it. Then both addresses get a mail."
                             + " For seven days, a link in the mail to the old one takes the change back.")
     @APIResponse(responseCode = "202", description = "The link will be sent")
-    @Problems("wrong-password")
+    @Problems({"wrong-password", "wallet-only"})
     @Problems("too-many-requests: too many failures or mails, or overload")
     public Response change(
             @NotNull @Valid ChangeAddressRequest request, @Context HttpServerRequest http) {

@@ -74,7 +74,7 @@ public class KnownDevices {
         String mark = mark(account.id());
         Instant now = clock.instant();
         boolean isNew = now.isBefore(account.createdAt().plus(NEW_ACCOUNT));
-        if (!known.contains(mark) && !isNew && account.emailVerifiedAt() != null) {
+        if (!known.contains(mark) && !isNew && account.noticeAddress().isPresent()) {
             QuarkusTransaction.requiringNew().run(() -> tell(account, client, now));
         }
         return cookie(
@@ -92,7 +92,11 @@ public class KnownDevices {
                         "userAgent", client.userAgent(),
                         "clientAddress", client.address(),
                         "signedInAt", now.toString());
-        mails.request(MailNotice.SIGN_IN_FROM_NEW_DEVICE, account.email(), account.id(), values);
+        mails.request(
+                MailNotice.SIGN_IN_FROM_NEW_DEVICE,
+                account.noticeAddress().orElseThrow(),
+                account.id(),
+                values);
     }
 
     private static List<String> read(HttpHeaders headers) {

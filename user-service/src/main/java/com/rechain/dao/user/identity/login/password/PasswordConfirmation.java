@@ -1,6 +1,7 @@
 package com.rechain.dao.user.identity.login.password;
 
 import com.rechain.dao.platform.http.auth.Caller;
+import com.rechain.dao.user.identity.account.WalletAccounts;
 import com.rechain.dao.user.identity.account.lookup.AccountView;
 import com.rechain.dao.user.identity.credential.CredentialService;
 import com.rechain.dao.user.identity.login.password.PasswordVerdict.Right;
@@ -35,13 +36,15 @@ public class PasswordConfirmation {
     }
 
     /**
-     * Checks {@code password} against that of the caller's {@code account}.
+     * Checks {@code password} against that of the caller's {@code account}. Wallets are {@linkplain
+     * WalletAccounts#refuse refused}.
      *
      * @throws HashPoolFullException if too many passwords are waiting to be hashed; the attempt
      *     does not count
      */
     public PasswordVerdict check(
             Caller caller, AccountView account, String password, Client client) {
+        WalletAccounts.refuse(caller);
         Optional<EmailAddress> who = EmailAddress.parse(account.email());
         if (who.isEmpty()) {
             return new Wrong();

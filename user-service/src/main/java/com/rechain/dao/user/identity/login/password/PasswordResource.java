@@ -49,7 +49,7 @@ public class PasswordResource {
             description = "All my other sessions end.")
     @APIResponse(responseCode = "204", description = "Changed")
     @Problems("malformed-request: the new password cannot be used")
-    @Problems("wrong-password")
+    @Problems({"wrong-password", "wallet-only"})
     @Problems("too-many-requests: too many failures, or overload")
     public Response change(
             @NotNull @Valid ChangePasswordRequest request, @Context HttpServerRequest http) {

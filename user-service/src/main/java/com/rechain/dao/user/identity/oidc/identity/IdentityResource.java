@@ -84,7 +84,7 @@ public class IdentityResource {
             responseDescription = "The identity")
     @Problems("unauthenticated")
     @Problems("identity-not-proved: the provider refuses the code")
-    @Problems("wrong-password")
+    @Problems({"wrong-password", "wallet-only"})
     @Problems("not-found: there is no provider")
     @Problems("identity-taken")
     @Problems("state-conflict: you have too many identities")

@@ -58,7 +58,7 @@ public class ConfirmPasswordResource {
                     "For the next ten minutes, I can change my passkeys, authenticator app and recovery codes in this"
                             + " session. A new session can do so for its first ten minutes.")
     @APIResponse(responseCode = "204", description = "The password is right")
-    @Problems("wrong-password")
+    @Problems({"wrong-password", "wallet-only"})
     @Problems("too-many-requests: too many failures, or overload")
     public Response confirm(
             @NotNull @Valid ConfirmPasswordRequest request, @Context HttpServerRequest http) {

@@ -19,13 +19,13 @@ import java.util.Arrays;
 import java.util.UUID;
 
 /**
- * Makes random tokens that work once, for ten minutes, and for one purpose. Every instance
+ * Makes random tokens that work once, for a limited time, and for one purpose. Every instance
  * recognizes them by a key, so nothing is stored for a token that is never used, and strangers
  * cannot fill the database by asking for them.
  */
 @ApplicationScoped
 public class OneTimeTokens {
-    /** How long a token can be used. */
+    /** How long a token can be used by default. */
     public static final Duration VALID_FOR = Duration.ofMinutes(10);
 
     /** The number of bytes in a token. */
@@ -48,12 +48,17 @@ public class OneTimeTokens {
 
     /** A new token that is valid for {@code purpose} only. */
     public byte[] make(String purpose) {
+        return make(purpose, clock.instant().plus(VALID_FOR));
+    }
+
+    /** A new token that is valid for {@code purpose} until {@code expiresAt}. */
+    public byte[] make(String purpose, Instant expiresAt) {
         byte[] unique = new byte[RANDOM_LENGTH];
         random.nextBytes(unique);
         byte[] signed =
                 ByteBuffer.allocate(SIGNED_LENGTH)
                         .put(unique)
-                        .putLong(clock.instant().plus(VALID_FOR).toEpochMilli())
+                        .putLong(expiresAt.toEpochMilli())
                         .array();
         return ByteBuffer.allocate(LENGTH).put(signed).put(proof(purpose, signed)).array();
     }

@@ -2,6 +2,7 @@ package com.rechain.dao.user.identity.secondfactor.proof;
 
 import com.rechain.dao.platform.http.auth.Caller;
 import com.rechain.dao.platform.http.problem.ProblemResponses;
+import com.rechain.dao.user.identity.account.WalletAccounts;
 import com.rechain.dao.user.identity.session.SessionService;
 import com.rechain.dao.user.shared.web.UserProblem;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -25,8 +26,17 @@ public class RecentSignIn {
         this.clock = clock;
     }
 
-    /** Whether the caller has signed in, or entered the password again, in the last ten minutes. */
+    /**
+     * Whether the caller may change their ways to sign in now. Wallets are {@linkplain
+     * WalletAccounts#refuse refused}.
+     */
     public boolean isGivenBy(Caller caller) {
+        WalletAccounts.refuse(caller);
+        return isRecent(caller);
+    }
+
+    /** Whether the caller has signed in, or entered the password again, in the last ten minutes. */
+    public boolean isRecent(Caller caller) {
         return sessions.isProvedSince(
                 caller.userId(), caller.sessionId(), clock.instant().minus(RECENT));
     }

@@ -52,7 +52,7 @@ public class TotpResource {
                     "The secret is shown only in this response. Send the first code of the app to /confirmation within"
                             + " 15 minutes. Until then nothing changes.")
     @APIResponseSchema(NewTotpView.class)
-    @Problems("recent-sign-in-required")
+    @Problems({"recent-sign-in-required", "wallet-only"})
     public Response begin() {
         Caller me = caller.require();
         return recentSignIn.isGivenBy(me)
@@ -96,7 +96,7 @@ public class TotpResource {
     @DELETE
     @Operation(operationId = "removeAuthenticatorApp", summary = "Remove my authenticator app")
     @APIResponse(responseCode = "204", description = "Removed")
-    @Problems("recent-sign-in-required")
+    @Problems({"recent-sign-in-required", "wallet-only"})
     @Problems("not-found: I have none")
     public Response remove() {
         Caller me = caller.require();

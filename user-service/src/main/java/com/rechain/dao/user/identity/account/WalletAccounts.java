@@ -1,0 +1,100 @@
+package com.rechain.dao.user.identity.account;
+
+import com.rechain.dao.platform.http.auth.Caller;
+import com.rechain.dao.platform.problem.ProblemException;
+import com.rechain.dao.tally.chain.Address;
+import com.rechain.dao.tally.chain.WalletId;
+import com.rechain.dao.user.identity.account.lookup.AccountView;
+import com.rechain.dao.user.identity.account.lookup.WalletView;
+import com.rechain.dao.user.shared.security.SecurityLog;
+import com.rechain.dao.user.shared.text.Handle;
+import com.rechain.dao.user.shared.text.email.EmailAddress;
+import com.rechain.dao.user.shared.web.UserProblem;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.transaction.Transactional;
+import jakarta.transaction.Transactional.TxType;
+import java.time.Clock;
+import java.time.Instant;
+import java.util.List;
+import java.util.UUID;
+import java.util.concurrent.ThreadLocalRandom;
+import org.jspecify.annotations.Nullable;
+
+/** Creates the accounts of wallets, and keeps their addresses for notifications. */
+@ApplicationScoped
+public class WalletAccounts {
+    private static final int HANDLE_LENGTH = "0x12345678".length();
+
+    private final AccountRepository accounts;
+    private final AccountService service;
+    private final SecurityLog log;
+    private final Clock clock;
+
+    WalletAccounts(
+            AccountRepository accounts, AccountService service, SecurityLog log, Clock clock) {
+        this.accounts = accounts;
+        this.service = service;
+        this.log = log;
+        this.clock = clock;
+    }
+
+    /**
+     * Refuses a caller with a wallet, whose account must not get another way in.
+     *
+     * @throws ProblemException {@code wallet-only}
+     */
+    public static void refuse(Caller caller) {
+        if (WalletView.isWalletId(caller.userId())) {
+            throw new ProblemException(
+                    UserProblem.WALLET_ONLY.with(
+                            "It has no password, passkey, second factor, provider or token for programs. To get mails, use"
+                                    + " PUT /api/v1/users/me/email/notifications."));
+        }
+    }
+
+    /**
+     * The wallet's account, which is active or suspended, and locked until the current transaction
+     * ends. A missing account is created. A closed one is opened again, because the wallet can have
+     * no other id. The database throws if another transaction takes the id or the handle first.
+     *
+     * @param locale the language of a new account
+     */
+    @Transactional(TxType.MANDATORY)
+    public AccountView open(long chainId, Address address, @Nullable String locale) {
+        UUID id = WalletId.of(chainId, address);
+        accounts.lock(id);
+        Account known = accounts.findById(id);
+        if (known != null && (known.isActive() || known.isSuspended())) {
+            return known.view();
+        }
+        Instant now = clock.instant();
+        EmailAddress none = EmailAddress.parse(id + AddressOwnership.NO_MAILBOX).orElseThrow();
+        NewAccount names = new NewAccount(handleFor(address), none, address.checksummed(), locale);
+        Account account = known == null ? Account.register(id, names, now) : known;
+        account.openFor(new WalletView(chainId, address.hex()), names, now);
+        if (known == null) {
+            service.announceNew(account, now);
+        } else {
+            accounts.flush();
+            service.announceUpdate(account.view());
+        }
+        log.registered(id);
+        return account.view();
+    }
+
+    /** Sets the confirmed address for notifications, or removes it. Lock the account first. */
+    @Transactional(TxType.MANDATORY)
+    public void notifyAt(UUID id, @Nullable String address) {
+        accounts.findById(id).notifyAt(address, clock.instant());
+    }
+
+    /** Anyone can register the start of an address as a handle, but cannot foresee the suffix. */
+    private Handle handleFor(Address address) {
+        String start = address.hex().substring(0, HANDLE_LENGTH);
+        String suffix =
+                Integer.toUnsignedString(
+                        ThreadLocalRandom.current().nextInt(), Character.MAX_RADIX);
+        return service.firstFree(List.of(new Handle(start)))
+                .orElseGet(() -> new Handle(start + "-" + suffix));
+    }
+}

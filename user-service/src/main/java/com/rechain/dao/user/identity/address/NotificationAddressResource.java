@@ -1,0 +1,121 @@
+package com.rechain.dao.user.identity.address;
+
+import com.rechain.dao.platform.http.auth.Caller;
+import com.rechain.dao.platform.http.auth.CurrentCaller;
+import com.rechain.dao.platform.openapi.Problems;
+import com.rechain.dao.platform.problem.PlatformProblem;
+import com.rechain.dao.platform.problem.ProblemException;
+import com.rechain.dao.user.identity.account.lookup.WalletView;
+import com.rechain.dao.user.identity.login.throttle.MailThrottle;
+import com.rechain.dao.user.identity.secondfactor.proof.RecentSignIn;
+import com.rechain.dao.user.shared.text.email.EmailAddress;
+import com.rechain.dao.user.shared.text.email.EmailForm;
+import com.rechain.dao.user.shared.web.Client;
+import com.rechain.dao.user.shared.web.ExampleAccounts;
+import com.rechain.dao.user.shared.web.UserProblem;
+import io.quarkus.security.Authenticated;
+import io.smallrye.common.annotation.RunOnVirtualThread;
+import io.vertx.core.http.HttpServerRequest;
+import jakarta.validation.Valid;
+import jakarta.validation.constraints.NotNull;
+import jakarta.ws.rs.DELETE;
+import jakarta.ws.rs.PUT;
+import jakarta.ws.rs.Path;
+import jakarta.ws.rs.Produces;
+import jakarta.ws.rs.core.Context;
+import jakarta.ws.rs.core.MediaType;
+import jakarta.ws.rs.core.Response;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.UUID;
+import org.eclipse.microprofile.openapi.annotations.Operation;
+import org.eclipse.microprofile.openapi.annotations.media.Schema;
+import org.eclipse.microprofile.openapi.annotations.responses.APIResponse;
+import org.eclipse.microprofile.openapi.annotations.tags.Tag;
+
+/** Sets and removes, over HTTP, the address at which a wallet's account gets mails. */
+@Path("/api/v1/users/me/email/notifications")
+@Tag(name = "users")
+@Authenticated
+@Produces(MediaType.APPLICATION_JSON)
+@RunOnVirtualThread
+public class NotificationAddressResource {
+    private final NotificationAddresses addresses;
+    private final RecentSignIn recentSignIn;
+    private final MailThrottle throttle;
+    private final CurrentCaller caller;
+
+    NotificationAddressResource(
+            NotificationAddresses addresses,
+            RecentSignIn recentSignIn,
+            MailThrottle throttle,
+            CurrentCaller caller) {
+        this.addresses = addresses;
+        this.recentSignIn = recentSignIn;
+        this.throttle = throttle;
+        this.caller = caller;
+    }
+
+    /** The body of a request to get mails at an address. */
+    public record NotificationAddressRequest(
+            @Schema(required = true, examples = ExampleAccounts.NEW_EMAIL, maxLength = 254)
+                    @NotNull
+                    @EmailForm
+                    String email) {
+
+        /** Leaves the address out, so that no log has it. */
+        @Override
+        public String toString() {
+            return "NotificationAddressRequest[…]";
+        }
+    }
+
+    @PUT
+    @Operation(
+            operationId = "setNotificationEmail",
+            summary = "Get the notifications of my wallet's account by mail",
+            description =
+                    "Needs a sign-in in the last ten minutes. The address gets a link, and notifications once you have"
+                            + " used it. No one can sign in or vote by it. Other accounts may have the same address.")
+    @APIResponse(responseCode = "202", description = "The link will be sent")
+    @Problems({"recent-sign-in-required", "state-conflict: the account has no wallet"})
+    @Problems("too-many-requests: the address has got too many mails lately")
+    public Response set(
+            @NotNull @Valid NotificationAddressRequest request, @Context HttpServerRequest http) {
+        UUID id = requireRecentWallet();
+        EmailAddress wanted = EmailAddress.parse(request.email()).orElseThrow();
+        Optional<Duration> delay = throttle.delay(wanted, Client.of(http));
+        if (delay.isPresent()) {
+            return MailThrottle.refused(delay.get());
+        }
+        addresses.request(id, wanted);
+        return Response.accepted().build();
+    }
+
+    @DELETE
+    @Operation(
+            operationId = "removeNotificationEmail",
+            summary = "Remove the e-mail address of my wallet's account",
+            description = "Needs a sign-in in the last ten minutes. Can be repeated.")
+    @APIResponse(responseCode = "204", description = "Removed")
+    @Problems({"recent-sign-in-required", "state-conflict: the account has no wallet"})
+    public Response remove() {
+        addresses.remove(requireRecentWallet());
+        return Response.noContent().build();
+    }
+
+    private UUID requireRecentWallet() {
+        Caller me = caller.require();
+        if (!WalletView.isWalletId(me.userId())) {
+            throw new ProblemException(
+                    PlatformProblem.STATE_CONFLICT.with(
+                            "Your account has no wallet. Change its address by PUT /api/v1/users/me/email."));
+        }
+        if (!recentSignIn.isRecent(me)) {
+            throw new ProblemException(
+                    UserProblem.RECENT_SIGN_IN_REQUIRED.with(
+                            "Sign in with your wallet again. Then you have ten minutes."));
+        }
+        return me.userId();
+    }
+}

@@ -1,0 +1,51 @@
+package com.rechain.dao.user.identity.login.throttle;
+
+import com.github.benmanes.caffeine.cache.Ticker;
+import com.rechain.dao.platform.request.Networks;
+import com.rechain.dao.tally.json.Sha256;
+import com.rechain.dao.user.shared.web.Client;
+import jakarta.enterprise.context.ApplicationScoped;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.concurrent.ThreadLocalRandom;
+
+/**
+ * Limits requests that cost much, whether they succeed or not. Each method counts one, and returns
+ * how long the caller has to wait; empty if it is allowed. The class counts as {@link
+ * LoginThrottle} does, under keys of its own.
+ */
+@ApplicationScoped
+public class CostlyRequestThrottle {
+    private final SharedAttempts shared;
+    private final LocalAttempts local = new LocalAttempts(Ticker.systemTicker());
+    private final LoginConfig config;
+
+    CostlyRequestThrottle(SharedAttempts shared, LoginConfig config) {
+        this.shared = shared;
+        this.config = config;
+    }
+
+    /** Counts a download of all of a person's data. */
+    public Optional<Duration> download(UUID accountId) {
+        return delay(new AttemptLimit("download:" + accountId, config.downloadsPerAccount()));
+    }
+
+    /**
+     * Counts a sign-in whose signature needs a node. The wallet is not counted, so strangers cannot
+     * lock it out.
+     */
+    public Optional<Duration> contractSignIn(Client client) {
+        String from = Sha256.hex(Networks.of(client.address()));
+        return delay(new AttemptLimit("contract-client:" + from, config.perClient()));
+    }
+
+    private Optional<Duration> delay(AttemptLimit limit) {
+        AttemptCount count =
+                shared.add(ThreadLocalRandom.current().nextLong(), List.of(limit), config.window())
+                        .map(List::getFirst)
+                        .orElseGet(() -> local.increment(limit.key(), config.window()));
+        return count.attempts() > limit.limit() ? Optional.of(count.left()) : Optional.empty();
+    }
+}

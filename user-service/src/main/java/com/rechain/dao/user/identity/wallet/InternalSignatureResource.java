@@ -1,0 +1,51 @@
+package com.rechain.dao.user.identity.wallet;
+
+import com.rechain.dao.platform.http.internal.InternalOnly;
+import com.rechain.dao.platform.http.problem.ProblemResponses;
+import com.rechain.dao.platform.problem.Problem;
+import com.rechain.dao.tally.chain.Hex;
+import com.rechain.dao.user.chain.Addresses;
+import com.rechain.dao.user.shared.web.NoStoreResponses;
+import io.smallrye.common.annotation.RunOnVirtualThread;
+import jakarta.validation.Valid;
+import jakarta.validation.constraints.NotNull;
+import jakarta.validation.constraints.Pattern;
+import jakarta.ws.rs.POST;
+import jakarta.ws.rs.Path;
+import jakarta.ws.rs.Produces;
+import jakarta.ws.rs.core.MediaType;
+import jakarta.ws.rs.core.Response;
+import org.eclipse.microprofile.openapi.annotations.Operation;
+
+/** Checks the signatures of contracts for voting-service, which calls no node. */
+@Path("/internal/v1/wallet-signatures")
+@InternalOnly
+@Produces(MediaType.APPLICATION_JSON)
+@RunOnVirtualThread
+public class InternalSignatureResource {
+    private final ContractWallets contracts;
+
+    InternalSignatureResource(ContractWallets contracts) {
+        this.contracts = contracts;
+    }
+
+    /** A signature that the key of the address has not made. */
+    public record SignatureRequest(
+            @NotNull Long chainId,
+            @NotNull String address,
+            @NotNull @Pattern(regexp = "0x[0-9a-fA-F]{64}") String hash,
+            @NotNull String signature) {}
+
+    @POST
+    @Operation(hidden = true)
+    public Response check(@NotNull @Valid SignatureRequest request) {
+        return switch (contracts.check(
+                request.chainId(),
+                Addresses.require("address", request.address()),
+                Hex.bytes(request.hash()),
+                SignatureField.require(request.signature()))) {
+            case ContractWallets.Checked checked -> NoStoreResponses.ok(checked);
+            case ContractWallets.Unchecked(Problem problem) -> ProblemResponses.of(problem);
+        };
+    }
+}

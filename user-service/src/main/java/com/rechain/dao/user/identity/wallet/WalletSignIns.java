@@ -1,0 +1,143 @@
+package com.rechain.dao.user.identity.wallet;
+
+import com.rechain.dao.platform.problem.PlatformProblem;
+import com.rechain.dao.platform.problem.Problem;
+import com.rechain.dao.platform.storage.sql.UniqueKey;
+import com.rechain.dao.tally.chain.signature.KeyRecovery;
+import com.rechain.dao.tally.chain.signature.Signatures;
+import com.rechain.dao.user.identity.account.SuspensionRows;
+import com.rechain.dao.user.identity.account.WalletAccounts;
+import com.rechain.dao.user.identity.account.lookup.AccountStatus;
+import com.rechain.dao.user.identity.account.lookup.AccountView;
+import com.rechain.dao.user.identity.login.SignIns;
+import com.rechain.dao.user.identity.login.throttle.CostlyRequestThrottle;
+import com.rechain.dao.user.identity.session.OpenedSession;
+import com.rechain.dao.user.identity.session.SessionService;
+import com.rechain.dao.user.identity.wallet.SignInMessages.Challenge;
+import com.rechain.dao.user.identity.wallet.WalletSignInOutcome.Refused;
+import com.rechain.dao.user.identity.wallet.WalletSignInOutcome.SignedIn;
+import com.rechain.dao.user.shared.security.SecurityLog;
+import com.rechain.dao.user.shared.web.Client;
+import com.rechain.dao.user.shared.web.UserProblem;
+import io.micrometer.core.instrument.MeterRegistry;
+import io.quarkus.narayana.jta.QuarkusTransaction;
+import jakarta.enterprise.context.ApplicationScoped;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
+
+/** Signs wallets in. A key needs no node; a contract is asked on its chain. */
+@ApplicationScoped
+class WalletSignIns {
+    private final SignInMessages messages;
+    private final ContractWallets contracts;
+    private final CostlyRequestThrottle throttle;
+    private final WalletAccounts accounts;
+    private final SuspensionRows suspensions;
+    private final SessionService sessions;
+    private final SecurityLog log;
+    private final MeterRegistry metrics;
+
+    WalletSignIns(
+            SignInMessages messages,
+            ContractWallets contracts,
+            CostlyRequestThrottle throttle,
+            WalletAccounts accounts,
+            SuspensionRows suspensions,
+            SessionService sessions,
+            SecurityLog log,
+            MeterRegistry metrics) {
+        this.messages = messages;
+        this.contracts = contracts;
+        this.throttle = throttle;
+        this.accounts = accounts;
+        this.suspensions = suspensions;
+        this.sessions = sessions;
+        this.log = log;
+        this.metrics = metrics;
+    }
+
+    WalletSignInOutcome signIn(WalletSignInRequest request, String browser, Client client) {
+        byte[] signature = SignatureField.require(request.signature());
+        byte[] hash = Signatures.personalHash(request.message());
+        WalletSignInOutcome outcome =
+                messages.read(request.message(), browser)
+                        .map(challenge ->
+                                signIn(challenge, hash, signature, request.locale(), client))
+                        .orElseGet(WalletSignIns::closed);
+        switch (outcome) {
+            case SignedIn(OpenedSession session, AccountView account) ->
+                    log.signedIn(account.id(), session.id(), client.address());
+            case Refused(Problem problem) ->
+                    log.walletSignInFailed(problem.code(), client.address());
+        }
+        String counted = outcome instanceof SignedIn ? "wallet-ok" : "wallet-refused";
+        metrics.counter("dao.logins", "outcome", counted).increment();
+        return outcome;
+    }
+
+    private WalletSignInOutcome signIn(
+            Challenge challenge,
+            byte[] hash,
+            byte[] signature,
+            @Nullable String locale,
+            Client client) {
+        // The key comes first, because its address may have code too (EIP-7702).
+        boolean isContract = !KeyRecovery.isSignedBy(challenge.address(), hash, signature);
+        Optional<Problem> refusal =
+                isContract ? askContract(challenge, hash, signature, client) : Optional.empty();
+        if (refusal.isPresent()) {
+            return new Refused(refusal.get());
+        }
+        Callable<WalletSignInOutcome> open = () -> open(challenge, isContract, locale, client);
+        try {
+            return QuarkusTransaction.requiringNew().call(open);
+        } catch (RuntimeException e) {
+            if (UniqueKey.violatedBy(e).isEmpty()) {
+                throw e;
+            }
+            // Another request has just created the account, or taken its handle.
+            return QuarkusTransaction.requiringNew().call(open);
+        }
+    }
+
+    private Optional<Problem> askContract(
+            Challenge challenge, byte[] hash, byte[] signature, Client client) {
+        Optional<Duration> delay = throttle.contractSignIn(client);
+        if (delay.isPresent()) {
+            return delay.map(
+                    PlatformProblem.TOO_MANY_REQUESTS.with(
+                                    "Your network has sent too many wrong signatures or signatures of contracts.")
+                            ::retryAfter);
+        }
+        return switch (contracts.check(challenge.chainId(), challenge.address(), hash, signature)) {
+            case ContractWallets.Unchecked(Problem problem) -> Optional.of(problem);
+            case ContractWallets.Checked checked ->
+                    checked.valid() ? Optional.empty() : Optional.of(notSigned(challenge));
+        };
+    }
+
+    private WalletSignInOutcome open(
+            Challenge challenge, boolean isContract, @Nullable String locale, Client client) {
+        if (!messages.use(challenge)) {
+            return closed();
+        }
+        AccountView account = accounts.open(challenge.chainId(), challenge.address(), locale);
+        return account.status() == AccountStatus.ACTIVE
+                ? new SignedIn(sessions.startForWallet(account.id(), client, isContract), account)
+                : new Refused(SignIns.suspended(suspensions.reason(account.id()).orElse(null)));
+    }
+
+    private static Problem notSigned(Challenge challenge) {
+        return UserProblem.INVALID_WALLET_SIGNATURE.with(
+                "The signature is not by the key of %s, and no contract at this address on chain %s accepts it."
+                        .formatted(challenge.address(), challenge.chainId()));
+    }
+
+    private static WalletSignInOutcome closed() {
+        return new Refused(
+                UserProblem.SIGN_IN_CLOSED.with(
+                        "Ask for a new message. Send it back unchanged, within a day, and with its cookie."));
+    }
+}
