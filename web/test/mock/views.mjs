@@ -6,7 +6,7 @@ const pick =
     Object.fromEntries(names.map((name) => [name, record[name]]));
 
 export const accountView = ({ weight, ...account }) => account;
-export const publicAccountView = pick("id", "handle", "displayName", "avatar", "status", "createdAt");
+export const publicAccountView = pick("id", "handle", "displayName", "avatar", "status", "createdAt", "wallet");
 
 export const spaceView = ({ timeZone, closedAt, ...space }) => ({
   joinWithoutWeight: false,

@@ -5,7 +5,10 @@ import { networkProblem, readProblem } from "../problem";
 import type { Schemas } from "../types";
 
 /** The fields of the signed-in account that the app keeps. */
-export type Account = Pick<Schemas["Account"], "id" | "handle" | "displayName" | "avatar" | "locale" | "timeZone">;
+export type Account = Pick<
+  Schemas["Account"],
+  "id" | "handle" | "displayName" | "avatar" | "locale" | "timeZone" | "wallet"
+>;
 
 interface Access {
   token: string;
@@ -103,8 +106,8 @@ export function updateAccount(changed: Schemas["Account"]): void {
   }
 }
 
-function toAccount({ id, handle, displayName, avatar, locale, timeZone }: Schemas["Account"]): Account {
-  return { id, handle, displayName, avatar, locale, timeZone };
+function toAccount({ id, handle, displayName, avatar, locale, timeZone, wallet }: Schemas["Account"]): Account {
+  return { id, handle, displayName, avatar, locale, timeZone, ...(wallet && { wallet }) };
 }
 
 function storeSession(now: Access, user: Account): void {

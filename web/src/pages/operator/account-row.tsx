@@ -29,7 +29,11 @@ export function AccountRow({ account: loaded }: { account: Schemas["PlatformAcco
   };
   const remarks =
     status === "ACTIVE" ? (
-      !emailConfirmed && text("unconfirmed")
+      account.wallet ? (
+        <code dir="ltr">{account.wallet.address}</code>
+      ) : (
+        !emailConfirmed && text("unconfirmed")
+      )
     ) : (
       <>
         <Badge tone="danger">{text(status)}</Badge> <bdi>{suspension?.reason}</bdi>

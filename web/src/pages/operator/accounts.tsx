@@ -52,9 +52,13 @@ function AccountList({ start }: { start: string }) {
   );
 }
 
-/** Reads a search as an id, an e-mail address or a handle. */
-export function toAccountFilter(typed: string): { id?: string; email?: string; handle?: string } {
+/** Reads a search as an id, an e-mail address, a wallet's address or a handle. */
+export function toAccountFilter(typed: string): { id?: string; email?: string; wallet?: string; handle?: string } {
   const name = typed.trim().replace(/^@/, "");
+  // Handles have at most 32 characters.
+  if (/^0x.{40}$/.test(name)) {
+    return { wallet: name };
+  }
   return name === ""
     ? {}
     : /^[\da-f]{8}(-[\da-f]{4}){3}-[\da-f]{12}$/i.test(name)

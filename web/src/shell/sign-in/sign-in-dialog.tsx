@@ -14,7 +14,7 @@ import { messages } from "../../i18n/messages";
 import { isStorageBlocked } from "../../storage";
 import { registerHref } from "../router";
 import MailSignIn from "./mail-sign-in";
-import { ProviderButton } from "./provider-button";
+import { ProviderButtons } from "./provider-buttons";
 import { PasskeyButton, SecondFactorForm } from "./second-factor-form";
 
 const text = messages<typeof import("../../i18n/sign-in.en.json")>("sign-in");
@@ -104,7 +104,7 @@ function OtherWays({ children }: { children: ComponentChildren }) {
     <div class="other-ways">
       {children}
       {hasPasskeys() && <PasskeyButton ask={signInByPasskey} />}
-      <ProviderButton />
+      <ProviderButtons />
       <a href={registerHref()}>{text("register")}</a>
     </div>
   );

@@ -78,7 +78,7 @@ export default (data) => {
     "POST /api/v1/auth/logout": ({ response }) => {
       response.setHeader("Set-Cookie", "session=; Path=/api/v1/auth; Max-Age=0");
     },
-    "GET /api/v1/auth/oidc": () => ({ offered: true, name: "Harbour ID" }),
+    "GET /api/v1/auth/oidc": () => ({ offered: true, name: "Harbour ID", wallets: data.hasWallets === true }),
     // Under another origin, as a real provider is.
     "POST /api/v1/auth/oidc/begin": ({ request }) => ({
       url: `http://127.0.0.1:${request.socket.localPort}${PROVIDER}`,

@@ -57,7 +57,7 @@ export default (data) => {
     }
     return me;
   };
-  const accountOf = ({ id, handle, displayName, avatar, createdAt }) => ({
+  const accountOf = ({ id, handle, displayName, avatar, createdAt, wallet }) => ({
     id,
     handle,
     displayName,
@@ -67,6 +67,7 @@ export default (data) => {
     createdAt,
     spaces: data.spaces.filter((space) => memberOf(data, space.id, id)).length,
     suspension: data.suspensions.get(id) ?? null,
+    wallet,
   });
   const account = ({ userId }) => accountOf(data.people.find(({ id }) => id === userId));
   const spaceOf = (space) =>
@@ -103,9 +104,11 @@ export default (data) => {
     },
     [`GET ${ROOT}/accounts`]: (asked) => {
       operating(asked);
-      const wanted = [...asked.query].filter(([name]) => ["id", "handle", "email", "status"].includes(name));
+      const wanted = [...asked.query].filter(([name]) => ["id", "handle", "email", "wallet", "status"].includes(name));
       const found = data.people.filter((one) =>
-        wanted.every(([name, value]) => (name === "status" ? accountOf(one).status : one[name]) === value),
+        wanted.every(
+          ([name, value]) => ({ ...one, status: accountOf(one).status, wallet: one.wallet?.address })[name] === value,
+        ),
       );
       return pageOf(found.map(accountOf), asked.query);
     },

@@ -13,6 +13,7 @@ import { navigate } from "../../../shell/router";
 const text = messages<typeof import("../../../i18n/settings.en.json")>("settings");
 
 const CONSEQUENCES = ["name", "votes", "texts", "spaces", "final"] as const;
+const CONSEQUENCES_FOR_WALLETS = ["name", "wallet.votes", "texts", "wallet.again"] as const;
 
 /** The section that closes the user's account, after listing what is deleted and what stays. */
 export function CloseAccountSection({ user }: { user: Account }) {
@@ -21,7 +22,7 @@ export function CloseAccountSection({ user }: { user: Account }) {
     <Section title={text("close")}>
       <div class="prose">
         <ul>
-          {CONSEQUENCES.map((one) => (
+          {(user.wallet ? CONSEQUENCES_FOR_WALLETS : CONSEQUENCES).map((one) => (
             <li key={one}>{text(`close.${one}`)}</li>
           ))}
         </ul>
@@ -31,13 +32,13 @@ export function CloseAccountSection({ user }: { user: Account }) {
           {text("close.do")}
         </button>
       </p>
-      {isAsked && <ConfirmDialog handle={user.handle} onClose={() => setAsked(false)} />}
+      {isAsked && <ConfirmDialog user={user} onClose={() => setAsked(false)} />}
     </Section>
   );
 }
 
 /** The user must type their handle, which prevents accidents. */
-function ConfirmDialog({ handle, onClose }: { handle: string; onClose(): void }) {
+function ConfirmDialog({ user: { handle, wallet }, onClose }: { user: Account; onClose(): void }) {
   const [isOwner, setOwner] = useState(false);
   const send = async () => {
     try {
@@ -57,8 +58,8 @@ function ConfirmDialog({ handle, onClose }: { handle: string; onClose(): void })
     }
   };
   return (
-    <Dialog title={text("close.title")} onClose={onClose}>
-      <p>{text("close.final")}</p>
+    <Dialog title={text(wallet ? "close" : "close.title")} onClose={onClose}>
+      <p>{text(wallet ? "close.wallet.again" : "close.final")}</p>
       <div class="dangerous" onInput={check}>
         <Form action={text("close.do")} onSubmit={send}>
           <Field

@@ -20,10 +20,10 @@ const text = messages<typeof import("../../../i18n/settings.en.json")>("settings
 export default function DevicesPage() {
   return (
     <AccountSettingsLayout part="devices">
-      {() => (
+      {(user) => (
         <>
           <Sessions />
-          <ProgramTokens />
+          {!user.wallet && <ProgramTokens />}
         </>
       )}
     </AccountSettingsLayout>

@@ -1,6 +1,8 @@
 import { ReauthDialog } from "../../../account/recent-sign-in";
 import type { Account } from "../../../api/account/session";
 import { useGet } from "../../../api/queries";
+import { lazy } from "../../../components/loading/lazy";
+import { Skeleton } from "../../../components/loading/skeleton";
 import { EmailSection } from "./email-section";
 import { AccountSettingsLayout } from "./layout";
 import { LinkedIdentities } from "./linked-identities";
@@ -8,19 +10,25 @@ import { PasskeysSection } from "./passkeys-section";
 import { PasswordSection } from "./password-section";
 import { SecondFactorSection } from "./second-factor-section";
 
+const WalletSections = lazy(() => import("./wallet-sections"), ["settings", "wallet-account"], <Skeleton rows={2} />);
+
 /** The settings page for signing in: e-mail address, password, passkeys, second factors and linked identities. */
 export default function SignInMethodsPage() {
   return (
     <AccountSettingsLayout part="sign-in">
-      {(user) => (
-        <>
-          <EmailSection />
-          <PasswordSection handle={user.handle} />
-          <SecondFactors user={user} />
-          <LinkedIdentities />
-          <ReauthDialog />
-        </>
-      )}
+      {(user) =>
+        user.wallet ? (
+          <WalletSections wallet={user.wallet} />
+        ) : (
+          <>
+            <EmailSection />
+            <PasswordSection handle={user.handle} />
+            <SecondFactors user={user} />
+            <LinkedIdentities />
+            <ReauthDialog />
+          </>
+        )
+      }
     </AccountSettingsLayout>
   );
 }

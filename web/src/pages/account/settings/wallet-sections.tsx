@@ -1,0 +1,125 @@
+// The sign-in settings of a wallet's account: the wallet, and the optional address for notifications.
+import { useState } from "preact/hooks";
+import { api } from "../../../api/client";
+import { Problem } from "../../../api/problem";
+import { useGet } from "../../../api/queries";
+import type { Schemas } from "../../../api/types";
+import { ActionButton } from "../../../components/form/action-button";
+import { Field } from "../../../components/form/field";
+import { FormButton } from "../../../components/form/form-button";
+import { ListItem } from "../../../components/list/list-item";
+import { Await } from "../../../components/loading/await";
+import { Skeleton } from "../../../components/loading/skeleton";
+import { useOnPageReturn } from "../../../components/loading/use-on-page-return";
+import { Section } from "../../../components/page/page";
+import { messages } from "../../../i18n/messages";
+import { WalletError } from "../../../wallet/provider";
+import { signInWithWallet } from "../../../wallet/sign-in";
+import { connect, disconnect } from "../../../wallet/wallet";
+
+const text = messages<typeof import("../../../i18n/wallet-account.en.json")>("wallet-account");
+const settings = messages<typeof import("../../../i18n/settings.en.json")>("settings");
+
+interface Props {
+  wallet: Schemas["Wallet"];
+}
+
+export default function WalletSections({ wallet }: Props) {
+  const chain = useGet("/api/v1/chains").data?.items.find(({ id }) => id === wallet.chainId);
+  return (
+    <>
+      <Section title={text("wallet")}>
+        <p class="row">
+          <code dir="ltr">{wallet.address}</code>
+          <bdi>{chain?.name}</bdi>
+        </p>
+        <p class="quiet">{text("wallet.hint")}</p>
+      </Section>
+      <NotificationAddress wallet={wallet} />
+    </>
+  );
+}
+
+function NotificationAddress({ wallet }: Props) {
+  const me = useGet("/api/v1/users/me");
+  const [wanted, setWanted] = useState<string | null>(null);
+  useOnPageReturn(me.reload);
+  const change = async ({ email = "" }) => {
+    await withRecentSignature(wallet, () =>
+      api.put("/api/v1/users/me/email/notifications", { body: { email: email.trim() } }),
+    );
+    setWanted(email.trim());
+  };
+  const remove = async () => {
+    await withRecentSignature(wallet, () => api.delete("/api/v1/users/me/email/notifications"));
+    setWanted(null);
+    me.reload();
+  };
+  return (
+    <Section title={settings("address")}>
+      <Await of={me} fallback={<Skeleton rows={1} />}>
+        {({ notificationEmail: email }) => (
+          <ListItem
+            actions={
+              <>
+                <FormButton
+                  label={settings(email ? "address.change" : "address.add")}
+                  title={settings("address")}
+                  action={settings("address.send")}
+                  onSubmit={change}
+                >
+                  <Field
+                    name="email"
+                    label={settings("address.new")}
+                    hint={text("address.sign")}
+                    type="email"
+                    autocomplete="email"
+                    maxLength={254}
+                    dir="ltr"
+                    required
+                    autofocus
+                  />
+                </FormButton>
+                {email && (
+                  <ActionButton kind="small" onPress={remove}>
+                    {settings("remove")}
+                  </ActionButton>
+                )}
+              </>
+            }
+          >
+            <div role="status">
+              <p>{email ? <bdi>{email}</bdi> : settings("address.none")}</p>
+              <p class="quiet">{text("address.hint")}</p>
+              {wanted !== null && wanted !== email && (
+                <p>{settings.with("address.wanted", { address: <bdi>{wanted}</bdi> })}</p>
+              )}
+            </div>
+          </ListItem>
+        )}
+      </Await>
+    </Section>
+  );
+}
+
+/** Runs `action`. If the server requires a recent sign-in, lets the wallet sign in and runs it again. */
+async function withRecentSignature(
+  { chainId, address }: Schemas["Wallet"],
+  action: () => Promise<unknown>,
+): Promise<void> {
+  try {
+    await action();
+  } catch (problem) {
+    if (!(problem instanceof Problem) || problem.code !== "recent-sign-in-required") {
+      throw problem;
+    }
+    const connected = await connect();
+    // Another address would sign in to its own account, and the action would change that one.
+    if (connected.address !== address) {
+      disconnect();
+      throw new WalletError("wallet-other-address");
+    }
+    await signInWithWallet(connected, chainId);
+    await action();
+  }
+}
