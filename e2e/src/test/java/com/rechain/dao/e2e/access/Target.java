@@ -1,6 +1,9 @@
 package com.rechain.dao.e2e.access;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.rechain.dao.devstack.chain.LocalChain;
+import com.rechain.dao.devstack.chain.Signer;
+import com.rechain.dao.devstack.chain.contract.DemoToken;
 import com.rechain.dao.devstack.client.ApiClient;
 import com.rechain.dao.devstack.client.Reply;
 import com.rechain.dao.e2e.support.Community;
@@ -112,6 +115,10 @@ enum Target {
                             Map.of("email", Community.freshHandle() + "@example.org", "name", "Jo"))
                     .text("id")),
 
+    /** The chain, and a token on it. */
+    CHAIN((_, _) -> String.valueOf(LocalChain.ID)),
+    CONTRACT((_, _) -> Token.ADDRESS),
+
     /** Webhooks. The first one has deliveries. */
     RECEIVER((space, _) -> space.receiver()),
     WEBHOOK((space, _) -> space.webhook("proposal.executed.v1")),
@@ -121,6 +128,11 @@ enum Target {
     private static final Pattern LINK = Pattern.compile("/links/([A-Za-z0-9_-]+)");
 
     private final BiFunction<RoleSpace, Person, String> value;
+
+    /** Deployed at its first use, and only once, because new tokens are limited. */
+    private static final class Token {
+        static final String ADDRESS = deployToken();
+    }
 
     Target(BiFunction<RoleSpace, Person, String> value) {
         this.value = value;
@@ -134,6 +146,14 @@ enum Target {
     /** Its value, which is created if need be. */
     String of(RoleSpace space, Person person) {
         return value.apply(space, person);
+    }
+
+    private static String deployToken() {
+        LocalChain chain = Suite.get().chain();
+        DemoToken token = DemoToken.deploy(chain);
+        token.mint(Signer.random().address(), DemoToken.whole(1));
+        chain.finalizeAll();
+        return token.address();
     }
 
     private static Reply openInvitation(RoleSpace space) {
