@@ -68,13 +68,9 @@ public final class Buckets implements Subscriber {
         Bucket[] found = new Bucket[keys.length];
         for (int i = 0; i < keys.length; i++) {
             Bucket bucket = bucket(keys[i], now);
-            long delay = bucket.tokens().delay(now);
-            if (delay > 0) {
-                return new Refusal(
-                        keys[i],
-                        bucket.tokens().capacity(),
-                        Duration.ofNanos(delay),
-                        bucket.noteRefusal(now));
+            Refusal refusal = refusal(keys[i], bucket, now);
+            if (refusal != null) {
+                return refusal;
             }
             found[i] = bucket;
         }
@@ -82,6 +78,29 @@ public final class Buckets implements Subscriber {
             share(keys[i], found[i].take(now));
         }
         return null;
+    }
+
+    /** Why {@link #take} would refuse a request; null if it would not. Counts nothing. */
+    @Nullable Refusal peek(Key key) {
+        Bucket bucket = buckets.getIfPresent(key);
+        return bucket == null ? null : refusal(key, bucket, ticker.read());
+    }
+
+    /** Counts a request that has run already, even beyond the limit. */
+    void debit(Key key) {
+        long now = ticker.read();
+        share(key, bucket(key, now).take(now));
+    }
+
+    private static @Nullable Refusal refusal(Key key, Bucket bucket, long now) {
+        long delay = bucket.tokens().delay(now);
+        return delay == 0
+                ? null
+                : new Refusal(
+                        key,
+                        bucket.tokens().capacity(),
+                        Duration.ofNanos(delay),
+                        bucket.noteRefusal(now));
     }
 
     @Override

@@ -32,6 +32,7 @@ public final class RateLimiter {
     private final RequestHeaders headers;
     private final MeterRegistry registry;
     private final StoredBallots ballots = new StoredBallots();
+    private final RefusedSignatures signatures;
 
     /**
      * @param headers tells the address of a caller
@@ -46,6 +47,7 @@ public final class RateLimiter {
         this.longestWaitMillis = config.longestWait().toMillis();
         this.headers = headers;
         this.registry = registry;
+        this.signatures = new RefusedSignatures(buckets, headers);
         Gauge.builder(TURNS, turns, AccountConcurrencyLimit::running)
                 .tag("state", "running")
                 .register(registry);
@@ -72,14 +74,32 @@ public final class RateLimiter {
             forward.run();
             return;
         }
-        if (kind == RequestKind.BALLOT_CHANGES
-                && token != null
-                && ballots.mayBeFirst(call, token.userId())) {
-            admitFirstBallot(call, token.userId(), forward);
-            return;
+        if (kind == RequestKind.BALLOT_CHANGES) {
+            admitBallot(call, token, forward);
+        } else {
+            admitCounted(call, kind, token, route.traffic(), forward);
         }
+    }
+
+    private void admitBallot(Call call, @Nullable VerifiedToken token, Runnable forward) {
+        Refusal refusal = signatures.admit(call, token);
+        if (refusal != null) {
+            refuse(call, refusal);
+        } else if (token != null && ballots.mayBeFirst(call, token.userId())) {
+            admitFirstBallot(call, token.userId(), forward);
+        } else {
+            admitCounted(call, RequestKind.BALLOT_CHANGES, token, Traffic.PLAIN, forward);
+        }
+    }
+
+    private void admitCounted(
+            Call call,
+            RequestKind kind,
+            @Nullable VerifiedToken token,
+            Traffic traffic,
+            Runnable forward) {
         UUID account =
-                token != null && kind.takesTurns() && route.traffic() == Traffic.PLAIN
+                token != null && kind.takesTurns() && traffic == Traffic.PLAIN
                         ? token.userId()
                         : null;
         if (account != null && turns.isFull(account)) {

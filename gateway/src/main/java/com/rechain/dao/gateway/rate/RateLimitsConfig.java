@@ -98,6 +98,13 @@ public interface RateLimitsConfig {
     @Min(1)
     int ballotChangesPerAddress();
 
+    /**
+     * Signed ballots with a false signature or without a vote in a minute, for one network address.
+     */
+    @WithDefault("600")
+    @Min(1)
+    int refusedSignaturesPerAddress();
+
     /** New spaces in an hour, for one account or program. */
     @WithDefault("60")
     @Min(1)

@@ -1,5 +1,6 @@
 package com.rechain.dao.gateway.rate;
 
+import jakarta.ws.rs.POST;
 import com.rechain.dao.gateway.route.Priority;
 import com.rechain.dao.gateway.route.Route;
 import com.rechain.dao.gateway.route.Traffic;
@@ -20,6 +21,8 @@ enum RequestKind {
     /** Proposals, meetings, amendments and comments, which make work for several services. */
     POSTS,
     BALLOT_CHANGES,
+    /** Signed ballots that were refused. Only the response tells that a request is one. */
+    REFUSED_SIGNATURES,
     /** Founding a space. */
     SPACES;
 
@@ -29,7 +32,8 @@ enum RequestKind {
                             + "|/api/v1/meetings(/[^/]+/(notice|items|amendments(/[^/]+)?))?/?");
     private static final Pattern SPACE = Pattern.compile("/api/v1/spaces/?");
     private static final Pattern READ_BY_POST =
-            Pattern.compile("/api/v1/(uploads/addresses|proposals/[^/]+/ballot/preview)/?");
+            Pattern.compile(
+                    "/api/v1/(uploads/addresses|proposals/[^/]+/ballot/(preview|typed-data))/?");
     private static final Set<String> LINKS =
             Set.of("/api/v1/ballot-links", "/api/v1/meeting-links");
     private static final Pattern SEARCH = Pattern.compile("[?&;](q|%71)=");
@@ -53,8 +57,7 @@ enum RequestKind {
         }
         if (route.priority() == Priority.VOTE
                 && route.template().contains("/ballot")
-                && method != HttpMethod.POST
-                && signedIn) {
+                && method != HttpMethod.POST) {
             return BALLOT_CHANGES;
         }
         int query = uri.indexOf('?');
@@ -74,7 +77,13 @@ enum RequestKind {
                 route.template().startsWith("/log/") && !route.template().equals("/log/*");
         // No shared cache keeps the responses about meetings.
         boolean readsAMeeting = route.template().startsWith("/api/v1/meetings");
-        return signedIn || readsTheLog || readsAMeeting || route.priority() == Priority.EXPORT
+        // Every address is another response, so caches do not help.
+        boolean readsAHolder = route.template().endsWith("/holders/*");
+        return signedIn
+                        || readsTheLog
+                        || readsAMeeting
+                        || readsAHolder
+                        || route.priority() == Priority.EXPORT
                 ? READS
                 : null;
     }
@@ -114,6 +123,8 @@ enum RequestKind {
             case WRITES -> config.writesPerAccount();
             case POSTS -> config.postsPerAccount();
             case BALLOT_CHANGES -> config.ballotChangesPerAccount();
+            // A wallet makes any number of accounts, so only the address has a quota.
+            case REFUSED_SIGNATURES -> 1;
             case SPACES -> config.spacesPerAccount();
         };
     }
@@ -126,6 +137,7 @@ enum RequestKind {
             case WRITES -> config.writesPerAddress();
             case POSTS -> config.postsPerAddress();
             case BALLOT_CHANGES -> config.ballotChangesPerAddress();
+            case REFUSED_SIGNATURES -> config.refusedSignaturesPerAddress();
             case SPACES -> config.spacesPerAddress();
         };
     }

@@ -4,7 +4,8 @@
  * <ol>
  *   <li>{@link com.rechain.dao.gateway.rate.RequestKind} says which limit a request counts for.
  *       {@link com.rechain.dao.gateway.rate.StoredBallots} tells a changed ballot from a first one,
- *       which counts for none.
+ *       which counts for none. {@link com.rechain.dao.gateway.rate.RefusedSignatures} counts a
+ *       signed ballot after its refusal.
  *   <li>{@link com.rechain.dao.gateway.rate.RateLimiter} counts it for its account or program and
  *       for its address, or refuses it with 429.
  *   <li>{@link com.rechain.dao.gateway.rate.Buckets} keeps the counts in memory, and exchanges

@@ -51,8 +51,10 @@ public final class PublicRoutes {
                         // Where the sign-in provider sends people back to.
                         plain("/sign-in/callback", USER).unshared(),
                         readOnly("/api/v1/space-templates", USER),
+                        plain("/api/v1/chains/**", USER),
                         plain("/api/v1/invitation-links/**", USER).unshared(),
                         plain("/api/v1/spaces/**", USER),
+                        readOnly("/api/v1/spaces/*/holders/*", USER),
                         readOnly("/api/v1/spaces/*/members/export/**", USER)
                                 .with(Priority.EXPORT)
                                 .unshared(),
@@ -84,6 +86,7 @@ public final class PublicRoutes {
                                 .with(Priority.EXPORT)
                                 .unshared(),
                         readOnly("/api/v1/proposals/*/tally", VOTING),
+                        readOnly("/api/v1/proposals/*/holders/*", VOTING),
                         plain("/api/v1/proposals/*/secret/**", VOTING).unshared(),
                         plain("/api/v1/proposals/*/auditor-link", VOTING).unshared(),
                         plain("/api/v1/proposals/*/withdrawals/*", VOTING).unshared(),
@@ -103,6 +106,7 @@ public final class PublicRoutes {
                         readOnly("/api/v1/users/me/vote-overview", VOTING),
                         readOnly("/api/v1/users/me/votes", VOTING),
                         readOnly("/api/v1/vote-summaries", VOTING),
+                        readOnly("/api/v1/voters/*/ballots", VOTING).with(Priority.EXPORT),
                         readOnly("/log/*", VOTING),
                         // A device needs these two before it encrypts a ballot.
                         readOnly("/log/proof/*/*", VOTING),

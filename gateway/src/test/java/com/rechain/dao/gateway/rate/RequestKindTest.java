@@ -24,6 +24,11 @@ class RequestKindTest {
                     GET, /proposals/1/electorate, READS, READS
                     POST, /proposals/1/ballot/preview, READS, READS
                     POST, /uploads/addresses, READS, READS
+                    POST, /proposals/1/ballot/typed-data, READS, READS
+                    GET, /proposals/1/holders/0x1, READS, READS
+                    GET, /spaces/a/holders/0x1, READS, READS
+                    GET, /voters/1/ballots?spaceId=1, READS, READS
+                    PUT, /chains/1/tokens/0x1, WRITES, WRITES
                     GET, /proposals?q=harbour, SEARCHES, SEARCHES
                     HEAD, /spaces?limit=5&%71=harbour, SEARCHES, SEARCHES
                     GET, /proposals/1/ballots/export/checksum, FILES, FILES
@@ -43,9 +48,9 @@ class RequestKindTest {
                     POST, /spaces, SPACES, SPACES
                     POST, /spaces/, SPACES, SPACES
                     POST, /spaces/a/join, WRITES, WRITES
-                    PUT, /proposals/1/ballot, BALLOT_CHANGES, WRITES
-                    PUT, /proposals/1/ballot/, BALLOT_CHANGES, WRITES
-                    DELETE, /proposals/1/ballot, BALLOT_CHANGES, WRITES
+                    PUT, /proposals/1/ballot, BALLOT_CHANGES, BALLOT_CHANGES
+                    PUT, /proposals/1/ballot/, BALLOT_CHANGES, BALLOT_CHANGES
+                    DELETE, /proposals/1/ballot, BALLOT_CHANGES, BALLOT_CHANGES
                     POST, /ballot-links, ,
                     POST, /meeting-links, ,
                     POST, /letter-codes, WRITES, WRITES
