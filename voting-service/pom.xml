@@ -39,6 +39,10 @@
         </dependency>
         <dependency>
             <groupId>com.rechain.dao</groupId>
+            <artifactId>tally-chain</artifactId>
+        </dependency>
+        <dependency>
+            <groupId>com.rechain.dao</groupId>
             <artifactId>tally-verifier</artifactId>
             <scope>test</scope>
         </dependency>

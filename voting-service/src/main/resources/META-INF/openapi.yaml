@@ -4,6 +4,39 @@
 openapi: 3.1.0
 components:
   schemas:
+    BallotTypedData:
+      description: The argument of eth_signTypedData_v4 (EIP-712)
+      type: object
+      required: [primaryType, types, domain, message]
+      properties:
+        primaryType: {type: string}
+        types:
+          type: object
+          additionalProperties:
+            type: array
+            items:
+              type: object
+              required: [name, type]
+              properties:
+                name: {type: string}
+                type: {type: string}
+        domain:
+          type: object
+          required: [name, version]
+          properties:
+            name: {type: string}
+            version: {type: string}
+        message:
+          type: object
+          required: [voter, proposal, title, choice, reason, revision, contentHash]
+          properties:
+            voter: {type: string}
+            proposal: {type: string}
+            title: {type: string}
+            choice: {type: string, description: "The choice in words, or the hash of a secret ballot"}
+            reason: {type: string, description: "The reason as it will be stored, or empty"}
+            revision: {type: integer}
+            contentHash: {type: string}
     WholeNumber:
       description: A whole number, as a string because it may have more digits than a JSON number holds
       type: string

@@ -1,5 +1,8 @@
 package com.rechain.dao.voting.casting;
 
+import com.rechain.dao.tally.chain.Address;
+import com.rechain.dao.voting.casting.signed.WalletFields;
+import com.rechain.dao.voting.box.ballot.WalletSignature;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.rechain.dao.platform.problem.FieldError;
 import com.rechain.dao.platform.problem.PlatformProblem;
@@ -38,9 +41,21 @@ public record BallotRequest(
         @Schema(
                         description =
                                 "Only for a secret vote, in place of choice and reason: the encrypted ballot, as docs/formats/secret-ballots.md describes it")
-                @Nullable String encrypted) {
+                @Nullable String encrypted,
+        @Schema(
+                        implementation = String.class,
+                        description = "Only in a token vote: the address of the wallet that signs")
+                @Nullable Address voter,
+        @Schema(minimum = "1", description = "Only in a token vote: the revision in the typed data")
+                @Nullable Integer revision,
+        @Schema(
+                        maxLength = 16_386,
+                        description =
+                                "Only in a token vote: the signature of the typed data, as 0x and hexadecimal digits")
+                @Nullable String signature) {
 
-    private static final Set<String> FIELDS = Set.of("choice", "reason", "encrypted");
+    private static final Set<String> FIELDS =
+            Set.of("choice", "reason", "encrypted", "voter", "revision", "signature");
     private static final TextRule REASON = TextRule.lines(0, 5_000);
     private static final String NOT_WELL_FORMED = "The ballot does not have the expected form.";
 
@@ -74,7 +89,7 @@ public record BallotRequest(
                                 new FieldError(
                                         name,
                                         "known-field",
-                                        "There is no such field. Send only choice and reason, or encrypted."));
+                                        "There is no such field. Send only choice and reason, or encrypted; in a token vote also voter, revision and signature."));
                     }
                 });
         if (json.has("encrypted") && !json.path("encrypted").isTextual()) {
@@ -88,14 +103,37 @@ public record BallotRequest(
             errors.add(new FieldError("choice", "required", "Send a choice."));
         }
         String reason = reason(json.path("reason"), errors);
+        WalletFields wallet = WalletFields.read(json, errors);
         if (!errors.isEmpty()) {
             throw malformed(NOT_WELL_FORMED, errors);
         }
-        return new BallotRequest(json.path("choice"), reason, json.path("encrypted").textValue());
+        // A wallet signs an empty reason and none alike, so they must be the same ballot.
+        boolean isEmptyReason = wallet.voter() != null && "".equals(reason);
+        return new BallotRequest(
+                json.path("choice"),
+                isEmptyReason ? null : reason,
+                json.path("encrypted").textValue(),
+                wallet.voter(),
+                wallet.revision(),
+                wallet.signature());
+    }
+
+    /** The signature, not yet checked; empty if there is none. */
+    Optional<WalletSignature> claimedSignature() {
+        return voter == null || revision == null || signature == null
+                ? Optional.empty()
+                : Optional.of(new WalletSignature(voter, revision, signature, null));
     }
 
     /** The fault if this is not the kind of ballot that a vote takes. */
     Optional<Fault> unfitFor(Rules rules) {
+        if (voter != null && rules.token() == null) {
+            return Optional.of(
+                    new Fault(
+                            "voter",
+                            "token-vote",
+                            "Only token votes take signed ballots. Send no voter, revision or signature."));
+        }
         if (!rules.isSecret()) {
             return encrypted == null
                     ? Optional.empty()

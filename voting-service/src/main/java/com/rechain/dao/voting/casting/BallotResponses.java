@@ -1,5 +1,6 @@
 package com.rechain.dao.voting.casting;
 
+import com.rechain.dao.voting.casting.signed.SignatureProblems;
 import com.rechain.dao.platform.http.problem.ProblemResponses;
 import com.rechain.dao.platform.problem.PlatformProblem;
 import com.rechain.dao.platform.problem.Problem;
@@ -29,6 +30,7 @@ import jakarta.ws.rs.core.Response;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import com.rechain.dao.voting.box.electorate.holder.HolderView;
 import java.util.Map;
 import org.eclipse.microprofile.config.inject.ConfigProperty;
 
@@ -40,6 +42,9 @@ public class BallotResponses {
     static final String SIGNATURE_HEADER = "Receipt-Signature";
     static final String FINGERPRINT_HEADER = "Key-Fingerprint";
 
+    /** Makes the gateway count a response against the sender's network address. */
+    private static final String REFUSED_HEADER = "Signature-Refused";
+
     private final String service;
     private final LogSigner signer;
 
@@ -49,7 +54,22 @@ public class BallotResponses {
         this.signer = signer;
     }
 
-    Response of(CastResponse cast) {
+    Response of(SubmitOutcome outcome) {
+        return switch (outcome) {
+            case SubmitOutcome.Invalid(Fault broken) -> invalid(broken);
+            case SubmitOutcome.Busy _ -> busy();
+            case SubmitOutcome.NotPresent _ -> notPresent();
+            case SubmitOutcome.NotSignedIn _ -> signInRequired();
+            case SubmitOutcome.Unsigned _ -> problem(SignatureProblems.required());
+            case SubmitOutcome.FalseSignature _ -> refusedSignature(SignatureProblems.invalid());
+            case SubmitOutcome.Unchecked _ -> refusedSignature(SignatureProblems.unchecked());
+            case SubmitOutcome.NotListed(HolderView holder) ->
+                    refusedSignature(SignatureProblems.notListed(holder));
+            case SubmitOutcome.Decided(CastResponse response) -> of(response);
+        };
+    }
+
+    private Response of(CastResponse cast) {
         Response response = of(cast.outcome());
         return cast.freshness() == 0 || response.getStatus() / 100 != 2
                 ? response
@@ -81,6 +101,8 @@ public class BallotResponses {
                                             "You have voted, and the rules of this proposal do not allow a change now.")
                                     .and("revision", revision)
                                     .and("castAt", castAt.toString()));
+            case CastOutcome.WrongRevision(int expected) ->
+                    problem(SignatureProblems.wrongRevision(expected));
             case NotOpen(String state, Instant startsAt, Instant endsAt) ->
                     problem(
                             PlatformProblem.STATE_CONFLICT
@@ -113,18 +135,22 @@ public class BallotResponses {
                         .because(broken.place(), broken.rule(), broken.message()));
     }
 
-    Response busy() {
+    private Response busy() {
         return problem(
                 PlatformProblem.TOO_MANY_REQUESTS
                         .with(
-                                "Too many secret ballots are being checked. Yours was not stored. Send it again.")
+                                "Too many ballots are being checked. Yours was not stored. Send it again.")
                         .retryAfter(RETRY_AFTER));
     }
 
-    Response notPresent() {
+    private Response notPresent() {
         return problem(
                 VotingProblem.NOT_PRESENT.with(
                         "Only members who attend the meeting can vote. Join it, or ask the desk to check you in."));
+    }
+
+    Response signInRequired() {
+        return problem(PlatformProblem.UNAUTHENTICATED.with("Sign in and send the access token."));
     }
 
     Response noBallot() {
@@ -141,6 +167,10 @@ public class BallotResponses {
         return VotingProblem.NOT_ELIGIBLE
                 .with("You had no weight in this space when the electorate was frozen.")
                 .and("sources", List.of(Map.of("kind", "own", "weight", "0")));
+    }
+
+    private static Response refusedSignature(Problem problem) {
+        return Response.fromResponse(problem(problem)).header(REFUSED_HEADER, "true").build();
     }
 
     private static Response unavailable(String detail) {

@@ -1,5 +1,7 @@
 package com.rechain.dao.voting.casting;
 
+import java.util.List;
+import com.rechain.dao.tally.json.Parsed;
 import com.rechain.dao.platform.background.event.outbox.Outbox;
 import com.rechain.dao.platform.http.CurrentTrace;
 import com.rechain.dao.platform.request.TraceContext;
@@ -97,28 +99,40 @@ public class BallotService {
      */
     public CompletionStage<SubmitOutcome> submit(
             Box box, UUID voterId, BallotRequest request, @Nullable String key, boolean byLink) {
+        return switch (read(box, voterId, request, key)) {
+            case Parsed.Refused<SubmittedBallot>(List<Fault> faults) ->
+                    CompletableFuture.completedStage(new Invalid(faults.getFirst()));
+            case Parsed.Accepted<SubmittedBallot>(SubmittedBallot cast) ->
+                    presence.ifPresent(byLink ? cast.withLink() : cast, this::store);
+        };
+    }
+
+    /** The ballot of a request, if it fits the frozen rules. It is received now. */
+    Parsed<SubmittedBallot> read(
+            Box box, UUID voterId, BallotRequest request, @Nullable String key) {
         Optional<Fault> unfit = request.unfitFor(box.rules());
         if (unfit.isPresent()) {
-            return CompletableFuture.completedStage(new Invalid(unfit.get()));
+            return new Parsed.Refused<>(List.of(unfit.get()));
         }
         String encrypted = request.encrypted();
         if (encrypted != null) {
             KeyedRequest keyed =
                     keyed(box, voterId, EncryptedChoice.of(encrypted).canonical(), null, key);
-            SubmittedBallot cast =
+            return new Parsed.Accepted<>(
                     SubmittedBallot.secret(
-                            box, voterId, encrypted, clock.instant(), keyed, traceparent());
-            return presence.ifPresent(
-                    byLink ? cast.withLink() : cast, ballot -> submitSecret(ballot, encrypted));
+                            box, voterId, encrypted, clock.instant(), keyed, traceparent()));
         }
         return switch (box.check(request.choice())) {
-            case BallotCheck.Invalid(Fault broken) ->
-                    CompletableFuture.completedStage(new Invalid(broken));
-            case BallotCheck.Valid(Choice choice) -> {
-                SubmittedBallot cast = cast(box, voterId, choice, request.reason(), key);
-                yield presence.ifPresent(byLink ? cast.withLink() : cast, this::write);
-            }
+            case BallotCheck.Invalid(Fault broken) -> new Parsed.Refused<>(List.of(broken));
+            case BallotCheck.Valid(Choice choice) ->
+                    new Parsed.Accepted<>(cast(box, voterId, choice, request.reason(), key));
         };
+    }
+
+    /** Passes a ballot to the writer, a secret one after the check of its proofs. Never blocks. */
+    CompletionStage<SubmitOutcome> store(SubmittedBallot cast) {
+        String encrypted = cast.encrypted();
+        return encrypted == null ? write(cast) : submitSecret(cast, encrypted);
     }
 
     private CompletionStage<SubmitOutcome> submitSecret(SubmittedBallot cast, String text) {
@@ -178,12 +192,13 @@ public class BallotService {
                 yield new PreviewOutcome.Previewed(
                         presence.refuses(cast)
                                 ? BallotPreview.notPresent(choice)
-                                : BallotPreview.of(choice, rule(cast)));
+                                : BallotPreview.of(choice, forecast(cast)));
             }
         };
     }
 
-    private BallotDecision rule(SubmittedBallot cast) {
+    /** The decision that the writer would take now. */
+    BallotDecision forecast(SubmittedBallot cast) {
         BoxStatus row =
                 primary.call(connection ->
                         BoxRows.status(connection, cast.box().proposalId()).orElseThrow());

@@ -1,5 +1,6 @@
 package com.rechain.dao.voting.box.access;
 
+import org.jspecify.annotations.Nullable;
 import com.rechain.dao.platform.domain.member.Memberships;
 import com.rechain.dao.platform.domain.space.Membership;
 import com.rechain.dao.platform.http.Caching;
@@ -48,11 +49,12 @@ public class BoxAccess {
      * The box of a proposal, if it is in memory and this user is known to see it. Then the caller
      * does not need {@link #find}. Never blocks.
      */
-    public Optional<Box> known(UUID proposalId, UUID userId) {
+    public Optional<Box> known(UUID proposalId, @Nullable UUID userId) {
         return boxes.known(proposalId)
                 .filter(box ->
                         visibility.isKnownPublic(box.spaceId())
-                                || members.isKnownMember(box.spaceId(), userId));
+                                || (userId != null
+                                        && members.isKnownMember(box.spaceId(), userId)));
     }
 
     /**

@@ -29,6 +29,9 @@ public sealed interface CastOutcome {
 
     record AlreadyVoted(int revision, Instant castAt) implements CastOutcome {}
 
+    /** A signed ballot names another revision than the next, which is {@code expected}. */
+    record WrongRevision(int expected) implements CastOutcome {}
+
     record NotOpen(String state, Instant startsAt, Instant endsAt) implements CastOutcome {}
 
     /** Nothing was written: too many ballots are queued, or this one was queued for too long. */
@@ -56,6 +59,7 @@ public sealed interface CastOutcome {
             case NotEligible _ -> "not-eligible";
             case NoWeightLeft _ -> "no-weight-left";
             case AlreadyVoted _ -> "already-voted";
+            case WrongRevision _ -> "wrong-revision";
             case NotOpen _ -> "state-conflict";
             case Overloaded _ -> "overloaded";
             case Unavailable _ -> "unavailable";

@@ -1,8 +1,10 @@
 package com.rechain.dao.voting.box.ballot;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import com.rechain.dao.tally.record.BallotLabel;
 import com.rechain.dao.tally.record.RecordedBallot;
 import java.math.BigInteger;
+import com.rechain.dao.tally.record.BallotSignature;
 import java.time.Instant;
 import java.util.UUID;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
@@ -30,9 +32,22 @@ public record Receipt(
         @Schema(
                         ref = "Sha256",
                         description = "Of the receipt's other fields in canonical form (RFC 8785)")
-                String ballotHash) {
+                String ballotHash,
+        @JsonInclude(JsonInclude.Include.NON_NULL)
+                @Schema(
+                        ref = "Sha256",
+                        description =
+                                "Of the bytes of the wallet's signature; only in a token vote")
+                @Nullable String signatureHash,
+        @JsonInclude(JsonInclude.Include.NON_NULL)
+                @Schema(
+                        ref = "WholeNumber",
+                        description = "The block at which a contract wallet accepted the signature")
+                @Nullable String signatureBlock) {
 
     public static Receipt of(SubmittedBallot cast, int revision, BigInteger weight) {
+        WalletSignature signed = cast.signature();
+        BallotSignature signature = signed == null ? null : signed.inReceipt();
         Receipt unhashed =
                 new Receipt(
                         cast.box().proposalId(),
@@ -44,8 +59,12 @@ public record Receipt(
                         cast.box().rulesHash(),
                         cast.nonce(),
                         cast.receivedAt(),
-                        "");
-        return unhashed.withHash(unhashed.ballot().hash());
+                        "",
+                        signature == null ? null : signature.hash(),
+                        signature == null || signature.block() == null
+                                ? null
+                                : signature.block().toString());
+        return unhashed.withHash(unhashed.ballot().hash(signature));
     }
 
     private Receipt withHash(String hash) {
@@ -59,12 +78,22 @@ public record Receipt(
                 rulesHash,
                 nonce,
                 castAt,
-                hash);
+                hash,
+                signatureHash,
+                signatureBlock);
     }
 
     /** The canonical receipt (RFC 8785), which is the body of the response. */
     public String canonical() {
-        return ballot().receipt(ballotHash);
+        return ballot().receipt(ballotHash, signature());
+    }
+
+    private @Nullable BallotSignature signature() {
+        return signatureHash == null
+                ? null
+                : new BallotSignature(
+                        signatureHash,
+                        signatureBlock == null ? null : Long.valueOf(signatureBlock));
     }
 
     /** The record that stands before this ballot in the log. */
@@ -72,7 +101,7 @@ public record Receipt(
         return new BallotLabel(proposalId, voterId, revision, nonce, ballotHash);
     }
 
-    /** The part of the receipt that is hashed. */
+    /** The hashed part of the receipt, without the signature. */
     RecordedBallot ballot() {
         return new RecordedBallot(
                 proposalId,

@@ -21,6 +21,7 @@ import org.jspecify.annotations.Nullable;
  * @param traceparent the trace that the ballot's event belongs to
  * @param byLink whether it was cast with the personal link of a mail
  * @param encrypted the checked text of a secret ballot, whose hash is the choice
+ * @param signature the checked signature of a ballot in a token vote
  */
 public record SubmittedBallot(
         Box box,
@@ -33,7 +34,8 @@ public record SubmittedBallot(
         @Nullable KeyedRequest request,
         @Nullable String traceparent,
         boolean byLink,
-        @Nullable String encrypted) {
+        @Nullable String encrypted,
+        @Nullable WalletSignature signature) {
 
     public SubmittedBallot(
             Box box,
@@ -54,6 +56,7 @@ public record SubmittedBallot(
                 request,
                 traceparent,
                 false,
+                null,
                 null);
     }
 
@@ -76,7 +79,8 @@ public record SubmittedBallot(
                 request,
                 traceparent,
                 false,
-                text);
+                text,
+                null);
     }
 
     /** A row of a confirmed sheet. */
@@ -93,6 +97,7 @@ public record SubmittedBallot(
                 null,
                 null,
                 false,
+                null,
                 null);
     }
 
@@ -109,7 +114,24 @@ public record SubmittedBallot(
                 request,
                 traceparent,
                 true,
-                encrypted);
+                encrypted,
+                signature);
+    }
+
+    public SubmittedBallot signedWith(WalletSignature checked) {
+        return new SubmittedBallot(
+                box,
+                voterId,
+                choice,
+                reason,
+                reasonHash,
+                receivedAt,
+                nonce,
+                request,
+                traceparent,
+                byLink,
+                encrypted,
+                checked);
     }
 
     /** The same ballot, with an event that belongs to the trace of {@code step}. */
@@ -129,7 +151,8 @@ public record SubmittedBallot(
                 request,
                 parent,
                 byLink,
-                encrypted);
+                encrypted,
+                signature);
     }
 
     public BallotKey key() {

@@ -1,5 +1,6 @@
 package com.rechain.dao.voting.casting.export;
 
+import com.rechain.dao.tally.rules.Rules;
 import com.rechain.dao.platform.domain.userservice.BulkCalls;
 import com.rechain.dao.platform.domain.userservice.IdsRequest;
 import com.rechain.dao.platform.domain.userservice.PeopleApi;
@@ -31,6 +32,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.UUID;
+import com.rechain.dao.voting.box.electorate.store.AddressColumn;
 import org.eclipse.microprofile.rest.client.inject.RestClient;
 import org.jspecify.annotations.Nullable;
 
@@ -55,7 +57,7 @@ public class BallotTables {
     private static final String READ =
             """
             SELECT ballot.voter_id, ballot.choice, ballot.weight, revision.weight, revision.reason, revision.cast_at,
-                ballot.revision, HEX(ballot.ballot_hash)
+                ballot.revision, HEX(ballot.ballot_hash), revision.address
             FROM ballot JOIN ballot_revision revision ON revision.proposal_id = ballot.proposal_id
                 AND revision.voter_id = ballot.voter_id AND revision.revision = ballot.revision
             WHERE ballot.proposal_id = ? AND ballot.voter_id > ? ORDER BY ballot.voter_id LIMIT ?\
@@ -77,7 +79,8 @@ public class BallotTables {
             @Nullable String reason,
             Instant castAt,
             int revision,
-            String hash) {}
+            String hash,
+            @Nullable String address) {}
 
     /**
      * The ballots of {@code box} as they stand when their page is read.
@@ -104,7 +107,7 @@ public class BallotTables {
                                 .map(BoxStatus::endsAt)
                                 .orElse(Instant.MAX)
                         : null;
-        table.row(columns(represented != null, paperFrom != null, withScale, withNames).toArray());
+        table.row(columns(box.rules(), withScale, withNames).toArray());
         UUID last = Ids.BEFORE_ALL;
         List<Ballot> page;
         do {
@@ -118,6 +121,9 @@ public class BallotTables {
                                 words.computeIfAbsent(
                                         ballot.choice(), choice -> ChoiceText.of(box, choice)),
                                 scale);
+                if (box.rules().token() != null) {
+                    cells.add(ballot.address());
+                }
                 if (represented != null) {
                     cells.add(represented.getOrDefault(ballot.voterId(), 0L));
                 }
@@ -136,13 +142,15 @@ public class BallotTables {
         } while (page.size() == PAGE);
     }
 
-    private static List<String> columns(
-            boolean withRepresented, boolean withPaper, boolean withScale, boolean withNames) {
+    private static List<String> columns(Rules rules, boolean withScale, boolean withNames) {
         List<String> columns = new ArrayList<>(COLUMNS);
-        if (withRepresented) {
+        if (rules.token() != null) {
+            columns.add("address");
+        }
+        if (rules.countsRepresented()) {
             columns.add("represented");
         }
-        if (withPaper) {
+        if (rules.allowsPaper()) {
             columns.add("onPaper");
         }
         if (withScale) {
@@ -198,6 +206,7 @@ public class BallotTables {
                 row.getString(5),
                 Columns.instant(row, 6),
                 row.getInt(7),
-                row.getString(8).toLowerCase(Locale.ROOT));
+                row.getString(8).toLowerCase(Locale.ROOT),
+                AddressColumn.read(row, 9));
     }
 }

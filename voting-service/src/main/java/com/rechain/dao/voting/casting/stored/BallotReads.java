@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.UUID;
+import com.rechain.dao.voting.box.electorate.store.AddressColumn;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -30,12 +31,14 @@ public class BallotReads {
             """
             SELECT ballot.proposal_id, ballot.voter_id, ballot.revision, ballot.choice, ballot.weight,
                 HEX(ballot.ballot_hash), revision.cast_at, revision.reason, revision.receipt, revision.weight,
-                ballot.cast_at
+                ballot.cast_at, revision.address
             FROM ballot JOIN ballot_revision revision ON revision.proposal_id = ballot.proposal_id
                 AND revision.voter_id = ballot.voter_id AND revision.revision = ballot.revision
             """;
     private static final String MINE =
             COLUMNS + "WHERE ballot.proposal_id = ? AND ballot.voter_id = ?";
+    private static final String REVISION =
+            "SELECT revision FROM ballot WHERE proposal_id = ? AND voter_id = ?";
     // Ballots are sorted by the time of their voter's first ballot, so that a replaced ballot
     // does not move while clients read page after page. The first condition gives the optimisers a
     // range of the index, the second the exact position within one instant.
@@ -76,6 +79,15 @@ public class BallotReads {
                 .map(this::withReceipt);
     }
 
+    /** The revision of a voter's current ballot; 0 if there is none. */
+    public int revision(Box box, UUID voterId) {
+        return reads.read(connection ->
+                        Sql.of(REVISION)
+                                .with(box.proposalId(), voterId)
+                                .first(connection, row -> row.getInt(1)))
+                .orElse(0);
+    }
+
     /** Current ballots of a proposal, sorted by each voter's first ballot, newest first. */
     public Page<PublicBallot> ofProposal(Box box, int limit, @Nullable String cursor) {
         List<Listed> rows = page(OF_PROPOSAL, box.proposalId(), limit, cursor);
@@ -114,6 +126,7 @@ public class BallotReads {
     private static PublicBallot ballot(ResultSet row) throws SQLException {
         return new PublicBallot(
                 Columns.id(row, 2),
+                AddressColumn.read(row, 12),
                 row.getInt(3),
                 row.getString(4),
                 row.getString(8),

@@ -17,6 +17,7 @@ import java.sql.SQLException;
 import java.time.Clock;
 import java.util.Optional;
 import java.util.UUID;
+import com.rechain.dao.voting.box.electorate.store.AddressColumn;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -29,7 +30,7 @@ class BallotStatusReads {
     private static final String STATUS =
             """
             SELECT ballot.proposal_id, ballot.voter_id, ballot.revision, ballot.choice, ballot.weight, HEX(ballot.ballot_hash),
-                revision.cast_at, revision.reason, revision.receipt, revision.weight, ballot.cast_at,
+                revision.cast_at, revision.reason, revision.receipt, revision.weight, ballot.cast_at, entry.address,
                 entry.own_weight, entry.received_weight, LOWER(HEX(entry.sources_root)), entry.overridden_weight, invitee.invitee_id,
                 electorate.state, box.state, box.delegated, box.has_invitees
             FROM box STRAIGHT_JOIN electorate ON electorate.proposal_id = box.proposal_id
@@ -117,21 +118,22 @@ class BallotStatusReads {
     }
 
     private static Row row(ResultSet row, UUID voterId) throws SQLException {
-        BoxState state = BoxState.valueOf(row.getString(18));
+        BoxState state = BoxState.valueOf(row.getString(19));
         return new Row(
-                row.getBigDecimal(12) == null
+                row.getBigDecimal(13) == null
                         ? null
                         : new Voter(
                                 voterId,
-                                Columns.number(row, 12),
                                 Columns.number(row, 13),
-                                row.getString(14),
-                                Columns.number(row, 15)),
-                Columns.idOrNull(row, 16),
+                                Columns.number(row, 14),
+                                row.getString(15),
+                                Columns.number(row, 16),
+                                AddressColumn.read(row, 12)),
+                Columns.idOrNull(row, 17),
                 row.getInt(3) == 0 ? null : BallotReads.listed(row),
-                row.getString(17).equals("READY"),
+                row.getString(18).equals("READY"),
                 state == BoxState.CLOSED || state == BoxState.CANCELED,
-                row.getBoolean(19),
-                row.getBoolean(20));
+                row.getBoolean(20),
+                row.getBoolean(21));
     }
 }

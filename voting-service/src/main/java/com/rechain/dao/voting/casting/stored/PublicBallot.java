@@ -11,6 +11,9 @@ import org.jspecify.annotations.Nullable;
 @JsonInclude(JsonInclude.Include.ALWAYS)
 public record PublicBallot(
         UUID voterId,
+        @JsonInclude(JsonInclude.Include.NON_NULL)
+                @Schema(description = "The wallet that has signed; only in a token vote")
+                @Nullable String address,
         @Schema(description = "Counts the voter's ballots on this proposal, from 1") int revision,
         @JsonRawValue @Schema(ref = "Choice") String choice,
         @Nullable String reason,

@@ -1,5 +1,7 @@
 package com.rechain.dao.voting.counting.archive;
 
+import com.rechain.dao.tally.chain.Hex;
+import org.jspecify.annotations.Nullable;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.rechain.dao.platform.id.Ids;
 import com.rechain.dao.platform.storage.sql.Columns;
@@ -14,6 +16,7 @@ import java.sql.SQLException;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.UUID;
+import com.rechain.dao.voting.box.electorate.store.AddressColumn;
 
 /** The SQL that reads the lines of an archive, page by page. */
 final class ArchiveRows {
@@ -32,7 +35,7 @@ final class ArchiveRows {
     // An invitee who has accepted has an entry too, but was frozen under the id of the invitee.
     private static final String MEMBERS =
             """
-            SELECT entry.voter_id, entry.own_weight, entry.received_weight, entry.sources_root
+            SELECT entry.voter_id, entry.own_weight, entry.received_weight, entry.sources_root, entry.address
             FROM electorate_entry entry
             LEFT JOIN electorate_invitee invitee ON invitee.proposal_id = entry.proposal_id AND invitee.voter_id = entry.voter_id
             WHERE entry.proposal_id = ? AND entry.voter_id > ? AND invitee.voter_id IS NULL ORDER BY entry.voter_id LIMIT ?\
@@ -49,7 +52,7 @@ final class ArchiveRows {
             """;
     private static final String BALLOTS =
             """
-            SELECT ballot.voter_id, ballot.choice, ballot.weight, revision.reason, revision.receipt
+            SELECT ballot.voter_id, ballot.choice, ballot.weight, revision.reason, revision.receipt, revision.signature
             FROM ballot FORCE INDEX (PRIMARY)
             LEFT JOIN ballot_revision revision ON revision.proposal_id = ballot.proposal_id
                 AND revision.voter_id = ballot.voter_id AND revision.revision = ballot.revision
@@ -119,7 +122,8 @@ final class ArchiveRows {
                                             Columns.number(row, 3),
                                             sources == null
                                                     ? null
-                                                    : HexFormat.of().formatHex(sources)));
+                                                    : HexFormat.of().formatHex(sources)),
+                                    AddressColumn.read(row, 5));
                         });
     }
 
@@ -135,7 +139,8 @@ final class ArchiveRows {
                                                 Columns.id(row, 1),
                                                 Columns.number(row, 2),
                                                 BigInteger.ZERO,
-                                                null)));
+                                                null),
+                                        null));
     }
 
     static List<Line<Integer>> flows(Connection connection, UUID proposalId, int after)
@@ -162,6 +167,7 @@ final class ArchiveRows {
                         connection,
                         row -> {
                             String reason = row.getString(4);
+                            byte[] signature = row.getBytes(6);
                             UUID voterId = Columns.id(row, 1);
                             return new Line<>(
                                     voterId,
@@ -179,6 +185,11 @@ final class ArchiveRows {
                                                                     reason)))
                                             + ",\"receipt\":"
                                             + row.getString(5)
+                                            + (signature == null
+                                                    ? ""
+                                                    : ",\"signature\":\""
+                                                            + Hex.of(signature)
+                                                            + "\"")
                                             + "}");
                         });
     }
@@ -225,7 +236,7 @@ final class ArchiveRows {
                 .toList();
     }
 
-    private static Line<UUID> line(EligibleVoter voter) {
-        return new Line<>(voter.voterId(), voter.canonical());
+    private static Line<UUID> line(EligibleVoter voter, @Nullable String address) {
+        return new Line<>(voter.voterId(), voter.canonical(address));
     }
 }

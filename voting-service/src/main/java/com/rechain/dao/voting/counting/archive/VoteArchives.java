@@ -155,6 +155,9 @@ public class VoteArchives {
 
     /** The oldest format whose verifiers come to the same result. */
     private int format(Subject result) {
+        if (result.box().rules().token() != null) {
+            return ArchiveFile.TOKEN_FORMAT;
+        }
         if (result.box().meeting() != null || result.box().rules().chairEnds()) {
             return ArchiveFile.MEETING_FORMAT;
         }

@@ -1,5 +1,6 @@
 package com.rechain.dao.voting.counting.closing;
 
+import com.rechain.dao.voting.box.ballot.SignatureConfig;
 import com.rechain.dao.platform.storage.sql.Primary;
 import com.rechain.dao.tally.ballot.Tally;
 import com.rechain.dao.tally.meeting.Journal;
@@ -46,6 +47,7 @@ public class VoteCloser {
     private final MeetingClosing meetings;
     private final ResultPublisher results;
     private final ClosingConfig config;
+    private final SignatureConfig signatures;
     private final Clock clock;
 
     private final Counter mismatches;
@@ -56,6 +58,7 @@ public class VoteCloser {
             MeetingClosing meetings,
             ResultPublisher results,
             ClosingConfig config,
+            SignatureConfig signatures,
             Clock clock,
             MeterRegistry metrics) {
         this.primary = primary;
@@ -63,6 +66,7 @@ public class VoteCloser {
         this.meetings = meetings;
         this.results = results;
         this.config = config;
+        this.signatures = signatures;
         this.clock = clock;
 
         mismatches = metrics.counter("dao.tally.counter.mismatches");
@@ -130,8 +134,11 @@ public class VoteCloser {
 
     private void end(Box box, Instant endedBy) {
         Optional<Journal> journal = meetings.journal(box);
+        // A signed ballot of the last second may still wait for a node.
+        Instant settledBy =
+                box.rules().token() == null ? endedBy : endedBy.minus(signatures.deadline());
         primary.transact(connection -> {
-            Optional<BoxStatus> ended = lock(connection, box.proposalId(), endedBy);
+            Optional<BoxStatus> ended = lock(connection, box.proposalId(), settledBy);
             if (ended.isEmpty()) {
                 return false;
             }

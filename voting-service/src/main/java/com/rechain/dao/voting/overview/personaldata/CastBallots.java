@@ -1,5 +1,7 @@
 package com.rechain.dao.voting.overview.personaldata;
 
+import com.rechain.dao.tally.chain.Hex;
+import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonRawValue;
 import com.rechain.dao.platform.domain.personaldata.PageQuery;
 import com.rechain.dao.platform.domain.personaldata.PersonalData;
@@ -37,7 +39,7 @@ class CastBallots implements PersonalData {
                 COALESCE(box.scheduled_ends_at, box.ends_at), box.published_at, box.labels, box.meeting,
                 box.title, box.state, box.outcome, box.ends_at, electorate.weight_decimals, electorate.weight_unit,
                 ballot.cast_at AS first_cast_at, ballot.weight AS present_weight,
-                revision.revision, revision.choice, revision.weight, revision.reason, revision.cast_at, revision.receipt
+                revision.revision, revision.choice, revision.weight, revision.reason, revision.cast_at, revision.receipt, revision.signature
             FROM ballot STRAIGHT_JOIN box ON box.proposal_id = ballot.proposal_id
                 STRAIGHT_JOIN electorate ON electorate.proposal_id = ballot.proposal_id
             STRAIGHT_JOIN ballot_revision revision ON revision.proposal_id = ballot.proposal_id
@@ -47,7 +49,7 @@ class CastBallots implements PersonalData {
             """;
     private static final String REPLACED =
             """
-            SELECT revision, choice, weight, reason, cast_at, receipt FROM ballot_revision
+            SELECT revision, choice, weight, reason, cast_at, receipt, signature FROM ballot_revision
             WHERE proposal_id = ? AND voter_id = ? AND revision > ? AND revision < ? ORDER BY revision LIMIT 100\
             """;
     private static final Instant BEGINNING = Instant.parse("2000-01-01T00:00:00Z");
@@ -82,7 +84,8 @@ class CastBallots implements PersonalData {
             String weight,
             @Nullable String reason,
             Instant castAt,
-            @JsonRawValue String receipt) {}
+            @JsonRawValue String receipt,
+            @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable String signature) {}
 
     @Override
     public void write(UUID personId, PersonalDataDocument document) throws IOException {
@@ -149,6 +152,7 @@ class CastBallots implements PersonalData {
 
     private static OwnBallot ballot(ResultSet row, Box box) throws SQLException {
         String choice = row.getString("choice");
+        byte[] signature = row.getBytes("signature");
         return new OwnBallot(
                 row.getInt("revision"),
                 choice,
@@ -156,6 +160,7 @@ class CastBallots implements PersonalData {
                 row.getString("weight"),
                 row.getString("reason"),
                 Columns.instant(row, "cast_at"),
-                row.getString("receipt"));
+                row.getString("receipt"),
+                signature == null ? null : Hex.of(signature));
     }
 }

@@ -1,5 +1,6 @@
 package com.rechain.dao.voting.box.ballot;
 
+import com.rechain.dao.tally.chain.Address;
 import com.rechain.dao.tally.ballot.Choice;
 import com.rechain.dao.tally.rules.ChangeOfVote;
 import com.rechain.dao.tally.rules.Rules;
@@ -50,6 +51,10 @@ public final class Ballots {
     public static BoxStatus open(Box box) {
         return new BoxStatus(
                 box.proposalId(), BoxState.OPEN, null, box.startsAt(), box.scheduledEnd());
+    }
+
+    public static WalletSignature signature(int revision) {
+        return new WalletSignature(Address.ZERO, revision, "0x01", null);
     }
 
     public static SubmittedBallot cast(Box box, UUID voter, int option) {

@@ -44,6 +44,21 @@ class ReceiptTest {
     }
 
     @Test
+    void itsHashCoversASignatureAndItsBlock() {
+        String text =
+                Receipt.of(cast.signedWith(Ballots.signature(1).acceptedAt(77)), 1, BigInteger.ONE)
+                        .canonical();
+        ObjectNode json = (ObjectNode) StrictJson.parse(text).orElseThrow();
+
+        assertThat(canonical(text))
+                .isEqualTo(text)
+                .contains("\"signatureBlock\":\"77\"", "signatureHash");
+        assertThat(json.remove("ballotHash").textValue())
+                .isEqualTo(Sha256.hex(CanonicalJson.text(json)));
+        assertThat(receipt.canonical()).doesNotContain("signature");
+    }
+
+    @Test
     void equalBallotsHaveDifferentHashes() {
         SubmittedBallot again =
                 new SubmittedBallot(

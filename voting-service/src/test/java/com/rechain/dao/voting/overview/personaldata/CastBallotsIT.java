@@ -1,5 +1,7 @@
 package com.rechain.dao.voting.overview.personaldata;
 
+import com.rechain.dao.test.fake.FakeToken;
+import com.rechain.dao.voting.support.WalletClient;
 import static io.restassured.RestAssured.given;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -51,6 +53,24 @@ class CastBallotsIT {
         assertThat(data.getMap("votes[0].ballot.receipt")).isEqualTo(second.jsonPath().getMap("$"));
         assertThat(data.getList("votes[0].replacedBallots.reason")).containsExactly("It is time.");
         assertThat(data.getList("votes[0].replacedBallots.choice")).containsExactly(1);
+    }
+
+    @Test
+    void signedBallotsHaveTheirSignatures() {
+        FakeSpace space = users.aSpace();
+        FakeToken token = users.aToken(space);
+        WalletClient holder = WalletClient.holding(token, 5);
+        Proposal proposal = votes.open(Proposal.running(space.id()).ruledBy(token.rules()));
+        String first = holder.sign(proposal, "1").path("signature").asText();
+        holder.cast(proposal, "1");
+        holder.cast(proposal, "2");
+
+        JsonPath data = data(holder.signedIn());
+
+        assertThat(data.getList("votes[0].replacedBallots.signature")).containsExactly(first);
+        assertThat(data.getString("votes[0].ballot.signature"))
+                .hasSameSizeAs(first)
+                .isNotEqualTo(first);
     }
 
     @Test

@@ -1,5 +1,6 @@
 package com.rechain.dao.voting.casting.writer.decision;
 
+import com.rechain.dao.voting.box.ballot.WalletSignature;
 import com.rechain.dao.voting.box.BoxStatus;
 import com.rechain.dao.voting.box.Phase;
 import com.rechain.dao.voting.box.ballot.CurrentBallot;
@@ -24,6 +25,28 @@ public final class BallotRules {
      * @param current the voter's current ballot, null if there is none
      */
     public static BallotDecision decide(
+            SubmittedBallot cast,
+            BoxStatus box,
+            @Nullable BigInteger weight,
+            @Nullable CurrentBallot current) {
+        BallotDecision decision = byRules(cast, box, weight, current);
+        WalletSignature signature = cast.signature();
+        if (signature == null) {
+            return decision;
+        }
+        int stored = current == null ? 0 : current.revision();
+        // The revision is a signed ballot's idempotency key: a retry gets its receipt after the
+        // close too.
+        if (current != null && signature.revision() == stored && current.says(cast)) {
+            return new Repeat(current);
+        }
+        // A signature fits only one revision, so sending an old one again changes nothing.
+        return decision instanceof BallotDecision.Refusal || signature.revision() == stored + 1
+                ? decision
+                : new BallotDecision.WrongRevision(stored + 1);
+    }
+
+    private static BallotDecision byRules(
             SubmittedBallot cast,
             BoxStatus box,
             @Nullable BigInteger weight,

@@ -98,12 +98,7 @@ public final class BatchPlan {
                 use(request, current.receipt());
                 yield new Repeated(current.receipt());
             }
-            case BallotDecision.NotEligible() -> new CastOutcome.NotEligible();
-            case BallotDecision.NoWeightLeft() -> new CastOutcome.NoWeightLeft();
-            case BallotDecision.AlreadyVoted(int revision, var castAt) ->
-                    new CastOutcome.AlreadyVoted(revision, castAt);
-            case BallotDecision.NotOpen(String state, var startsAt, var endsAt) ->
-                    new CastOutcome.NotOpen(state, startsAt, endsAt);
+            case BallotDecision.Refusal refusal -> refusal.outcome();
         };
     }
 

@@ -1,5 +1,6 @@
 package com.rechain.dao.voting.casting.writer.sql;
 
+import com.rechain.dao.voting.box.ballot.WalletSignature;
 import com.rechain.dao.platform.background.event.outbox.OutboxMessage;
 import com.rechain.dao.platform.background.event.outbox.OutboxRows;
 import com.rechain.dao.platform.storage.sql.Sql;
@@ -31,7 +32,7 @@ import org.jspecify.annotations.Nullable;
 /** Writes a plan in one round trip, with one statement for each kind of row. */
 final class BatchWriteRows {
     private static final String REVISION =
-            "INSERT INTO ballot_revision (proposal_id, voter_id, revision, choice, weight, reason, nonce, ballot_hash, cast_at, receipt) VALUES ";
+            "INSERT INTO ballot_revision (proposal_id, voter_id, revision, choice, weight, reason, nonce, ballot_hash, cast_at, receipt, address, signature) VALUES ";
     private static final String BALLOT =
             "INSERT INTO ballot (proposal_id, voter_id, revision, choice, weight, reason_hash, ballot_hash, cast_at) VALUES ";
 
@@ -138,6 +139,7 @@ final class BatchWriteRows {
 
     private static List<@Nullable Object> revision(Recorded ballot) {
         Receipt receipt = ballot.receipt();
+        WalletSignature signature = ballot.cast().signature();
         return Sql.row(
                 receipt.proposalId(),
                 receipt.voterId(),
@@ -148,7 +150,9 @@ final class BatchWriteRows {
                 bytes(receipt.nonce()),
                 bytes(receipt.ballotHash()),
                 receipt.castAt(),
-                receipt.canonical());
+                receipt.canonical(),
+                signature == null ? null : signature.voter().bytes(),
+                signature == null ? null : signature.bytes());
     }
 
     private static List<@Nullable Object> ballot(Receipt receipt) {

@@ -1,5 +1,8 @@
 package com.rechain.dao.voting.casting.writer.decision;
 
+import com.rechain.dao.voting.box.ballot.CastOutcome;
+import java.util.List;
+import java.util.Map;
 import static com.rechain.dao.voting.box.ballot.Ballots.DURING;
 import static com.rechain.dao.voting.box.ballot.Ballots.END;
 import static com.rechain.dao.voting.box.ballot.Ballots.START;
@@ -91,6 +94,54 @@ class BallotRulesTest {
                 .isEqualTo(new BallotDecision.AlreadyVoted(1, DURING));
         assertThat(decide(Ballots.cast(once, voter, 1), Ballots.open(once), current(1)))
                 .isEqualTo(new BallotDecision.Repeat(current(1)));
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "1, 1, UNTIL_CLOSE, OPEN, WrongRevision",
+        "1, 2, UNTIL_CLOSE, OPEN, WrongRevision",
+        "2, 1, UNTIL_CLOSE, OPEN, Repeat",
+        "2, 2, UNTIL_CLOSE, OPEN, WrongRevision",
+        "3, 1, UNTIL_CLOSE, OPEN, Repeat",
+        "3, 2, UNTIL_CLOSE, OPEN, Replace",
+        "4, 2, UNTIL_CLOSE, OPEN, WrongRevision",
+        "2, 2, NONE, OPEN, AlreadyVoted",
+        "3, 2, NONE, OPEN, AlreadyVoted",
+        "2, 1, UNTIL_CLOSE, CLOSED, Repeat",
+        "3, 2, UNTIL_CLOSE, CLOSED, NotOpen"
+    })
+    void onlyTheNextRevisionReplacesASignedBallot(
+            int revision, int option, ChangeOfVote change, BoxState state, String decision) {
+        Box ruled = Ballots.box(change, Visibility.PUBLIC_LIVE);
+        SubmittedBallot cast =
+                Ballots.cast(ruled, voter, option).signedWith(Ballots.signature(revision));
+        BoxStatus status = new BoxStatus(ruled.proposalId(), state, null, START, END);
+        CurrentBallot second = new CurrentBallot(2, "1", null, WEIGHT, DURING, "{}");
+
+        assertThat(decide(cast, status, second).getClass().getSimpleName()).isEqualTo(decision);
+    }
+
+    @Test
+    void ofSignedBallotsInOneBatchOnlyOneGetsARevision() {
+        SubmittedBallot cast = Ballots.cast(box, voter, 1);
+        BatchFacts facts =
+                new BatchFacts(
+                        Map.of(box.proposalId(), Ballots.open(box)),
+                        Map.of(cast.key(), WEIGHT),
+                        Map.of(),
+                        Map.of());
+
+        BatchPlan plan =
+                BatchPlan.of(
+                        List.of(
+                                cast.signedWith(Ballots.signature(2)),
+                                cast.signedWith(Ballots.signature(1)),
+                                Ballots.cast(box, voter, 2).signedWith(Ballots.signature(1))),
+                        facts);
+
+        assertThat(plan.outcomes())
+                .map(CastOutcome::label)
+                .containsExactly("wrong-revision", "accepted", "wrong-revision");
     }
 
     private BallotDecision decide(SubmittedBallot cast, BoxStatus row, CurrentBallot current) {

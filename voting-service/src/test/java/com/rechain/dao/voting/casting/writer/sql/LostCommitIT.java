@@ -47,7 +47,9 @@ class LostCommitIT {
                         "",
                         "",
                         Instant.EPOCH,
-                        hash);
+                        hash,
+                        null,
+                        null);
         return primary.call(connection -> BatchLockRows.isRecorded(connection, receipt));
     }
 }

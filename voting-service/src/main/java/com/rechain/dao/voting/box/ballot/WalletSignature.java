@@ -1,0 +1,27 @@
+package com.rechain.dao.voting.box.ballot;
+
+import com.rechain.dao.tally.chain.Address;
+import com.rechain.dao.tally.chain.Hex;
+import org.jspecify.annotations.Nullable;
+import com.rechain.dao.tally.record.BallotSignature;
+
+/**
+ * A wallet's signature of a ballot.
+ *
+ * @param revision the revision that it covers
+ * @param hex its bytes as they were sent: 0x and lower-case digits
+ * @param block the block at which a contract accepted it; null for the signature of a key
+ */
+public record WalletSignature(Address voter, int revision, String hex, @Nullable Long block) {
+    public byte[] bytes() {
+        return Hex.bytes(hex);
+    }
+
+    public WalletSignature acceptedAt(long number) {
+        return new WalletSignature(voter, revision, hex, number);
+    }
+
+    public BallotSignature inReceipt() {
+        return BallotSignature.of(bytes(), block);
+    }
+}

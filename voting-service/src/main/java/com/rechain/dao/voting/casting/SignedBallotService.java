@@ -1,0 +1,111 @@
+package com.rechain.dao.voting.casting;
+
+import com.rechain.dao.tally.chain.Address;
+import jakarta.enterprise.context.ApplicationScoped;
+import com.rechain.dao.voting.casting.writer.decision.BallotDecision;
+import com.rechain.dao.voting.box.Box;
+import com.rechain.dao.voting.box.ballot.CastOutcome;
+import com.rechain.dao.voting.box.ballot.CastResponse;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import com.rechain.dao.voting.box.ballot.CurrentBallot;
+import java.util.concurrent.ExecutorService;
+import com.rechain.dao.tally.json.Fault;
+import java.util.List;
+import com.rechain.dao.tally.json.Parsed;
+import com.rechain.dao.voting.casting.signed.SignatureCheck;
+import com.rechain.dao.voting.casting.signed.SignatureOutcome;
+import com.rechain.dao.voting.box.ballot.SubmittedBallot;
+import com.rechain.dao.tally.rules.TokenRule;
+import io.quarkus.virtual.threads.VirtualThreads;
+import com.rechain.dao.tally.chain.WalletId;
+import com.rechain.dao.voting.box.ballot.WalletSignature;
+import com.rechain.dao.voting.box.electorate.holder.HolderLookup;
+import com.rechain.dao.voting.casting.SubmitOutcome.Decided;
+import static java.util.concurrent.CompletableFuture.completedStage;
+
+/**
+ * Casts the ballots of token votes. The signature alone tells the voter, and its revision makes a
+ * retry safe. An idempotency key is ignored: it is not signed, so others could use it up.
+ */
+@ApplicationScoped
+class SignedBallotService {
+    private final BallotService ballots;
+    private final SignatureCheck signatures;
+    private final HolderLookup holders;
+    private final ExecutorService virtualThreads;
+
+    SignedBallotService(
+            BallotService ballots,
+            SignatureCheck signatures,
+            HolderLookup holders,
+            @VirtualThreads ExecutorService virtualThreads) {
+        this.ballots = ballots;
+        this.signatures = signatures;
+        this.holders = holders;
+        this.virtualThreads = virtualThreads;
+    }
+
+    /** If the outcome has a receipt, the ballot is stored durably. Never blocks. */
+    CompletionStage<SubmitOutcome> submit(Box box, TokenRule token, BallotRequest request) {
+        WalletSignature claimed = request.claimedSignature().orElse(null);
+        if (claimed == null) {
+            return completedStage(new SubmitOutcome.Unsigned());
+        }
+        return switch (ballots.read(
+                box, WalletId.of(token.chainId(), claimed.voter()), request, null)) {
+            case Parsed.Refused<SubmittedBallot>(List<Fault> faults) ->
+                    completedStage(new SubmitOutcome.Invalid(faults.getFirst()));
+            case Parsed.Accepted<SubmittedBallot>(SubmittedBallot cast) ->
+                    signatures
+                            .check(cast, claimed)
+                            .thenCompose(checked -> storeIfValid(cast, checked))
+                            .thenCompose(outcome -> explained(outcome, box, claimed.voter()));
+        };
+    }
+
+    private CompletionStage<SubmitOutcome> storeIfValid(
+            SubmittedBallot cast, SignatureOutcome checked) {
+        return switch (checked) {
+            case SignatureOutcome.Valid(WalletSignature signature) ->
+                    cast.encrypted() == null
+                            ? ballots.store(cast.signedWith(signature))
+                            : storeSecret(cast.signedWith(signature));
+            case SignatureOutcome.Skipped(CastOutcome outcome) -> decided(outcome);
+            case SignatureOutcome.Invalid _ -> completedStage(new SubmitOutcome.FalseSignature());
+            case SignatureOutcome.Busy _ -> completedStage(new SubmitOutcome.Busy());
+            case SignatureOutcome.Unavailable _ -> completedStage(new SubmitOutcome.Unchecked());
+        };
+    }
+
+    /** A voter has one slot at the checkers of proofs, which a replayed ballot must not take. */
+    private CompletionStage<SubmitOutcome> storeSecret(SubmittedBallot cast) {
+        return CompletableFuture.supplyAsync(() -> ballots.forecast(cast), virtualThreads)
+                .thenCompose(decision ->
+                        switch (decision) {
+                            case BallotDecision.First _, BallotDecision.Replace _ ->
+                                    ballots.store(cast);
+                            case BallotDecision.Repeat(CurrentBallot current) ->
+                                    decided(new CastOutcome.Repeated(current.receipt()));
+                            case BallotDecision.Refusal refusal -> decided(refusal.outcome());
+                        });
+    }
+
+    /** Adds block and balance to the refusal of a holder without a vote. */
+    private CompletionStage<SubmitOutcome> explained(
+            SubmitOutcome outcome, Box box, Address voter) {
+        return outcome instanceof Decided(CastResponse response)
+                        && response.outcome() instanceof CastOutcome.NotEligible
+                ? CompletableFuture.supplyAsync(
+                        () ->
+                                holders.find(box, voter)
+                                        .<SubmitOutcome>map(SubmitOutcome.NotListed::new)
+                                        .orElse(outcome),
+                        virtualThreads)
+                : completedStage(outcome);
+    }
+
+    private static CompletionStage<SubmitOutcome> decided(CastOutcome outcome) {
+        return completedStage(new Decided(CastResponse.of(outcome)));
+    }
+}

@@ -1,0 +1,71 @@
+package com.rechain.dao.voting.casting.signed;
+
+import jakarta.enterprise.context.ApplicationScoped;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import io.micrometer.core.instrument.Counter;
+import io.micrometer.core.instrument.Gauge;
+import com.rechain.dao.tally.chain.signature.KeyRecovery;
+import java.util.List;
+import io.micrometer.core.instrument.MeterRegistry;
+import java.util.Optional;
+import io.quarkus.runtime.Startup;
+import com.rechain.dao.voting.box.ballot.SubmittedBallot;
+import com.rechain.dao.tally.chain.signature.TypedBallot;
+import com.rechain.dao.voting.box.ballot.WalletSignature;
+
+/** Checks the signature of a ballot: first as that of a key, then as that of a contract. */
+@Startup
+@ApplicationScoped
+public class SignatureCheck {
+    private final TypedBallots typed;
+    private final RecoveryPool pool;
+    private final ContractSignatureCheck contracts;
+    private final MeterRegistry metrics;
+
+    SignatureCheck(
+            TypedBallots typed,
+            RecoveryPool pool,
+            ContractSignatureCheck contracts,
+            MeterRegistry metrics) {
+        this.typed = typed;
+        this.pool = pool;
+        this.contracts = contracts;
+        this.metrics = metrics;
+        // A rate needs a first value of 0.
+        List.of("key", "contract", "invalid", "skipped", "busy", "unavailable")
+                .forEach(this::counter);
+        Gauge.builder("dao.ballot.signatures.waiting", pool, RecoveryPool::waiting)
+                .register(metrics);
+    }
+
+    /** Never blocks. */
+    public CompletionStage<SignatureOutcome> check(SubmittedBallot cast, WalletSignature claimed) {
+        return typed.of(cast, claimed.voter(), claimed.revision())
+                .thenCompose(ballot -> check(cast, claimed, ballot))
+                .thenApply(outcome -> {
+                    counter(outcome.label()).increment();
+                    return outcome;
+                });
+    }
+
+    private CompletionStage<SignatureOutcome> check(
+            SubmittedBallot cast, WalletSignature claimed, TypedBallot ballot) {
+        Optional<CompletableFuture<Boolean>> recovery =
+                pool.offer(() ->
+                        KeyRecovery.isSignedBy(claimed.voter(), ballot.hash(), claimed.bytes()));
+        if (recovery.isEmpty()) {
+            return CompletableFuture.completedStage(new SignatureOutcome.Busy());
+        }
+        return recovery.get()
+                .thenCompose(isByKey ->
+                        isByKey
+                                ? CompletableFuture.completedStage(
+                                        new SignatureOutcome.Valid(claimed))
+                                : contracts.check(cast, claimed, ballot));
+    }
+
+    private Counter counter(String outcome) {
+        return metrics.counter("dao.ballot.signatures", "outcome", outcome);
+    }
+}

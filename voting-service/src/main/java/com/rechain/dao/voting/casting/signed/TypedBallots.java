@@ -1,0 +1,69 @@
+package com.rechain.dao.voting.casting.signed;
+
+import com.rechain.dao.tally.chain.Address;
+import jakarta.enterprise.context.ApplicationScoped;
+import com.rechain.dao.voting.box.Box;
+import com.github.benmanes.caffeine.cache.Caffeine;
+import com.rechain.dao.tally.chain.signature.ChoiceWords;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutorService;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.rechain.dao.voting.log.store.LogRecordRows;
+import java.util.Objects;
+import com.rechain.dao.platform.storage.replica.PrimaryFirstReads;
+import com.rechain.dao.tally.json.StrictJson;
+import com.rechain.dao.voting.box.ballot.SubmittedBallot;
+import com.rechain.dao.tally.chain.signature.TypedBallot;
+import java.util.UUID;
+import io.quarkus.virtual.threads.VirtualThreads;
+import com.rechain.dao.tally.record.VoteRecord;
+import com.github.benmanes.caffeine.cache.AsyncLoadingCache;
+
+/** Words ballots for wallets from their vote's record PUBLISHED, as the verifier does. */
+@ApplicationScoped
+public class TypedBallots {
+    private static final int MAX_VOTES = 10_000;
+
+    /** A record never changes, so nothing invalidates this. */
+    private final AsyncLoadingCache<UUID, Content> contents;
+
+    private record Content(String title, String hash) {}
+
+    TypedBallots(PrimaryFirstReads reads, @VirtualThreads ExecutorService virtualThreads) {
+        contents =
+                Caffeine.newBuilder()
+                        .maximumSize(MAX_VOTES)
+                        .executor(Runnable::run)
+                        .buildAsync((id, _) ->
+                                CompletableFuture.supplyAsync(
+                                        () -> read(reads, id), virtualThreads));
+    }
+
+    /** Never blocks. */
+    public CompletableFuture<TypedBallot> of(SubmittedBallot cast, Address voter, int revision) {
+        Box box = cast.box();
+        String choice =
+                ChoiceWords.of(StrictJson.parse(cast.choice()).orElseThrow(), box.choices());
+        String reason = Objects.requireNonNullElse(cast.reason(), "");
+        return contents.get(box.proposalId())
+                .thenApply(content ->
+                        new TypedBallot(
+                                voter,
+                                box.proposalId(),
+                                content.title(),
+                                choice,
+                                reason,
+                                revision,
+                                content.hash()));
+    }
+
+    private static Content read(PrimaryFirstReads reads, UUID proposalId) {
+        String record =
+                reads.read(connection ->
+                                LogRecordRows.document(
+                                        connection, proposalId, VoteRecord.Kind.PUBLISHED))
+                        .orElseThrow();
+        JsonNode published = StrictJson.parse(record).orElseThrow();
+        return new Content(published.path("title").asText(), TypedBallot.contentHash(published));
+    }
+}
