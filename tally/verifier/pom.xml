@@ -51,4 +51,55 @@
             <scope>test</scope>
         </dependency>
     </dependencies>
+
+    <properties>
+        <tests.left.out>**/Anvil*.java</tests.left.out>
+    </properties>
+
+    <build>
+        <plugins>
+            <plugin>
+                <artifactId>maven-compiler-plugin</artifactId>
+                <configuration>
+                    <testExcludes>
+                        <exclude>${tests.left.out}</exclude>
+                    </testExcludes>
+                </configuration>
+            </plugin>
+        </plugins>
+    </build>
+
+    <profiles>
+        <profile>
+            <!-- The tests on a real chain. A profile, so that an auditor builds the verifier without the platform's tools. -->
+            <id>anvil</id>
+            <activation>
+                <property>
+                    <name>!maven.test.skip</name>
+                </property>
+            </activation>
+            <properties>
+                <tests.left.out>none</tests.left.out>
+            </properties>
+            <dependencies>
+                <dependency>
+                    <groupId>com.rechain.dao</groupId>
+                    <artifactId>devstack</artifactId>
+                    <scope>test</scope>
+                </dependency>
+                <dependency>
+                    <groupId>com.rechain.dao</groupId>
+                    <artifactId>platform-test</artifactId>
+                    <scope>test</scope>
+                    <exclusions>
+                        <!-- Its proxy needs no Quarkus, which would slow the start of all tests. -->
+                        <exclusion>
+                            <groupId>*</groupId>
+                            <artifactId>*</artifactId>
+                        </exclusion>
+                    </exclusions>
+                </dependency>
+            </dependencies>
+        </profile>
+    </profiles>
 </project>

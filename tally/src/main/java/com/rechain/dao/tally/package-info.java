@@ -10,7 +10,8 @@
  * com.rechain.dao.tally.log.MerkleTree}, others can check rules, ballots and results. The library
  * uses no framework, no floating point and no clock.
  *
- * <p>The code is in the modules {@code counting}, {@code proofs} and {@code verifier}.
+ * <p>The code is in the modules {@code counting}, {@code proofs}, {@code chain} and {@code
+ * verifier}.
  */
 @NullMarked
 package com.rechain.dao.tally;

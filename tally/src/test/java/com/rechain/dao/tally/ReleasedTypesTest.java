@@ -39,7 +39,7 @@ class ReleasedTypesTest {
 
     /** Provisions is the only record that gains components, as ADR 0087 explains. */
     private static final String LATER_PROVISIONS =
-            " oneMemberOneVote leastBallots secondRound chairEnds paper mostOwners";
+            " oneMemberOneVote leastBallots secondRound chairEnds paper mostOwners token";
 
     @Test
     void everyPublicTypeAndMemberIsStillThere() throws Exception {

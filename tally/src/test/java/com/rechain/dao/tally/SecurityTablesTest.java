@@ -30,6 +30,7 @@ class SecurityTablesTest {
                 List.of(
                         "tally/counting",
                         "tally/proofs",
+                        "tally/chain",
                         "tally/verifier",
                         "voting-service",
                         "backup")) {

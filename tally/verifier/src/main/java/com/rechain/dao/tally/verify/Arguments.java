@@ -29,7 +29,7 @@ final class Arguments {
                 add(word, words.next());
             } else {
                 throw new CannotVerifyException(
-                        word
+                        word.replaceFirst("=.*", "=...")
                                 + (options.contains(word)
                                         ? " needs a value.\n"
                                         : " is not an option.\n")

@@ -30,6 +30,7 @@ public final class SecretMain {
               --group <characters> votes only if this group of trustees holds the key
               --witness <key>      requires the cosignature of this witness
               --checkpoint <file>  checks that the log continues this checkpoint
+              --rpc <url>          opens a vote of token holders only if it agrees with this node
               --ballots <number>   opens only the totals of this many ballots; without it, a terminal asks
             Both need an access token in DAO_TOKEN.\
             """;
@@ -124,7 +125,7 @@ public final class SecretMain {
         Set<String> options =
                 arguments.length > 0 && arguments[0].equals("vote")
                         ? Set.of("--key", "--group")
-                        : Set.of("--key", "--witness", "--checkpoint", "--ballots");
+                        : Set.of("--key", "--witness", "--checkpoint", "--ballots", "--rpc");
         Arguments given = new Arguments(arguments, options, Set.of(), USAGE);
         if (given.plain().size() != 3 || !Set.of("vote", "open").contains(arguments[0])) {
             throw new CannotVerifyException(USAGE);

@@ -17,6 +17,7 @@ import com.rechain.dao.tally.verify.check.ShownVote;
 import com.rechain.dao.tally.verify.check.VoteEntries;
 import com.rechain.dao.tally.verify.meeting.MeetingCheck;
 import com.rechain.dao.tally.verify.meeting.MeetingVote;
+import com.rechain.dao.tally.verify.token.TokenVote;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -44,6 +45,7 @@ final class Verification {
      * @param isLogged whether the log has the vote from its beginning
      * @param isAnchored whether anything from outside the archive ties it to the platform
      * @param isSearched whether the whole log was searched
+     * @param needsNode whether it is a vote of token holders whose chain was not checked
      * @param sealed present for a secret vote that waits for its trustees
      */
     record Checked(
@@ -51,6 +53,7 @@ final class Verification {
             boolean hasResult,
             boolean isAnchored,
             boolean isSearched,
+            boolean needsNode,
             Optional<Sealed> sealed) {}
 
     /**
@@ -71,7 +74,8 @@ final class Verification {
             RecordCheck records,
             @Nullable SecretCheck secret,
             boolean staysSealed,
-            Optional<MeetingVote> ofMeeting) {}
+            Optional<MeetingVote> ofMeeting,
+            Optional<TokenVote> ofToken) {}
 
     /**
      * @param asked the proposal or meeting that the archive was downloaded for
@@ -111,12 +115,14 @@ final class Verification {
             new LogSearch(platform, findings)
                     .run(Map.of(vote.id(), entries), head, own, records.reliesOnFormat1());
         }
+        options.chain().check(counted.ofToken(), findings);
         Optional<SpaceTrustees> group = Optional.ofNullable(secret).flatMap(SecretCheck::group);
         return new Checked(
                 records.isLogged(),
                 vote.hasResult(),
                 anchors.hold(entries) || platform != null,
                 platform != null,
+                vote.rules().token() != null && options.chain().nodes().isEmpty(),
                 Optional.ofNullable(secret)
                         .filter(_ -> !vote.hasResult())
                         .flatMap(SecretCheck::data)
@@ -173,6 +179,7 @@ final class Verification {
             findings.progress("Searching the public log");
             new LogSearch(platform, findings).run(entries, head, own, false);
         }
+        options.chain().check(Optional.empty(), findings);
         VoteEntries last =
                 Collections.max(
                         entries.values(), Comparator.comparingLong(VoteEntries::lastPosition));
@@ -181,6 +188,7 @@ final class Verification {
                 true,
                 anchors.hold(last) || platform != null,
                 platform != null,
+                false,
                 Optional.empty());
     }
 
@@ -207,6 +215,14 @@ final class Verification {
         ballots.recount(ofMeeting.map(found -> found.attendance().present()));
         receipts.forEach(
                 receipt -> receipt.check(vote, head.keys(), records, entries, ballots, findings));
-        return new Counted(records, secret, ballots.staysSealed(), ofMeeting);
+        findings.require(
+                ofMeeting.isEmpty() || vote.rules().token() == null,
+                "A vote of token holders cannot be part of a meeting.");
+        return new Counted(
+                records,
+                secret,
+                ballots.staysSealed(),
+                ofMeeting,
+                TokenVote.check(archive, vote, records, electorate, findings));
     }
 }

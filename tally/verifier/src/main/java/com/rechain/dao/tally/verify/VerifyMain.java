@@ -27,6 +27,7 @@ public final class VerifyMain {
     private static final int WRONG = 1;
     private static final int CANNOT_CHECK = 2;
     private static final int NOT_LOGGED = 3;
+    private static final int CHAIN_NOT_CHECKED = 3;
     private static final int NOT_PROVED = 4;
 
     private VerifyMain() {}
@@ -114,6 +115,7 @@ public final class VerifyMain {
             throw new CannotVerifyException("There is no file " + file + ".");
         }
         if (file.toString().endsWith(".bel")) {
+            options.chain().check(Optional.empty(), findings);
             return verifyPublicData(file, findings);
         }
         try (ZipFile zip = new ZipFile(file.toFile(), StandardCharsets.ISO_8859_1)) {
@@ -135,7 +137,7 @@ public final class VerifyMain {
                         "%,d ballots have the totals %s",
                         data.orElseThrow().counted().size(), found));
         return new Verification.Checked(
-                false, data.isEmpty() || totals.isPresent(), false, false, Optional.empty());
+                false, data.isEmpty() || totals.isPresent(), false, false, false, Optional.empty());
     }
 
     private static int failed(long discrepancies, PrintStream out) {
@@ -166,6 +168,15 @@ public final class VerifyMain {
                                     ? ""
                                     : " Anyone could have made this file; --log shows whether the platform has logged the vote."));
             return NOT_LOGGED;
+        }
+        if (checked.needsNode()) {
+            out.println(
+                    "CHAIN NOT CHECKED: the result follows from the ballots, but only a node can confirm the block, the holders, their weights and delegates, and the signatures of contracts. Add --rpc with its URL, and --scan."
+                            + (checked.isAnchored()
+                                    ? ""
+                                    : " Anyone could have made this file, so add --log or --key too.")
+                            + unproved);
+            return CHAIN_NOT_CHECKED;
         }
         if (!checked.isAnchored()) {
             out.println(

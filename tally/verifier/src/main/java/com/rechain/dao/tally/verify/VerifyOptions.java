@@ -31,6 +31,7 @@ record VerifyOptions(
         TrustedKeys keys,
         List<NoteKey> witnesses,
         @Nullable String log,
+        ChainOptions chain,
         boolean strict) {
     static final String USAGE =
             """
@@ -40,17 +41,20 @@ record VerifyOptions(
               --receipt <file>      checks that the ballot of this receipt counts
               --checkpoint <file>   checks that the log agrees with this checkpoint, or that of this proof
               --witness <key>       requires the cosignature of this witness
+              --rpc <url>           checks a vote of token holders against this node of its chain
+              --scan                with --rpc: searches the chain for holders who were left out
               --strict              exits with 4 if the verdict is UNCONFIRMED, or has limits
             With an address, the log is always searched. For a private space, use an auditor's link,
             or put an access token in DAO_TOKEN.
-            Exits with 0 if all holds, 1 after a discrepancy, 2 if it cannot check, and 3 if the vote is not logged.\
+            Exits with 0 if all holds, 1 after a discrepancy, 2 if it cannot check, and 3 if the vote is not logged
+            or its chain is not checked.\
             """;
     private static final Set<String> NAMES =
-            Set.of("--receipt", "--checkpoint", "--key", "--witness", "--log");
+            Set.of("--receipt", "--checkpoint", "--key", "--witness", "--log", "--rpc");
     private static final int MAX_FILE = 1 << 20;
 
     static VerifyOptions parse(String[] arguments) throws CannotVerifyException {
-        Arguments given = new Arguments(arguments, NAMES, Set.of("--strict"), USAGE);
+        Arguments given = new Arguments(arguments, NAMES, Set.of("--strict", "--scan"), USAGE);
         if (given.plain().size() != 1) {
             throw new CannotVerifyException(
                     "Name one archive, or the address of one proposal.\n" + USAGE);
@@ -67,6 +71,7 @@ record VerifyOptions(
                 TrustedKeys.parse(given.all("--key")),
                 each(given, "--witness", VerifyOptions::key),
                 given.one("--log").orElse(null),
+                ChainOptions.of(given),
                 !given.all("--strict").isEmpty());
     }
 

@@ -68,6 +68,10 @@ final class VoteCommand {
                 && rules.isSecret())) {
             throw new CannotVerifyException("This is no published secret vote.");
         }
+        if (rules.token() != null) {
+            throw new CannotVerifyException(
+                    "A wallet must sign the ballots of this vote. Cast yours on its page.");
+        }
         SecretVote vote = new SecretVote(proposalId, rules, proposal.path("choices").size());
         Choice choice =
                 choice(

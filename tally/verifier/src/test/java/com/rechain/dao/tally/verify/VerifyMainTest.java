@@ -38,6 +38,9 @@ class VerifyMainTest {
                 "a.zip --checkpoint pom.xml | pom.xml is no checkpoint",
                 "a.zip --witness w | w is no verifier key",
                 "a.zip --log example.org | example.org is no address",
+                "a.zip --scan | --scan needs a node",
+                "a.zip --rpc wss:key | --rpc needs the URL of a node",
+                "a.zip --rpc=key | --rpc=... is not an option",
                 "none.zip | There is no file none.zip",
                 "pom.xml | pom.xml is not the whole archive",
                 "https://vote.example.org/s/club | is not the address of a proposal"
@@ -70,11 +73,11 @@ class VerifyMainTest {
         Path file = folder.resolve("later.zip");
         try (ZipOutputStream zip = new ZipOutputStream(Files.newOutputStream(file))) {
             zip.putNextEntry(new ZipEntry("vote.json"));
-            zip.write("{\"format\":5}".getBytes(UTF_8));
+            zip.write("{\"format\":6}".getBytes(UTF_8));
         }
 
         assertThat(refusal(file.toString()))
-                .startsWith("vote.json cannot be read: its format is 5");
+                .startsWith("vote.json cannot be read: its format is 6");
     }
 
     private static String refusal(String... words) throws InterruptedException {

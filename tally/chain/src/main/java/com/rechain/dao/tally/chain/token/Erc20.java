@@ -57,7 +57,7 @@ public final class Erc20 {
                                 call("name()"),
                                 call("symbol()"),
                                 call(DELEGATES, SOME_HOLDER)));
-        if (!hasCode(block.number())) {
+        if (isUndeployed(answers.getFirst(), block)) {
             return Parsed.refused(
                     "contract",
                     "not-a-contract",

@@ -155,10 +155,15 @@ public final class BallotsCheck {
                         && (reason != null || stored.path("reason").isNull()),
                 "The reason of %s is not the one on the receipt.",
                 voterId);
+        findings.require(
+                vote.rules().token() != null
+                        || (receipt.signature() == null && !stored.has("signature")),
+                "The ballot of %s has a wallet's signature, but the rules name no token.",
+                voterId);
         missing.remove(receipt.hash());
         checkRules(ballot);
-        if (records.hasAllBallots() || entries.has(ballot.hash())) {
-            checkEntry(ballot);
+        if (records.hasAllBallots() || entries.has(receipt.computedHash())) {
+            checkEntry(ballot, receipt.computedHash());
         }
         count(voterId, receipt, Fields.weight(stored, "weight"));
     }
@@ -180,8 +185,8 @@ public final class BallotsCheck {
                 voterId);
     }
 
-    private void checkEntry(RecordedBallot ballot) {
-        OptionalInt number = entries.explain(ballot.hash());
+    private void checkEntry(RecordedBallot ballot, String hash) {
+        OptionalInt number = entries.explain(hash);
         if (findings.require(
                 number.isPresent(),
                 "The ballot of %s is not in the log: it was changed or added.",

@@ -146,11 +146,11 @@ public final class ElectorateCheck {
     /** An electorate that was frozen without their number counts proxies as voters. */
     private void checkProxies(RecordCheck records) {
         JsonNode logged = records.field(VoteRecord.Kind.ELECTORATE, "proxies");
-        if (!logged.isMissingNode()) {
+        if (!logged.isMissingNode() || (rules.token() != null && !proxies.isEmpty())) {
             findings.require(
                     logged.asText().equals(Integer.toString(proxies.size())),
                     "The log names %s proxies without a vote of their own, and the electorate has %d.",
-                    logged.asText(),
+                    logged.asText("no"),
                     proxies.size());
         } else if (!proxies.isEmpty()) {
             findings.note(
@@ -182,6 +182,10 @@ public final class ElectorateCheck {
         findings.require(
                 weights.put(voterId, own.add(received)) == null,
                 "Voter %s is twice in the electorate.",
+                voterId);
+        findings.require(
+                rules.token() != null || !entry.has("address"),
+                "Voter %s has the address of a holder, but the rules name no token.",
                 voterId);
         if (received.signum() > 0 || entry.has("sourcesRoot")) {
             delegates.put(

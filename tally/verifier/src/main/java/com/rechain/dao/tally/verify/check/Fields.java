@@ -50,6 +50,15 @@ public final class Fields {
         return weight;
     }
 
+    /** The number of a block, which has only one spelling. */
+    public static long block(JsonNode object, String name) {
+        String digits = text(object, name);
+        if (!digits.matches("0|[1-9][0-9]{0,17}")) {
+            throw new IllegalArgumentException(name + " is no number of a block");
+        }
+        return Long.parseLong(digits);
+    }
+
     public static List<String> texts(JsonNode object, String name) {
         return object.path(name).valueStream().map(JsonNode::asText).toList();
     }

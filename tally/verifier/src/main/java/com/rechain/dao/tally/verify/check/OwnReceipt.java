@@ -106,8 +106,7 @@ public final class OwnReceipt {
         if (signature == null) {
             return true;
         }
-        SignedReceipt signed =
-                new SignedReceipt(receipt.ballot().receipt(receipt.hash()), signature);
+        SignedReceipt signed = new SignedReceipt(receipt.canonical(), signature);
         return keys.stream().anyMatch(signed::isSignedBy);
     }
 }

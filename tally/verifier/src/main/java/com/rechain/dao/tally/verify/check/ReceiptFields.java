@@ -2,18 +2,26 @@ package com.rechain.dao.tally.verify.check;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.rechain.dao.tally.json.CanonicalJson;
+import com.rechain.dao.tally.record.BallotSignature;
 import com.rechain.dao.tally.record.RecordedBallot;
 import java.util.Objects;
 import java.util.Set;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The fields of a receipt.
  *
+ * @param signature null unless a wallet has signed the ballot
  * @param hash the hash that it names
  * @param isPlain whether it has the fields of a receipt and nothing else
  */
-record ReceiptFields(RecordedBallot ballot, JsonNode choice, String hash, boolean isPlain) {
+public record ReceiptFields(
+        RecordedBallot ballot,
+        @Nullable BallotSignature signature,
+        JsonNode choice,
+        String hash,
+        boolean isPlain) {
     private static final Set<String> NAMES =
             Set.of(
                     "ballotHash",
@@ -24,13 +32,15 @@ record ReceiptFields(RecordedBallot ballot, JsonNode choice, String hash, boolea
                     "reasonHash",
                     "revision",
                     "rulesHash",
+                    "signatureBlock",
+                    "signatureHash",
                     "voterId",
                     "weight");
 
     /** The hash takes these without escapes. With quotes, a receipt could also be a record. */
     private static final Pattern HEX = Pattern.compile("[0-9a-f]*");
 
-    static ReceiptFields of(JsonNode receipt) {
+    public static ReceiptFields of(JsonNode receipt) {
         if (!receipt.has("choice")
                 || !receipt.path("revision").isInt()
                 || receipt.path("revision").intValue() < 1) {
@@ -49,17 +59,34 @@ record ReceiptFields(RecordedBallot ballot, JsonNode choice, String hash, boolea
                         Fields.instant(receipt, "castAt"));
         return new ReceiptFields(
                 ballot,
+                signature(receipt),
                 receipt.path("choice"),
                 Fields.text(receipt, "ballotHash"),
                 receipt.propertyStream().allMatch(field -> NAMES.contains(field.getKey()))
                         && HEX.matcher(
                                         ballot.nonce()
                                                 + ballot.rulesHash()
+                                                + receipt.path("signatureHash").asText()
                                                 + Objects.toString(ballot.reasonHash(), ""))
                                 .matches());
     }
 
     boolean hasItsHash() {
-        return isPlain && ballot.hash().equals(hash);
+        return isPlain && computedHash().equals(hash);
+    }
+
+    String computedHash() {
+        return ballot.hash(signature);
+    }
+
+    String canonical() {
+        return ballot.receipt(hash, signature);
+    }
+
+    private static @Nullable BallotSignature signature(JsonNode receipt) {
+        Long block = receipt.has("signatureBlock") ? Fields.block(receipt, "signatureBlock") : null;
+        return block != null || receipt.has("signatureHash")
+                ? new BallotSignature(Fields.text(receipt, "signatureHash"), block)
+                : null;
     }
 }

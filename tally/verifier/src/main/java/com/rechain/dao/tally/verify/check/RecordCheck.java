@@ -186,7 +186,9 @@ public final class RecordCheck {
                 published.number() == 0,
                 "The log has entries of this vote before its publication.");
         compare(published, "title", vote.title(), "title");
-        if (published.fields().hasNonNull("bodyHash") || vote.rules().chairEnds()) {
+        if (published.fields().hasNonNull("bodyHash")
+                || vote.rules().chairEnds()
+                || vote.rules().token() != null) {
             compare(published, "bodyHash", Sha256.hex(vote.body()), "text, or a file in it,");
         } else {
             findings.cannotProve("that the text is the one that was published");

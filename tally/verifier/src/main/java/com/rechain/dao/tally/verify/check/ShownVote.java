@@ -55,6 +55,7 @@ public record ShownVote(
         return rules().oneMemberOneVote()
                 || rules().provisions().leastBallots() > 1
                 || rules().chairEnds()
+                || rules().token() != null
                 || rules().needsMeeting();
     }
 
@@ -68,7 +69,8 @@ public record ShownVote(
                         ArchiveFile.FORMAT,
                         ArchiveFile.SEALED_FORMAT,
                         ArchiveFile.INELIGIBLE_FORMAT,
-                        ArchiveFile.MEETING_FORMAT)
+                        ArchiveFile.MEETING_FORMAT,
+                        ArchiveFile.TOKEN_FORMAT)
                 .contains(vote.path("format").asInt())) {
             throw new IllegalArgumentException(
                     "its format is "

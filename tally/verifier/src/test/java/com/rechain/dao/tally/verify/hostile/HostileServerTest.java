@@ -46,6 +46,7 @@ class HostileServerTest {
         }
         assertThat(cases(""))
                 .map(HostileCase::name)
+                .filteredOn(name -> !name.startsWith("token-"))
                 .containsExactlyInAnyOrderElementsOf(made.stream().map(HostileCase::name).toList());
     }
 
@@ -55,6 +56,11 @@ class HostileServerTest {
 
     static List<HostileCase> meetings() throws IOException {
         return cases("meeting-");
+    }
+
+    /** AnvilForgeriesIT records these cases, and checks them with their chain too. */
+    static List<HostileCase> tokens() throws IOException {
+        return cases("token-");
     }
 
     static List<HostileCase> voters() throws IOException {
@@ -92,6 +98,23 @@ class HostileServerTest {
 
         assertThat(ran.output()).contains(shown.get("says"));
         assertThat(ran.status()).as(ran.output()).isEqualTo(isHonest(shown) ? 0 : 1);
+    }
+
+    @ParameterizedTest
+    @MethodSource("tokens")
+    void aVoteOfHoldersIsNeverVerifiedWithoutANode(HostileCase shown) throws Exception {
+        StandIn.Ran ran = StandIn.verify(platform.serve(shown.answers()));
+
+        assertThat(ran.output()).contains(shown.get("says")).doesNotContain("VERIFIED");
+        assertThat(ran.status()).isEqualTo(shown.name().contains("honest") ? 3 : 1);
+    }
+
+    @Test
+    void aHolderIsSentToTheWallet() throws Exception {
+        HostileCase shown = read("token-honest-secret");
+        shown.answering(HostileCase.PROPOSAL, shown.archive().get("vote.json"));
+
+        assertThat(vote(shown).output()).contains("A wallet must sign");
     }
 
     @ParameterizedTest

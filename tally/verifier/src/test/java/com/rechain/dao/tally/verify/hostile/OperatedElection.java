@@ -165,9 +165,7 @@ final class OperatedElection {
     Map<String, String> files() {
         Map<String, String> files = vote.files();
         files.put(
-                "replaced.jsonl",
-                OperatedVote.lines(
-                        vote.replaced.stream().map(ballot -> ballot.receipt(ballot.hash()))));
+                "replaced.jsonl", OperatedVote.lines(vote.replaced.stream().map(vote::receiptOf)));
         files.put("credentials.txt", credentials());
         files.put("election.bel", publicData.toString(UTF_8));
         return files;

@@ -154,17 +154,37 @@ class OperatedVote {
                         .with("rulesHash", rules.hash())
                         .with("startsAt", start)
                         .with("endsAt", scheduledEnd);
-        VoteRecord frozen =
-                new VoteRecord(VoteRecord.Kind.ELECTORATE, id)
-                        .with("merkleRoot", electorateRoot())
-                        .with("weightDecimals", 0)
-                        .with("weightUnit", null);
+        VoteRecord frozen = electorateRecord();
         if (proxies != null) {
             frozen.with("proxies", proxies);
         }
         append(isFormat1 ? published : published.with(VoteRecord.LOG_FORMAT, 2));
         append(isFormat1 ? frozen : frozen.with("invitees", rules.inviteesEligible() ? 1 : 0));
         return this;
+    }
+
+    VoteRecord electorateRecord() {
+        return new VoteRecord(VoteRecord.Kind.ELECTORATE, id)
+                .with("merkleRoot", electorateRoot())
+                .with("weightDecimals", 0)
+                .with("weightUnit", null);
+    }
+
+    String leafOf(EligibleVoter voter) {
+        return voter.canonical();
+    }
+
+    String hashOf(RecordedBallot ballot) {
+        return ballot.hash();
+    }
+
+    String receiptOf(RecordedBallot ballot) {
+        return ballot.receipt(ballot.hash());
+    }
+
+    String lineOf(RecordedBallot ballot) {
+        return "{\"voterId\":\"%s\",\"choice\":%s,\"weight\":\"%s\",\"reason\":null,\"receipt\":%s}"
+                .formatted(ballot.voterId(), ballot.choice(), weightOf(ballot), receiptOf(ballot));
     }
 
     OperatedVote admit(UUID inviteeId, UUID voterId) {
@@ -184,7 +204,7 @@ class OperatedVote {
                         choice,
                         ballots.containsKey(voterId) ? ballots.get(voterId).revision() + 1 : 1);
         if (!isFormat1) {
-            label(voterId, ballot.revision(), ballot.hash());
+            label(voterId, ballot.revision(), hashOf(ballot));
         }
         return count(ballot);
     }
@@ -205,7 +225,7 @@ class OperatedVote {
     /** Logs a ballot without its label, and counts it. */
     OperatedVote count(RecordedBallot ballot) {
         Optional.ofNullable(ballots.put(ballot.voterId(), ballot)).ifPresent(replaced::add);
-        append(ballot.hash());
+        append(hashOf(ballot));
         return this;
     }
 
@@ -279,7 +299,8 @@ class OperatedVote {
 
     String electorateRoot() {
         MerkleTree tree = new MerkleTree();
-        electorate.forEach(voter -> tree.append(voter.leafHash()));
+        electorate.forEach(
+                voter -> tree.append(MerkleTree.leafHash(leafOf(voter).getBytes(UTF_8))));
         return HexFormat.of().formatHex(tree.root());
     }
 
@@ -329,19 +350,9 @@ class OperatedVote {
                         .toString());
         files.put("result.json", document);
         files.put("records.jsonl", lines(records.stream()));
-        files.put("electorate.jsonl", lines(electorate.stream().map(EligibleVoter::canonical)));
+        files.put("electorate.jsonl", lines(electorate.stream().map(this::leafOf)));
         files.put("flows.jsonl", flow + "\n");
-        files.put(
-                "ballots.jsonl",
-                lines(
-                        ballots.values().stream()
-                                .map(ballot ->
-                                        "{\"voterId\":\"%s\",\"choice\":%s,\"weight\":\"%s\",\"reason\":null,\"receipt\":%s}"
-                                                .formatted(
-                                                        ballot.voterId(),
-                                                        ballot.choice(),
-                                                        weightOf(ballot),
-                                                        ballot.receipt(ballot.hash())))));
+        files.put("ballots.jsonl", lines(ballots.values().stream().map(this::lineOf)));
         if (result != null) {
             files.put("README.html", ArchivePage.of(title, body, parsed, 0));
         }

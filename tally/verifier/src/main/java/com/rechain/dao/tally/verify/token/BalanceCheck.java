@@ -1,0 +1,166 @@
+package com.rechain.dao.tally.verify.token;
+
+import com.rechain.dao.tally.chain.Address;
+import com.rechain.dao.tally.chain.node.NodeException;
+import com.rechain.dao.tally.chain.node.Nodes;
+import com.rechain.dao.tally.chain.token.Erc20;
+import com.rechain.dao.tally.chain.token.HolderScanner;
+import com.rechain.dao.tally.chain.token.Holding;
+import com.rechain.dao.tally.rules.TokenRule;
+import com.rechain.dao.tally.verify.check.Findings;
+import com.rechain.dao.tally.verify.token.HoldersCheck.Holder;
+import java.math.BigDecimal;
+import java.math.BigInteger;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+
+/**
+ * Compares each weight and flow with the token's state, and accounts for the rest of the supply. No
+ * holder is missing if that rest is too small to give anyone a vote.
+ */
+final class BalanceCheck {
+
+    private static final int RESCANS = 3;
+    private static final int PROGRESS_EVERY = 20_000;
+
+    private final TokenVote vote;
+    private final TokenRule rule;
+    private final Nodes nodes;
+    private final Address contract;
+    private final Erc20 token;
+    private final Backoff backoff;
+    private final Findings findings;
+    private final Set<Address> asked = new HashSet<>();
+
+    /** The sum of the balances of {@link #asked}. */
+    private BigInteger found = BigInteger.ZERO;
+
+    /** The part of that sum that gives weight. */
+    private BigInteger listed = BigInteger.ZERO;
+
+    BalanceCheck(TokenVote vote, Nodes nodes, Backoff backoff, Findings findings) {
+        this.vote = vote;
+        this.nodes = nodes;
+        this.backoff = backoff;
+        this.findings = findings;
+        rule = vote.rule;
+        contract = Address.of(rule.contract());
+        token = new Erc20(nodes, contract);
+    }
+
+    void run(boolean scans) throws InterruptedException {
+        BigInteger supply = backoff.call(() -> token.totalSupply(vote.block));
+        compare(vote.holders);
+        compareUnlisted(
+                Stream.concat(Stream.of(Address.ZERO), rule.excluded().stream().map(Address::of)));
+        findings.note(
+                "%s of the supply of %s tokens are not listed.",
+                tokens(supply.subtract(listed)), tokens(supply));
+        if (scans) {
+            scanUntilComplete(supply);
+        }
+        BigInteger rest = supply.subtract(found);
+        if (rest.signum() < 0 || (scans && rest.signum() > 0)) {
+            throw new NodeException(
+                    "The balances add up to %s tokens, but the supply is %s. The node may lose logs: try another."
+                            .formatted(tokens(found), tokens(supply)));
+        }
+        if (rule.weightOf(rest).compareTo(rule.minimum().max(BigInteger.ONE)) >= 0) {
+            findings.cannotProve(
+                    "that no holder is missing: %s tokens belong to unknown addresses, which --scan finds",
+                    tokens(rest));
+        }
+    }
+
+    private void scanUntilComplete(BigInteger supply) throws InterruptedException {
+        long first = backoff.call(() -> token.deploymentBlock(vote.block));
+        scan(new HolderScanner(nodes, contract), first);
+        for (int attempt = 1; attempt <= RESCANS && found.compareTo(supply) < 0; attempt++) {
+            nodes.preferNext();
+            scan(HolderScanner.again(nodes, contract, attempt), first);
+        }
+    }
+
+    private void scan(HolderScanner scanner, long first) throws InterruptedException {
+        long last = vote.block.number();
+        findings.progress("Searching the blocks %,d to %,d for holders", first, last);
+        Set<Address> addresses = new TreeSet<>();
+        long next = first;
+        for (int steps = 1; next <= last; steps++) {
+            long from = next;
+            HolderScanner.Step step = backoff.call(() -> scanner.next(from, last));
+            step.addresses().stream()
+                    .filter(address -> !asked.contains(address))
+                    .forEach(addresses::add);
+            next = step.lastBlock() + 1;
+            if (steps % 100 == 0) {
+                findings.progress("  block %,d", step.lastBlock());
+            }
+        }
+        compareUnlisted(addresses.stream());
+    }
+
+    private void compareUnlisted(Stream<Address> addresses) throws InterruptedException {
+        compare(addresses.map(address -> new Holder(address, BigInteger.ZERO, null)).toList());
+    }
+
+    private void compare(List<Holder> claims) throws InterruptedException {
+        boolean withDelegates = rule.delegation() == TokenRule.Delegation.TOKEN;
+        for (int start = 0; start < claims.size(); start += Erc20.HOLDERS_PER_CALL) {
+            List<Holder> batch =
+                    claims.subList(start, Math.min(claims.size(), start + Erc20.HOLDERS_PER_CALL));
+            List<Address> addresses = batch.stream().map(Holder::address).toList();
+            List<Holding> holdings =
+                    backoff.call(() -> token.holdings(vote.block, addresses, withDelegates));
+            for (int i = 0; i < batch.size(); i++) {
+                compare(batch.get(i), holdings.get(i));
+            }
+            if (start > 0 && start % PROGRESS_EVERY == 0) {
+                findings.progress("  %,d balances", start);
+            }
+        }
+    }
+
+    private void compare(Holder claim, Holding actual) {
+        Address address = claim.address();
+        BigInteger weight = rule.listedWeight(address.hex(), actual.balance());
+        if (asked.add(address)) {
+            found = found.add(actual.balance());
+        }
+        if (claim.weight().signum() == 0) {
+            findings.require(
+                    weight.signum() == 0,
+                    "%s held %s tokens, but was left out of the electorate.",
+                    address,
+                    tokens(actual.balance()));
+            return;
+        }
+        listed = listed.add(actual.balance());
+        findings.require(
+                weight.equals(claim.weight()),
+                "%s has the weight %s, but its balance gives it %s.",
+                address,
+                claim.weight(),
+                weight);
+        String claimed = Objects.toString(claim.delegate(), "no address");
+        String delegate =
+                Optional.ofNullable(actual.delegate())
+                        .flatMap(named -> rule.delegateOf(address.hex(), named.hex()))
+                        .orElse("no address");
+        findings.require(
+                claimed.equals(delegate),
+                "The weight of %s flows to %s, but on the chain to %s.",
+                address,
+                claimed,
+                delegate);
+    }
+
+    private String tokens(BigInteger amount) {
+        return new BigDecimal(amount, rule.decimals()).stripTrailingZeros().toPlainString();
+    }
+}

@@ -1,0 +1,109 @@
+package com.rechain.dao.tally.verify.token;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.rechain.dao.tally.chain.Address;
+import com.rechain.dao.tally.chain.node.Block;
+import com.rechain.dao.tally.chain.signature.TypedBallot;
+import com.rechain.dao.tally.record.CertifiedResult;
+import com.rechain.dao.tally.record.VoteRecord.Kind;
+import com.rechain.dao.tally.rules.TokenRule;
+import com.rechain.dao.tally.verify.check.Archive;
+import com.rechain.dao.tally.verify.check.ElectorateCheck;
+import com.rechain.dao.tally.verify.check.Fields;
+import com.rechain.dao.tally.verify.check.Findings;
+import com.rechain.dao.tally.verify.check.RecordCheck;
+import com.rechain.dao.tally.verify.check.ShownVote;
+import java.math.BigDecimal;
+import java.math.BigInteger;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
+
+/** The claims of an archive about a chain, which only a node can confirm. */
+public final class TokenVote {
+
+    final TokenRule rule;
+    final CertifiedResult frame;
+    final Block block;
+    final List<HoldersCheck.Holder> holders;
+    final List<SignatureCheck.ContractBallot> contractBallots;
+
+    private TokenVote(
+            TokenRule rule,
+            CertifiedResult frame,
+            Block block,
+            List<HoldersCheck.Holder> holders,
+            List<SignatureCheck.ContractBallot> contractBallots) {
+        this.rule = rule;
+        this.frame = frame;
+        this.block = block;
+        this.holders = holders;
+        this.contractBallots = contractBallots;
+    }
+
+    /**
+     * Checks all that needs no node. Empty for a vote without a token, and after the discrepancy of
+     * a missing record.
+     */
+    public static Optional<TokenVote> check(
+            Archive archive,
+            ShownVote vote,
+            RecordCheck records,
+            ElectorateCheck electorate,
+            Findings findings) {
+        TokenRule rule = vote.rules().token();
+        if (rule == null || !records.isLogged() || records.all(Kind.ELECTORATE).isEmpty()) {
+            return Optional.empty();
+        }
+        findings.progress("Checking the holders and their signatures");
+        JsonNode published = records.all(Kind.PUBLISHED).getFirst().fields();
+        JsonNode frozen = records.all(Kind.ELECTORATE).getFirst().fields();
+        Block block = Fields.ofRecords(() -> block(frozen));
+        Instant readAt = rule.readAt(vote.frame().startsAt());
+        findings.require(
+                !block.time().isAfter(readAt) || block.number() == 0,
+                "The block of the electorate is from %s, but the rules take the balances of %s.",
+                block.time(),
+                readAt);
+        findings.require(
+                frozen.path("weightDecimals")
+                        .asText()
+                        .equals(Integer.toString(rule.weightDecimals())),
+                "The weights are shown with other decimals than the rules give them.");
+        Map<UUID, HoldersCheck.Holder> holders =
+                new HoldersCheck(rule, findings).run(archive, electorate.flows());
+        var contractBallots =
+                new SignatureCheck(vote, TypedBallot.contentHash(published), holders, findings)
+                        .run(archive, block);
+        describe(rule, block, findings);
+        return Optional.of(
+                new TokenVote(
+                        rule, vote.frame(), block, List.copyOf(holders.values()), contractBallots));
+    }
+
+    private static Block block(JsonNode frozen) {
+        return new Block(
+                Fields.block(frozen, "blockNumber"),
+                Fields.text(frozen, "blockHash"),
+                Fields.instant(frozen, "blockTime"));
+    }
+
+    /** Only the reader knows whether these are the rules of the community. */
+    private static void describe(TokenRule rule, Block block, Findings findings) {
+        findings.note(
+                "The balances are those of block %d, from %s. The rules take them %,d seconds before the start.",
+                block.number(), block.time(), rule.leadSeconds());
+        findings.note(
+                "A holder needs %s tokens. Delegations %s. Excluded: %s.",
+                new BigDecimal(rule.minimum().max(BigInteger.ONE), rule.weightDecimals())
+                        .stripTrailingZeros()
+                        .toPlainString(),
+                rule.delegation() == TokenRule.Delegation.TOKEN ? "count" : "do not count",
+                rule.excluded().isEmpty() ? "no address" : String.join(", ", rule.excluded()));
+        findings.caveat(
+                "Make sure that %s on chain %s is your token."
+                        .formatted(Address.of(rule.contract()).checksummed(), rule.chainId()));
+    }
+}
