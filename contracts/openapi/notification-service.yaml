@@ -468,8 +468,11 @@ components:
       - id
       - spaceId
       - url
+      - format
+      - locale
       - events
       - active
+      - gone
       - createdBy
       - createdAt
       properties:
@@ -479,12 +482,24 @@ components:
           $ref: "#/components/schemas/UUID"
         url:
           type: string
+          description: The address of a chat is masked.
+        format:
+          $ref: "#/components/schemas/WebhookFormat"
+        locale:
+          type: string
+          examples:
+          - en
+          description: The language of a chat's messages.
         events:
           type: array
           items:
             type: string
         active:
           type: boolean
+        gone:
+          type: boolean
+          description: Whether it was switched off because its chat answered 404 or
+            410.
         createdBy:
           $ref: "#/components/schemas/UUID"
         createdAt:
@@ -572,6 +587,12 @@ components:
           type:
           - string
           - "null"
+    WebhookFormat:
+      type: string
+      enum:
+      - JSON
+      - DISCORD
+      - SLACK
     WebhookList:
       type: object
       required:
@@ -593,6 +614,7 @@ components:
           examples:
           - https://example.org/hook
           maxLength: 2000
+          description: "To keep the address of a chat, send it masked as it was read."
         events:
           type: array
           maxItems: 50
@@ -606,6 +628,22 @@ components:
           - boolean
           - "null"
           description: "With false, nothing is sent. By default true."
+        format:
+          type:
+          - string
+          - "null"
+          description: By default JSON; a change keeps the format. An active chat
+            gets a test message.
+          anyOf:
+          - $ref: "#/components/schemas/WebhookFormat"
+          - type: "null"
+        locale:
+          type:
+          - string
+          - "null"
+          pattern: ^(en|de|es|fr|ar)$
+          description: The language of a chat's messages. By default en; a change
+            keeps it.
     Problem:
       type: object
       required:
@@ -1242,8 +1280,9 @@ paths:
   /api/v1/proposals/{id}/turnout/missing-voters:
     get:
       summary: Lists who can vote and has not
-      description: For admins and owners. Invitees who count are listed. People whose
-        whole weight delegates have cast are not.
+      description: "For admins and owners. Invitees who count are listed. People whose\
+        \ whole weight delegates have cast are not. In a token space, only followers\
+        \ are listed."
       operationId: listMissingVoters
       tags:
       - turnout

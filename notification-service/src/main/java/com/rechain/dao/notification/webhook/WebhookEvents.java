@@ -4,7 +4,13 @@ import java.util.Set;
 
 /** The events that a webhook can be told of. Their payloads are in {@code contracts/events}. */
 public final class WebhookEvents {
-    /** All of them. */
+    /** The message that a chat gets when its webhook is saved. It cannot be chosen. */
+    public static final String TEST = "webhook.test.v1";
+
+    /** Chats cannot choose this event: one import of members would flood them. */
+    static final String MEMBERSHIP = "membership.changed.v1";
+
+    /** All events that can be chosen. */
     public static final Set<String> ALL =
             Set.of(
                     "proposal.signing-opened.v1",
@@ -19,7 +25,7 @@ public final class WebhookEvents {
                     "proposal.execution-failed.v1",
                     "proposal.expired.v1",
                     "comment.added.v1",
-                    "membership.changed.v1");
+                    MEMBERSHIP);
 
     private WebhookEvents() {}
 }

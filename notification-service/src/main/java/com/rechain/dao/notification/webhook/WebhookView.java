@@ -11,9 +11,13 @@ import org.eclipse.microprofile.openapi.annotations.media.Schema;
 public record WebhookView(
         UUID id,
         UUID spaceId,
-        String url,
+        @Schema(description = "The address of a chat is masked.") String url,
+        WebhookFormat format,
+        @Schema(description = "The language of a chat's messages.", examples = "en") String locale,
         List<String> events,
         boolean active,
+        @Schema(description = "Whether it was switched off because its chat answered 404 or 410.")
+                boolean gone,
         @JsonIgnore long version,
         UUID createdBy,
         Instant createdAt) {

@@ -1,12 +1,15 @@
 package com.rechain.dao.notification.webhook;
 
+import com.rechain.dao.notification.mail.phrase.Language;
 import com.rechain.dao.platform.cache.response.EntityTag;
 import com.rechain.dao.platform.id.Ids;
 import com.rechain.dao.platform.problem.FieldError;
 import com.rechain.dao.platform.storage.sql.Primary;
 import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.enterprise.event.Event;
 import jakarta.transaction.Transactional;
 import java.time.Clock;
+import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Optional;
@@ -19,12 +22,17 @@ public class Webhooks {
     private final Primary primary;
     private final WebhookConfig config;
     private final Clock clock;
+    private final Event<ChatSaved> savedChats;
 
-    Webhooks(Primary primary, WebhookConfig config, Clock clock) {
+    Webhooks(Primary primary, WebhookConfig config, Clock clock, Event<ChatSaved> savedChats) {
         this.primary = primary;
         this.config = config;
         this.clock = clock;
+        this.savedChats = savedChats;
     }
+
+    /** An active webhook of a chat was saved. Observers run in the same transaction. */
+    public record ChatSaved(UUID spaceId, UUID webhookId) {}
 
     public List<WebhookView> of(UUID spaceId) {
         return primary.call(connection -> WebhookRows.of(connection, spaceId));
@@ -36,7 +44,9 @@ public class Webhooks {
 
     @Transactional
     WebhookOutcome add(UUID spaceId, UUID userId, SpaceWebhookRequest request) {
-        Optional<FieldError> error = request.error(this::isPlain);
+        WebhookView defaults = defaults(spaceId, userId);
+        Optional<FieldError> error =
+                request.error(this::isPlain).or(() -> request.chatError(defaults));
         if (error.isPresent()) {
             return new WebhookOutcome.Malformed(error.get());
         }
@@ -46,21 +56,12 @@ public class Webhooks {
         if (of(spaceId).size() >= config.perSpace()) {
             return new WebhookOutcome.TooMany(config.perSpace());
         }
-        WebhookView webhook =
-                new WebhookView(
-                        Ids.next(),
-                        spaceId,
-                        request.url(),
-                        request.events().stream().sorted().toList(),
-                        request.isActive(),
-                        0,
-                        userId,
-                        clock.instant().truncatedTo(ChronoUnit.MICROS));
+        WebhookView webhook = request.applyTo(defaults, 0);
         primary.call(connection -> {
-            WebhookRows.add(connection, webhook);
+            WebhookRows.add(connection, webhook, request.newChatUrl(defaults));
             return webhook;
         });
-        return new WebhookOutcome.Stored(webhook);
+        return stored(webhook);
     }
 
     @Transactional
@@ -77,9 +78,14 @@ public class Webhooks {
         if (!new EntityTag(before.version()).isNamedBy(ifMatch)) {
             return new WebhookOutcome.Stale();
         }
-        WebhookView wanted = changed(before, request, before.version());
-        return primary.call(connection -> WebhookRows.change(connection, wanted))
-                ? new WebhookOutcome.Stored(changed(before, request, before.version() + 1))
+        Optional<FieldError> chatError = request.chatError(before);
+        if (chatError.isPresent()) {
+            return new WebhookOutcome.Malformed(chatError.get());
+        }
+        WebhookView wanted = request.applyTo(before, before.version() + 1);
+        return primary.call(connection ->
+                WebhookRows.change(connection, wanted, request.newChatUrl(before)))
+                ? stored(wanted)
                 : new WebhookOutcome.Stale();
     }
 
@@ -89,23 +95,45 @@ public class Webhooks {
         primary.call(connection -> WebhookRows.pause(connection, spaceId, userId));
     }
 
+    /** Switches off a webhook whose chat is gone, unless it has changed since that version. */
+    @Transactional(Transactional.TxType.MANDATORY)
+    public void switchOff(UUID id, long version) {
+        primary.call(connection -> WebhookRows.switchOff(connection, id, version));
+    }
+
+    /** Delays all deliveries of a webhook, unless it has changed since that version. */
+    @Transactional(Transactional.TxType.MANDATORY)
+    public void hold(UUID id, long version, Instant until) {
+        primary.call(connection -> WebhookRows.hold(connection, id, version, until));
+    }
+
     /** Removes a webhook with its deliveries. Returns false if there is none. */
     @Transactional
     boolean remove(UUID spaceId, UUID id) {
         return primary.call(connection -> WebhookRows.remove(connection, spaceId, id));
     }
 
-    private static WebhookView changed(
-            WebhookView before, SpaceWebhookRequest request, long version) {
+    private WebhookOutcome stored(WebhookView webhook) {
+        if (webhook.format().isChat() && webhook.active()) {
+            savedChats.fire(new ChatSaved(webhook.spaceId(), webhook.id()));
+        }
+        return new WebhookOutcome.Stored(webhook);
+    }
+
+    private WebhookView defaults(UUID spaceId, UUID userId) {
+        Instant now = clock.instant().truncatedTo(ChronoUnit.MICROS);
         return new WebhookView(
-                before.id(),
-                before.spaceId(),
-                request.url(),
-                request.events().stream().sorted().toList(),
-                request.isActive(),
-                version,
-                before.createdBy(),
-                before.createdAt());
+                Ids.next(),
+                spaceId,
+                "",
+                WebhookFormat.JSON,
+                Language.EN.code(),
+                List.of(),
+                true,
+                false,
+                0,
+                userId,
+                now);
     }
 
     private boolean isPlain(String host) {

@@ -16,6 +16,7 @@ import jakarta.inject.Inject;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.UUID;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
@@ -74,14 +75,27 @@ class SecurityNoticeIT {
         assertThat(text(asked)).contains(ignore);
     }
 
-    /** Returns the address that the mail goes to. */
+    @Test
+    void aWalletIsNotAskedForANewPassword() {
+        UUID wallet = UUID.fromString("5f1c0000-0000-8000-8000-000000000001");
+
+        assertThat(text(request("SIGN_IN_FROM_NEW_DEVICE", wallet, null, Language.EN)))
+                .contains("/me/settings/devices\n")
+                .doesNotContain("password");
+    }
+
     private String request(String kind, UUID linkId, Language language) {
+        return request(kind, null, linkId, language);
+    }
+
+    /** Returns the address that the mail goes to. */
+    private String request(String kind, UUID accountId, UUID linkId, Language language) {
         UUID id = UUID.randomUUID();
         MailRequest mail =
                 new MailRequest(
                         id,
                         kind,
-                        null,
+                        accountId,
                         id + "@people.example",
                         language.code(),
                         linkId,

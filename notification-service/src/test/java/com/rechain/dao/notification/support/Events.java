@@ -214,6 +214,7 @@ public final class Events {
                 chairId,
                 "An item",
                 inHours(2),
+                "",
 """
 ,"meeting":{"meetingId":"%1$s","itemId":"%1$s","amendmentId":null,"kind":"FIRST","form":"HALL","inNotice":true,"heldAt":null,"excluded":[]}\
 """
@@ -221,11 +222,27 @@ public final class Events {
     }
 
     public UUID published(UUID id, UUID spaceId, UUID authorId, String title, Instant endsAt) {
-        return published(id, spaceId, authorId, title, endsAt, "");
+        return published(id, spaceId, authorId, title, endsAt, "", "");
+    }
+
+    /** A proposal on which the holders of a token vote. */
+    public void publishedByToken(UUID id, UUID spaceId, UUID authorId, String title) {
+        String token =
+                """
+                ,"token":{"chainId":"1","contract":"0x%s","decimals":"18","weightDecimals":"2","minimum":"0",\
+                "excluded":[],"delegation":"TOKEN","leadSeconds":"1800"}\
+                """;
+        published(id, spaceId, authorId, title, inHours(12), token.formatted("a".repeat(40)), "");
     }
 
     private UUID published(
-            UUID id, UUID spaceId, UUID authorId, String title, Instant endsAt, String moreFields) {
+            UUID id,
+            UUID spaceId,
+            UUID authorId,
+            String title,
+            Instant endsAt,
+            String moreRules,
+            String moreFields) {
         return send(
                 PROPOSALS,
                 "proposal.published.v1",
@@ -233,7 +250,7 @@ public final class Events {
                 """
                 {"proposalId":"%s","spaceId":"%s","number":7,"authorId":"%s","title":"%s","kind":"STANDARD","system":"basic",\
                 "choices":["For","Against"],"rules":{"system":"basic","quorum":{"base":"CAST","comparison":"GE","amount":"0"},\
-                "changeOfVote":"UNTIL_LAST","visibility":"PUBLIC_LIVE","ties":"DEFEAT"},"rulesHash":"%s","startsAt":"%s",\
+                "changeOfVote":"UNTIL_LAST","visibility":"PUBLIC_LIVE","ties":"DEFEAT"%s},"rulesHash":"%s","startsAt":"%s",\
                 "endsAt":"%s","publishedAt":"%s"%s}\
                 """
                         .formatted(
@@ -241,6 +258,7 @@ public final class Events {
                                 spaceId,
                                 authorId,
                                 title,
+                                moreRules,
                                 ZEROS,
                                 now(),
                                 endsAt,

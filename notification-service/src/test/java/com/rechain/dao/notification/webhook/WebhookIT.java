@@ -141,6 +141,7 @@ class WebhookIT {
                         deliveries(webhook)
                                 .body("items[0].state", equalTo("FAILED"))
                                 .body("items[0].attempts.result", equalTo(List.of("REFUSED"))));
+        admin.request().get(path() + "/" + webhook).then().body("active", equalTo(true));
     }
 
     @Test

@@ -101,7 +101,8 @@ public class ProposalBackfill {
                         phase,
                         startedAt,
                         vote.endsAt(),
-                        meeting == null ? null : meeting.form()),
+                        meeting == null ? null : meeting.form(),
+                        false),
                 reminds ? remindAt : null);
     }
 

@@ -10,6 +10,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param startedAt when voting began; null before that
  * @param meetingForm null unless it is a vote of a meeting
+ * @param byToken whether the holders of a token vote; the members of the space only follow it
  */
 public record KnownProposal(
         UUID id,
@@ -20,7 +21,8 @@ public record KnownProposal(
         VotePhase phase,
         @Nullable Instant startedAt,
         Instant endsAt,
-        @Nullable MeetingForm meetingForm) {
+        @Nullable MeetingForm meetingForm,
+        boolean byToken) {
 
     /** Whether the mails of a meeting take the place of its own. */
     public boolean isOfMeeting() {

@@ -1,6 +1,7 @@
 package com.rechain.dao.notification.facts.copy;
 
 import com.rechain.dao.platform.domain.space.SpaceRole;
+import com.rechain.dao.platform.id.Ids;
 import com.rechain.dao.platform.storage.sql.Primary;
 import com.rechain.dao.platform.storage.sql.Sql;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -10,6 +11,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.UUID;
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The members of spaces and their roles, in the current transaction. Of spaces that are older than
@@ -25,6 +27,8 @@ public class Members {
             "UPDATE member SET role = ?, active = ? WHERE space_id = ? AND account_id = ?";
     private static final String WITH_ROLE =
             "SELECT account_id FROM member WHERE space_id = ? AND active = TRUE AND role IN ";
+    private static final String ACTIVE =
+            "SELECT account_id FROM member WHERE space_id = ? AND account_id > ? AND active = TRUE ORDER BY account_id LIMIT ?";
     private static final String DEPARTED =
             "SELECT account_id FROM member WHERE active = FALSE AND space_id = ? AND account_id IN ";
 
@@ -57,6 +61,13 @@ public class Members {
             }
             primary.call(insert::update);
         }
+    }
+
+    /** The present members of the space, sorted by id. */
+    public List<UUID> active(UUID spaceId, @Nullable UUID after, int limit) {
+        UUID from = after == null ? Ids.BEFORE_ALL : after;
+        return primary.call(
+                connection -> Sql.of(ACTIVE).with(spaceId, from, limit).ids(connection));
     }
 
     /** The admins and owners of the space. */

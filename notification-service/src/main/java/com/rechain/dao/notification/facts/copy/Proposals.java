@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
 public class Proposals {
 
     private static final String COLUMNS =
-            "SELECT id, space_id, author_id, number, title, phase, started_at, ends_at, meeting_form FROM proposal ";
+            "SELECT id, space_id, author_id, number, title, phase, started_at, ends_at, meeting_form, by_token FROM proposal ";
     private static final String ADD =
             """
             INSERT IGNORE INTO proposal (id, space_id, author_id, number, title, phase, ends_at, meeting_form)
@@ -38,6 +38,7 @@ public class Proposals {
             VALUES \
             """;
     private static final String EARLIER_VALUES = "(?, ?, ?, ?, ?, ?, ?, ?, ?, ?)";
+    private static final String BY_TOKEN = "UPDATE proposal SET by_token = TRUE WHERE id = ?";
     private static final String OPEN =
             """
             UPDATE proposal SET phase = 'OPEN', started_at = ?, remind_at = ?
@@ -98,6 +99,11 @@ public class Proposals {
             separator = ", ";
         }
         primary.call(insert::update);
+    }
+
+    /** Notes that the holders of a token vote. A backfill may have stored the proposal already. */
+    public void markByToken(UUID id) {
+        update(BY_TOKEN, id);
     }
 
     /** Notes that voting has begun, and plans the reminder. */
@@ -211,7 +217,8 @@ public class Proposals {
                 VotePhase.valueOf(row.getString("phase")),
                 Columns.instantOrNull(row, "started_at"),
                 Columns.instant(row, "ends_at"),
-                form == null ? null : MeetingForm.valueOf(form));
+                form == null ? null : MeetingForm.valueOf(form),
+                row.getBoolean("by_token"));
     }
 
     private void update(String sql, @Nullable Object... parameters) {

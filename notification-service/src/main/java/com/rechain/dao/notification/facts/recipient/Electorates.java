@@ -3,6 +3,7 @@ package com.rechain.dao.notification.facts.recipient;
 import com.rechain.dao.notification.facts.client.VotingServiceApi;
 import com.rechain.dao.notification.facts.client.VotingServiceApi.UnclaimedInvitee;
 import com.rechain.dao.notification.facts.client.VotingServiceApi.VoterPage;
+import com.rechain.dao.notification.facts.copy.KnownProposal;
 import com.rechain.dao.platform.domain.userservice.BulkCalls;
 import com.rechain.dao.platform.domain.userservice.ElectorateApi;
 import com.rechain.dao.platform.domain.userservice.ElectorateApi.ElectoratePage;
@@ -28,10 +29,15 @@ import org.jspecify.annotations.Nullable;
 public class Electorates {
     private final ElectorateApi users;
     private final VotingServiceApi votes;
+    private final Followers followers;
 
-    Electorates(@RestClient ElectorateApi users, @RestClient VotingServiceApi votes) {
+    Electorates(
+            @RestClient ElectorateApi users,
+            @RestClient VotingServiceApi votes,
+            Followers followers) {
         this.users = users;
         this.votes = votes;
+        this.followers = followers;
     }
 
     /** The voters without a ballot of their own. */
@@ -42,9 +48,14 @@ public class Electorates {
 
     /**
      * Like {@link #withoutBallot}, but without the voters whose whole weight delegates have cast.
+     * Of the holders of a token, it has only the followers.
      */
-    public RecipientPage missing(UUID proposalId, UUID spaceId, @Nullable UUID after, int limit) {
-        return recipients(spaceId, votes.missingVoters(proposalId, false, after, limit));
+    public RecipientPage missing(KnownProposal proposal, @Nullable UUID after, int limit) {
+        return proposal.byToken()
+                ? followers.missing(proposal, after, limit)
+                : recipients(
+                        proposal.spaceId(),
+                        votes.missingVoters(proposal.id(), false, after, limit));
     }
 
     /**

@@ -5,6 +5,7 @@ import com.rechain.dao.notification.facts.recipient.MailLink;
 import com.rechain.dao.notification.news.feed.Notification;
 import com.rechain.dao.notification.news.feed.NotificationEvent;
 import com.rechain.dao.notification.news.feed.Variant;
+import com.rechain.dao.notification.news.preference.NotificationKind;
 import com.rechain.dao.platform.domain.proposalservice.ProposalServiceApi.CommentState;
 import com.rechain.dao.platform.domain.userservice.AccountStanding;
 import com.rechain.dao.platform.domain.userservice.Contact;
@@ -65,6 +66,7 @@ final class NotificationRules {
                 && proposal.isOpenAt(facts.now())
                 && reader().isMember()
                 && (news.isWithdrawal()
+                        || (proposal.byToken() && news.kind() == NotificationKind.VOTE_OPENED)
                         || facts.missingVoters().apply(proposal.id()).contains(person.id()));
     }
 

@@ -9,7 +9,10 @@ import java.io.InputStreamReader;
 import java.io.UncheckedIOException;
 import java.text.Bidi;
 import java.util.EnumMap;
+import java.util.HashMap;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.Properties;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -28,11 +31,16 @@ public class Phrases {
     private static final String END_OF_ISOLATE = "\u2069";
 
     private final Map<Language, Properties> texts = new EnumMap<>(Language.class);
+    private final Map<String, String> failureKeys = new HashMap<>();
 
     public Phrases() {
         for (Language language : Language.values()) {
             texts.put(language, load(language));
         }
+        Properties english = Objects.requireNonNull(texts.get(Language.EN));
+        english.stringPropertyNames().stream()
+                .filter(key -> key.startsWith("failure."))
+                .forEach(key -> failureKeys.put(english.getProperty(key), key));
     }
 
     /** Whether there is a text with this key. All languages have the same keys. */
@@ -55,6 +63,14 @@ public class Phrases {
     /** The text with this key, which has no placeholders. */
     public String text(Language language, String key) {
         return text(language, key, Map.of());
+    }
+
+    /**
+     * Translates the sentence with which the platform cancels a vote that has failed. Events have
+     * it in English. Empty for any other reason.
+     */
+    public Optional<String> failure(Language language, String reason) {
+        return Optional.ofNullable(failureKeys.get(reason)).map(key -> text(language, key));
     }
 
     /** All texts of a language. */

@@ -62,6 +62,11 @@ public record ClaimedMail(
         return kind.equals(NOTIFICATIONS);
     }
 
+    /** Whether the account is a wallet. Only their ids are UUIDs of version 8. */
+    public boolean isForWallet() {
+        return accountId != null && accountId.version() == 8;
+    }
+
     public boolean confirmsBallot() {
         return kind.equals(LINK_BALLOT);
     }

@@ -47,14 +47,18 @@ class MailButtons {
     }
 
     /** The button of a security notice, to what its reader should do if it was another person. */
-    Link ofNotice(String kind, Language language) {
+    Link ofNotice(String kind, boolean forWallet, Language language) {
         return switch (kind) {
             case "ACCOUNT_SUSPENDED" -> to("/", language, "button.platform");
             case "ACCOUNT_RESTORED" -> to("/spaces", language, "button.spaces");
             case "ADDRESS_CHANGED", "PASSKEY_ADDED", "AUTHENTICATOR_APP_ADDED" ->
                     to("/me/settings/sign-in", language, "button.sign-in-settings");
             // A new password by mail also ends sessions, tokens and added identities.
-            default -> to("/forgot-password", language, "button.secure");
+            default ->
+                    to(
+                            forWallet ? "/me/settings/devices" : "/forgot-password",
+                            language,
+                            "button.secure");
         };
     }
 
@@ -64,7 +68,10 @@ class MailButtons {
      */
     Optional<Link> personal(Notification notification, Language language, MailFacts facts) {
         UUID proposalId = notification.news().proposalId();
-        if (proposalId == null || !hasPersonalLink(notification.news()) || !offersPersonalLinks()) {
+        if (proposalId == null
+                || !hasPersonalLink(notification.news())
+                || !offersPersonalLinks()
+                || facts.isByToken(proposalId)) {
             return Optional.empty();
         }
         return Optional.ofNullable(

@@ -49,6 +49,12 @@ record MailFacts(
         return id == null ? null : proposals.get(id);
     }
 
+    /** Whether the holders of a token vote on the proposal. Only their wallets can, and no link. */
+    boolean isByToken(@Nullable UUID proposalId) {
+        KnownProposal proposal = proposal(proposalId);
+        return proposal != null && proposal.byToken();
+    }
+
     /** The time zone for the times of a space: the reader's own, or else that of the space. */
     @Nullable String timeZone(Contact reader, @Nullable UUID spaceId) {
         String own = reader.timeZone();

@@ -78,9 +78,10 @@ class MailItems {
         }
         boolean fromAdmin =
                 news.kind() == NotificationKind.VOTE_ENDS_SOON && news.actorId() != null;
-        String title = phrases.text(language, key(news) + ".title", values);
+        String title = phrases.text(language, key(news, "title", facts), values);
         String lead =
-                phrases.text(language, fromAdmin ? "news.reminder" : key(news) + ".text", values);
+                phrases.text(
+                        language, fromAdmin ? "news.reminder" : key(news, "text", facts), values);
         return new Item(
                 title, heading, List.of(lead), button, reason(news, language), List.of(), notes);
     }
@@ -91,9 +92,12 @@ class MailItems {
                 : Optional.empty();
     }
 
-    private static String key(NotificationEvent news) {
+    private String key(NotificationEvent news, String part, MailFacts facts) {
         Variant variant = news.variant();
-        return "news." + news.kind() + (variant == null ? "" : "." + variant);
+        String key = news.kind() + (variant == null ? "" : "." + variant) + "." + part;
+        return facts.isByToken(news.proposalId()) && phrases.has("token." + key)
+                ? "token." + key
+                : "news." + key;
     }
 
     private List<String> reason(NotificationEvent news, Language language) {
@@ -107,7 +111,12 @@ class MailItems {
         return List.of(
                 isMessage
                         ? reason
-                        : phrases.text(language, "news.reason", Map.of("reason", reason)));
+                        : phrases.text(
+                                language,
+                                "news.reason",
+                                Map.of(
+                                        "reason",
+                                        phrases.failure(language, reason).orElse(reason))));
     }
 
     private Map<String, String> values(

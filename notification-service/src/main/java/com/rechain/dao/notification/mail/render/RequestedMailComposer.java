@@ -136,13 +136,16 @@ public class RequestedMailComposer {
         values.putIfAbsent("space", phrases.text(language, "space"));
         values.putIfAbsent("invitedBy", phrases.text(language, "someone"));
         String title = phrases.text(language, key(mail, "title"), values);
-        String text = key(mail, "text");
+        // A wallet's account has no password to renew.
+        String walletText = "wallet." + mail.kind() + ".text";
+        boolean forWallet = mail.isForWallet() && phrases.has(walletText);
+        String text = forWallet ? walletText : key(mail, "text");
         return new Item(
                 title,
                 mail.kind().equals(INVITATION) ? "" : title,
                 phrases.has(text) ? List.of(phrases.text(language, text, values)) : List.of(),
                 link == null
-                        ? buttons.ofNotice(mail.kind(), language)
+                        ? buttons.ofNotice(mail.kind(), forWallet, language)
                         : buttons.to(link.path(), language, key(mail, "button")),
                 message(mail, language),
                 List.of(),

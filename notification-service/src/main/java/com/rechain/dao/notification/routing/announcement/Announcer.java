@@ -6,6 +6,7 @@ import com.rechain.dao.notification.facts.copy.KnownProposal;
 import com.rechain.dao.notification.facts.copy.Proposals;
 import com.rechain.dao.notification.facts.copy.ReminderTime;
 import com.rechain.dao.notification.facts.recipient.Electorates;
+import com.rechain.dao.notification.facts.recipient.Followers;
 import com.rechain.dao.notification.facts.recipient.MentionedPeople;
 import com.rechain.dao.notification.facts.recipient.RecipientPage;
 import com.rechain.dao.notification.news.preference.NotificationKind;
@@ -33,6 +34,7 @@ public class Announcer {
     private final Proposals proposals;
     private final SpaceBackfill spaces;
     private final Electorates electorates;
+    private final Followers followers;
     private final MentionedPeople mentioned;
     private final Preferences preferences;
     private final NotificationConfig.Announcements config;
@@ -44,6 +46,7 @@ public class Announcer {
             Proposals proposals,
             SpaceBackfill spaces,
             Electorates electorates,
+            Followers followers,
             MentionedPeople mentioned,
             Preferences preferences,
             NotificationConfig config,
@@ -53,6 +56,7 @@ public class Announcer {
         this.proposals = proposals;
         this.spaces = spaces;
         this.electorates = electorates;
+        this.followers = followers;
         this.mentioned = mentioned;
         this.preferences = preferences;
         this.config = config.announcements();
@@ -98,7 +102,7 @@ public class Announcer {
         UUID after = announcement.toldUntil();
         return switch (announcement.news().kind()) {
             case VOTE_OPENED ->
-                    announcement.news().isWithdrawal()
+                    announcement.news().isWithdrawal() || proposal.byToken()
                             ? electorate(proposal, after)
                             : electorates.withoutBallot(
                                     proposal.id(), proposal.spaceId(), after, config.page());
@@ -123,9 +127,7 @@ public class Announcer {
 
     /** Before its usual time, the planned reminder is only for those who read it in a summary. */
     private RecipientPage toRemind(Announcement announcement, KnownProposal proposal) {
-        RecipientPage page =
-                electorates.missing(
-                        proposal.id(), proposal.spaceId(), announcement.toldUntil(), config.page());
+        RecipientPage page = electorates.missing(proposal, announcement.toldUntil(), config.page());
         if (announcement.news().actorId() != null
                 || ReminderTime.ahead(proposal, clock.instant()).isEmpty()) {
             return page;
@@ -143,6 +145,9 @@ public class Announcer {
     }
 
     private RecipientPage electorate(KnownProposal proposal, @Nullable UUID after) {
+        if (proposal.byToken()) {
+            return followers.all(proposal.spaceId(), after, config.page());
+        }
         Instant startedAt = proposal.startedAt();
         return startedAt == null
                 ? new RecipientPage(List.of(), null)

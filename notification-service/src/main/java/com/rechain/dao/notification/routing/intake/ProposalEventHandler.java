@@ -2,6 +2,7 @@ package com.rechain.dao.notification.routing.intake;
 
 import static com.rechain.dao.notification.routing.intake.EventFields.required;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.rechain.dao.notification.facts.copy.EndedActions;
 import com.rechain.dao.notification.facts.copy.KnownProposal;
 import com.rechain.dao.notification.facts.copy.Members;
@@ -87,7 +88,8 @@ public class ProposalEventHandler implements EventHandler {
             @Nullable UUID canceledBy,
             @Nullable UUID vetoedBy,
             @Nullable String detail,
-            @Nullable MeetingPart meeting) {}
+            @Nullable MeetingPart meeting,
+            @Nullable JsonNode rules) {}
 
     @Override
     public Set<String> types() {
@@ -129,6 +131,9 @@ public class ProposalEventHandler implements EventHandler {
                 required(facts.title(), "title"),
                 required(facts.endsAt(), "endsAt"),
                 meeting == null ? null : meeting.form());
+        if (facts.rules() != null && facts.rules().hasNonNull("token")) {
+            proposals.markByToken(required(facts.proposalId(), "proposalId"));
+        }
     }
 
     @Override

@@ -71,7 +71,11 @@ class TurnoutReads {
     Optional<MissingVoterPage> missing(
             KnownProposal proposal, boolean withAddresses, int limit, @Nullable String cursor) {
         UUID after = Cursor.after(cursor);
-        return onceBegun(() -> electorates.missing(proposal.id(), proposal.spaceId(), after, limit))
+        // A lookup of followers does not tell whether the electorate is frozen.
+        if (proposal.byToken() && onceBegun(() -> votes.turnout(proposal.id())).isEmpty()) {
+            return Optional.empty();
+        }
+        return onceBegun(() -> electorates.missing(proposal, after, limit))
                 .map(page -> named(page, withAddresses));
     }
 

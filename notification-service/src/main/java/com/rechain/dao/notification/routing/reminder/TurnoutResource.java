@@ -80,7 +80,7 @@ public class TurnoutResource {
             operationId = "listMissingVoters",
             summary = "Lists who can vote and has not",
             description =
-                    "For admins and owners. Invitees who count are listed. People whose whole weight delegates have cast are not.")
+                    "For admins and owners. Invitees who count are listed. People whose whole weight delegates have cast are not. In a token space, only followers are listed.")
     @APIResponse(
             responseCode = "200",
             description = "One page",

@@ -1,7 +1,10 @@
 package com.rechain.dao.notification.webhook.delivery;
 
+import com.rechain.dao.notification.mail.phrase.Language;
+import com.rechain.dao.notification.webhook.WebhookFormat;
 import java.time.Instant;
 import java.util.UUID;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A delivery that the caller has to send. No other instance does so until the lease ends.
@@ -13,8 +16,24 @@ import java.util.UUID;
 record ClaimedDelivery(
         UUID id,
         UUID spaceId,
-        String url,
+        Target target,
         String body,
         int tries,
         int attempt,
-        Instant claimedUntil) {}
+        Instant claimedUntil) {
+
+    /** The webhook as it was when the delivery was claimed, with its whole address. */
+    record Target(
+            UUID id,
+            long version,
+            String url,
+            WebhookFormat format,
+            Language language,
+            boolean active,
+            @Nullable Instant heldUntil) {
+        @Override
+        public String toString() {
+            return "webhook " + id;
+        }
+    }
+}

@@ -2,7 +2,9 @@ package com.rechain.dao.notification.webhook.delivery;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.rechain.dao.notification.webhook.ChatAddress;
 import com.rechain.dao.notification.webhook.WebhookConfig;
+import com.rechain.dao.notification.webhook.WebhookEvents;
 import com.rechain.dao.notification.webhook.WebhookView;
 import com.rechain.dao.notification.webhook.Webhooks;
 import com.rechain.dao.notification.webhook.delivery.DeliveryRows.NewDelivery;
@@ -17,11 +19,13 @@ import com.rechain.dao.platform.time.ExponentialBackoff;
 import com.rechain.dao.tally.json.CanonicalJson;
 import io.micrometer.core.instrument.MeterRegistry;
 import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.enterprise.event.Observes;
 import jakarta.transaction.Transactional;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.Collections;
 import java.util.List;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
@@ -69,6 +73,20 @@ public class Deliveries {
         });
     }
 
+    /** Queues the test message of a chat, in the transaction that saves its webhook. */
+    void addTest(@Observes Webhooks.ChatSaved saved) {
+        UUID id = Ids.next();
+        Instant now = clock.instant();
+        String body = body(WebhookEvents.TEST, now, "{}", saved.spaceId(), id);
+        NewDelivery test =
+                new NewDelivery(
+                        id, saved.webhookId(), saved.spaceId(), id, WebhookEvents.TEST, body);
+        primary.call(connection -> {
+            DeliveryRows.add(connection, test, now);
+            return test;
+        });
+    }
+
     /** Whether a webhook of the space wants to be told of the event. */
     public boolean isWanted(Event event, UUID spaceId) {
         return !interested(event, spaceId).isEmpty();
@@ -104,8 +122,7 @@ public class Deliveries {
         Instant now = clock.instant();
         // Cut to what the column can hold, because the lease is found by its end.
         Instant until = now.plus(config.lease()).truncatedTo(ChronoUnit.MICROS);
-        return primary.call(
-                connection -> DeliveryRows.claim(connection, now, until, config.batch()));
+        return primary.call(connection -> ClaimRows.claim(connection, now, until, config.batch()));
     }
 
     /** Stores the result of an attempt, and when the next one is due. */
@@ -118,28 +135,59 @@ public class Deliveries {
                         ? DeliveryState.DONE
                         : again ? DeliveryState.WAITING : DeliveryState.FAILED;
         metrics.counter("dao.webhooks", "state", state.name()).increment();
-        Instant next = again ? now.plus(pause.after(delivery.tries())) : null;
+        ClaimedDelivery.Target target = delivery.target();
+        boolean isChat = target.format().isChat();
+        Duration asked = isChat ? obey(target, result, now) : Duration.ZERO;
+        Instant next =
+                again
+                        ? now.plus(Collections.max(List.of(asked, pause.after(delivery.tries()))))
+                        : null;
+        String detail =
+                isChat ? ChatAddress.withoutSecret(result.detail(), target.url()) : result.detail();
         primary.call(connection -> {
-            DeliveryRows.end(connection, delivery, result, state, next, now);
+            DeliveryRows.end(connection, delivery, result, detail, state, next, now);
             return delivery;
         });
+    }
+
+    /**
+     * Stops or pauses a webhook as its chat asks. Chats block senders that go on, which would hit
+     * all spaces.
+     *
+     * @return the pause; zero if there is none
+     */
+    private Duration obey(ClaimedDelivery.Target chat, WebhookResult result, Instant now) {
+        if (result instanceof WebhookResult.Refused refused && refused.gone()) {
+            webhooks.switchOff(chat.id(), chat.version());
+        }
+        if (result instanceof WebhookResult.Unsure unsure && unsure.retryAfter().isPositive()) {
+            Duration asked = Collections.min(List.of(unsure.retryAfter(), config.longestPause()));
+            webhooks.hold(chat.id(), chat.version(), now.plus(asked));
+            return asked;
+        }
+        return Duration.ZERO;
     }
 
     private NewDelivery delivery(Event event, UUID spaceId, UUID webhookId) {
         UUID id = Ids.next();
         return new NewDelivery(
-                id, webhookId, spaceId, event.id(), event.type(), body(event, spaceId, id));
+                id,
+                webhookId,
+                spaceId,
+                event.id(),
+                event.type(),
+                body(event.type(), event.occurredAt(), event.payload(), spaceId, id));
     }
 
-    private String body(Event event, UUID spaceId, UUID id) {
+    private String body(String type, Instant occurredAt, String payload, UUID spaceId, UUID id) {
         try {
             return CanonicalJson.text(
                     json.createObjectNode()
                             .put("deliveryId", id.toString())
-                            .put("event", event.type())
-                            .put("occurredAt", event.occurredAt().toString())
+                            .put("event", type)
+                            .put("occurredAt", occurredAt.toString())
                             .put("spaceId", spaceId.toString())
-                            .set("data", json.readTree(event.payload())));
+                            .set("data", json.readTree(payload)));
         } catch (JsonProcessingException e) {
             throw new PoisonEventException("its payload is not JSON", e);
         }

@@ -24,25 +24,6 @@ final class DeliveryRows {
                 created_at)
             VALUES (?, ?, ?, ?, ?, ?, 'WAITING', 0, ?, ?)\
             """;
-    private static final String DUE =
-            """
-            SELECT id FROM webhook_delivery WHERE due_at <= ? ORDER BY due_at LIMIT ? FOR UPDATE SKIP LOCKED\
-            """;
-    private static final String ANY_DUE = "SELECT 1 FROM webhook_delivery WHERE due_at <= ?";
-    private static final String CLAIM =
-            "UPDATE webhook_delivery SET due_at = ?, tries = tries + 1 WHERE id = ?";
-    private static final String BEGIN =
-            """
-            INSERT INTO webhook_attempt (delivery_id, attempt, started_at)
-            SELECT ?, COALESCE(MAX(attempt), 0) + 1, ? FROM webhook_attempt WHERE delivery_id = ?\
-            """;
-    private static final String CLAIMED =
-            """
-            SELECT d.id, d.space_id, w.url, d.body, d.tries,
-                (SELECT MAX(a.attempt) FROM webhook_attempt a WHERE a.delivery_id = d.id) AS attempt
-            FROM webhook_delivery d JOIN webhook w ON w.id = d.webhook_id
-            WHERE d.id = ?\
-            """;
     private static final String END_ATTEMPT =
             """
             UPDATE webhook_attempt SET ended_at = ?, result = ?, remark = ?
@@ -65,11 +46,6 @@ final class DeliveryRows {
 
     private DeliveryRows() {}
 
-    /** Finds a row if a delivery is due. */
-    static List<Sql> anyDue(Instant now) {
-        return List.of(Sql.of(ANY_DUE).with(now));
-    }
-
     /** A delivery to add. */
     record NewDelivery(
             UUID id, UUID webhookId, UUID spaceId, UUID eventId, String event, String body) {}
@@ -82,22 +58,6 @@ final class DeliveryRows {
                 .update(connection);
     }
 
-    /** Claims deliveries that are due, and begins an attempt for each. */
-    static List<ClaimedDelivery> claim(Connection connection, Instant now, Instant until, int limit)
-            throws SQLException {
-        List<UUID> due = Sql.of(DUE).with(now, limit).ids(connection);
-        List<ClaimedDelivery> claimed = new ArrayList<>();
-        for (UUID id : due) {
-            Sql.of(CLAIM).with(until, id).update(connection);
-            Sql.of(BEGIN).with(id, now, id).update(connection);
-            Sql.of(CLAIMED)
-                    .with(id)
-                    .first(connection, row -> claimed(row, until))
-                    .ifPresent(claimed::add);
-        }
-        return claimed;
-    }
-
     /**
      * Stores the result of an attempt.
      *
@@ -107,6 +67,7 @@ final class DeliveryRows {
             Connection connection,
             ClaimedDelivery delivery,
             WebhookResult result,
+            String detail,
             DeliveryState state,
             @Nullable Instant next,
             Instant now)
@@ -118,7 +79,7 @@ final class DeliveryRows {
                     case WebhookResult.Refused _ -> "REFUSED";
                 };
         Sql.of(END_ATTEMPT)
-                .with(now, name, result.detail(), delivery.id(), delivery.attempt())
+                .with(now, name, detail, delivery.id(), delivery.attempt())
                 .update(connection);
         Sql.of(END).with(state, next, delivery.id(), delivery.claimedUntil()).update(connection);
     }
@@ -164,17 +125,6 @@ final class DeliveryRows {
                                                 _ -> new ArrayList<>())
                                         .add(attempt(row)));
         return attempts;
-    }
-
-    private static ClaimedDelivery claimed(ResultSet row, Instant until) throws SQLException {
-        return new ClaimedDelivery(
-                Columns.id(row, "id"),
-                Columns.id(row, "space_id"),
-                row.getString("url"),
-                row.getString("body"),
-                row.getInt("tries"),
-                row.getInt("attempt"),
-                until);
     }
 
     private static DeliveryView delivery(ResultSet row) throws SQLException {

@@ -1,6 +1,11 @@
 package com.rechain.dao.notification.webhook.delivery;
 
+import com.rechain.dao.notification.mail.phrase.Language;
 import com.rechain.dao.notification.webhook.WebhookConfig;
+import com.rechain.dao.notification.webhook.WebhookFormat;
+import com.rechain.dao.notification.webhook.chat.ChatMessages;
+import com.rechain.dao.notification.webhook.chat.DiscordFormat;
+import com.rechain.dao.notification.webhook.chat.SlackFormat;
 import com.rechain.dao.platform.background.schedule.DueWork;
 import com.rechain.dao.platform.background.webhook.AddressGuard;
 import com.rechain.dao.platform.background.webhook.WebhookClient;
@@ -28,15 +33,22 @@ public class DeliveryScheduler {
 
     private final DueWork work;
     private final Deliveries deliveries;
+    private final ChatMessages messages;
     private final WebhookKeys keys;
     private final WebhookClient client;
     private final BooleanSupplier isDue;
 
     DeliveryScheduler(
-            Deliveries deliveries, WebhookConfig config, Clock clock, Vertx vertx, DueWork work) {
+            Deliveries deliveries,
+            ChatMessages messages,
+            WebhookConfig config,
+            Clock clock,
+            Vertx vertx,
+            DueWork work) {
         this.work = work;
-        isDue = work.watch("webhooks", DeliveryRows::anyDue);
+        isDue = work.watch("webhooks", ClaimRows::anyDue);
         this.deliveries = deliveries;
+        this.messages = messages;
         this.keys = new WebhookKeys(config.secret().map(String::valueOf));
         this.client =
                 new WebhookClient(
@@ -80,14 +92,33 @@ public class DeliveryScheduler {
 
     private WebhookResult result(ClaimedDelivery delivery) {
         Optional<String> key = keys.of(delivery.spaceId());
-        return key.isEmpty()
-                ? new WebhookResult.Refused("Webhooks are turned off on this platform")
-                : client.send(
-                        new WebhookRequest(
-                                delivery.url(),
-                                Map.of(),
-                                key.get(),
-                                delivery.id(),
-                                delivery.body()));
+        if (key.isEmpty()) {
+            return new WebhookResult.Refused("Webhooks are turned off on this platform");
+        }
+        ClaimedDelivery.Target target = delivery.target();
+        if (target.format().isChat() && !target.active()) {
+            return new WebhookResult.Refused("The webhook is switched off");
+        }
+        String body;
+        try {
+            body = body(delivery);
+        } catch (RuntimeException e) {
+            LOG.warnf(e, "Failed to write the chat message of delivery %s", delivery.id());
+            return new WebhookResult.Unsure("The facts for the message cannot be read");
+        }
+        String url =
+                target.format() == WebhookFormat.DISCORD
+                        ? DiscordFormat.url(target.url())
+                        : target.url();
+        return client.send(new WebhookRequest(url, Map.of(), key.get(), delivery.id(), body));
+    }
+
+    private String body(ClaimedDelivery delivery) {
+        Language language = delivery.target().language();
+        return switch (delivery.target().format()) {
+            case JSON -> delivery.body();
+            case DISCORD -> DiscordFormat.body(messages.of(delivery.body(), language));
+            case SLACK -> SlackFormat.body(messages.of(delivery.body(), language));
+        };
     }
 }

@@ -135,7 +135,8 @@ class NotificationRulesTest {
                         VotePhase.OPEN,
                         NOW,
                         is.contains("over") ? NOW : NOW.plusSeconds(1),
-                        null);
+                        null,
+                        false);
         CommentState comment =
                 new CommentState(
                         COMMENT,

@@ -3,6 +3,9 @@ package com.rechain.dao.notification.mail.phrase;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.rechain.dao.test.folder.DaoRoot;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.util.Map;
 import java.util.Properties;
 import java.util.Set;
@@ -65,6 +68,24 @@ class PhrasesTest {
                 .endsWith("\u2068Harbour\u2069");
         assertThat(phrases.text(Language.EN, "news.INVITED.title", Map.of("space", "Harbour")))
                 .isEqualTo("Invitation to Harbour");
+    }
+
+    @Test
+    void everyCauseOfAFailedVoteIsTranslated() throws IOException {
+        String source =
+                Files.readString(
+                        DaoRoot.path()
+                                .resolve("proposal-service/src/main/java/com/rechain/dao/proposal")
+                                .resolve("proposal/lifecycle/voting/SecretVoteEventHandler.java"));
+
+        assertThat(
+                        Pattern.compile("->\\s+\"([^\"]+)\";")
+                                .matcher(source)
+                                .results()
+                                .map(found -> found.group(1)))
+                .isNotEmpty()
+                .allSatisfy(reason -> assertThat(phrases.failure(Language.DE, reason)).isPresent());
+        assertThat(phrases.failure(Language.DE, "A moderator's words.")).isEmpty();
     }
 
     @Test

@@ -39,7 +39,16 @@ final class SampleMails {
     private static final Instant END = Instant.parse("2026-12-24T17:00:00Z");
     private static final KnownProposal ROOF =
             new KnownProposal(
-                    ID, ID, ID, 1, "Repair the roof this summer", VotePhase.OPEN, END, END, null);
+                    ID,
+                    ID,
+                    ID,
+                    1,
+                    "Repair the roof this summer",
+                    VotePhase.OPEN,
+                    END,
+                    END,
+                    null,
+                    false);
     static final String RESULT =
             """
             {"decidedBy":"APPROVAL","result":{"system":"basic","outcome":"SUCCEEDED","winners":[1],"tied":[],

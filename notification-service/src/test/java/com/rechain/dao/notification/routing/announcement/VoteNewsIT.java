@@ -223,7 +223,8 @@ class VoteNewsIT {
                                 VotePhase.PUBLISHED,
                                 null,
                                 Instant.EPOCH,
-                                null));
+                                null,
+                                false));
     }
 
     private List<UUID> dueAt(Instant instant) {

@@ -74,8 +74,7 @@ public final class WebhookClient implements AutoCloseable {
                         webhook.headers().forEach(request::putHeader);
                         sign(request.headers(), webhook);
                         // Reads on the event loop: the calling thread may be too late for the body.
-                        return request.send(Buffer.buffer(webhook.body()))
-                                .compose(WebhookClient::result);
+                        return request.send(Buffer.buffer(webhook.body())).compose(this::result);
                     })
                     .toCompletionStage()
                     .toCompletableFuture()
@@ -119,18 +118,22 @@ public final class WebhookClient implements AutoCloseable {
                 .set("dao-signature", "v1=" + signature);
     }
 
-    private static Future<WebhookResult> result(HttpClientResponse response) {
+    private Future<WebhookResult> result(HttpClientResponse response) {
         int status = response.statusCode();
+        Duration pause = RetryAfter.of(response.getHeader("Retry-After"), clock.instant());
         return excerpt(response)
-                .map(excerpt -> resultOf(status, ("HTTP " + status + " " + excerpt).strip()));
+                .map(excerpt ->
+                        resultOf(status, ("HTTP " + status + " " + excerpt).strip(), pause));
     }
 
-    private static WebhookResult resultOf(int status, String detail) {
+    private static WebhookResult resultOf(int status, String detail, Duration pause) {
         if (status >= 200 && status < 300) {
             return new WebhookResult.Done(detail);
         }
         boolean retry = status >= 500 || status == 408 || status == 425 || status == 429;
-        return retry ? new WebhookResult.Unsure(detail) : new WebhookResult.Refused(detail);
+        return retry
+                ? new WebhookResult.Unsure(detail, pause)
+                : new WebhookResult.Refused(detail, status == 404 || status == 410);
     }
 
     /** The beginning of the response body. The rest is not received. */

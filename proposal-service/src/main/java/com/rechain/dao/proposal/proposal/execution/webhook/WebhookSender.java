@@ -55,8 +55,8 @@ public class WebhookSender {
                         body(leased));
         return switch (client.send(request)) {
             case WebhookResult.Done(String detail) -> new ActionResult.Done(detail);
-            case WebhookResult.Unsure(String detail) -> new ActionResult.Unsure(detail);
-            case WebhookResult.Refused(String detail) -> new ActionResult.Refused(detail);
+            case WebhookResult.Unsure(String detail, _) -> new ActionResult.Unsure(detail);
+            case WebhookResult.Refused(String detail, _) -> new ActionResult.Refused(detail);
         };
     }
 

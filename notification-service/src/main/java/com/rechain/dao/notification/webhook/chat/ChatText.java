@@ -1,0 +1,24 @@
+package com.rechain.dao.notification.webhook.chat;
+
+import java.util.function.UnaryOperator;
+
+/** Makes a text safe and short enough for a chat. */
+final class ChatText {
+    /** A space without width. After an at sign, it keeps any chat from seeing a mention. */
+    private static final String BREAK = "\u200b";
+
+    private ChatText() {}
+
+    /** One line of at most {@code max} UTF-16 units. A cut splits no character and no escape. */
+    static String line(String text, UnaryOperator<String> escape, int max) {
+        StringBuilder line = new StringBuilder();
+        for (int point : text.replaceAll("[\\p{Cc}\\v]+", " ").codePoints().toArray()) {
+            String next = point == '@' ? "@" + BREAK : escape.apply(Character.toString(point));
+            if (line.length() + next.length() >= max) {
+                return line + "…";
+            }
+            line.append(next);
+        }
+        return line.toString();
+    }
+}
