@@ -19,6 +19,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** A space of {@link FakeUserService} with its members, their roles and their weights over time. */
 public final class FakeSpace {
@@ -43,6 +44,7 @@ public final class FakeSpace {
     private volatile String closedReason = "null";
     private volatile int mostOpenProposals = Integer.MAX_VALUE;
     private volatile String scale = "\"weightDecimals\":0";
+    private volatile @Nullable FakeToken token;
     private volatile long settingsVersion;
     private volatile String settings =
             """
@@ -198,6 +200,11 @@ public final class FakeSpace {
         scale = "\"weightDecimals\":%d,\"weightUnit\":\"%s\"".formatted(decimals, unit);
     }
 
+    void use(FakeToken ofTheSpace) {
+        token = ofTheSpace;
+        scale(0, "DEMO");
+    }
+
     /** The decimals and the unit as fields of a JSON object. */
     String scaleFields() {
         return scale;
@@ -232,7 +239,7 @@ public final class FakeSpace {
         String role = roles.get(userId);
         return """
         {"role":%s,"weight":"%s","settings":%s,"refusedChanges":[%s],"closedReason":%s,"mostOpenProposals":%d,\
-        "leastTotalWeight":%s,%s}\
+        "leastTotalWeight":%s,%s,%s}\
         """
                 .formatted(
                         role == null ? "null" : "\"" + role + "\"",
@@ -242,6 +249,7 @@ public final class FakeSpace {
                         closedReason,
                         mostOpenProposals,
                         question.path("secret").asBoolean() ? "\"" + totalWeight() + "\"" : null,
+                        token == null ? "\"token\":null" : token.publishingFields(),
                         scale);
     }
 

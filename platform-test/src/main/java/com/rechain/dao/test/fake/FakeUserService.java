@@ -21,6 +21,7 @@ public final class FakeUserService extends FakeService {
     private final FakeFileUses files = new FakeFileUses(this);
     private final FakePeople people = new FakePeople(this);
     private final FakeLinks links = new FakeLinks(this);
+    private final FakeTokens tokens = new FakeTokens(this);
     private final List<UUID> endedSessions = new CopyOnWriteArrayList<>();
 
     private interface SpaceRoute {
@@ -63,6 +64,13 @@ public final class FakeUserService extends FakeService {
         FakeSpace space = new FakeSpace(UUID.randomUUID(), visibility);
         spaces.put(space.id(), space);
         return space;
+    }
+
+    /** Makes a space the community of a new token without holders. */
+    public FakeToken aToken(FakeSpace space) {
+        FakeToken token = tokens.add();
+        space.use(token);
+        return token;
     }
 
     /** Makes a person an operator of the platform. */

@@ -1,6 +1,7 @@
 package com.rechain.dao.platform.domain.space;
 
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
+import com.fasterxml.jackson.databind.JsonNode;
 import com.rechain.dao.platform.domain.weight.WeightScale;
 import java.math.BigInteger;
 import java.util.List;
@@ -17,6 +18,8 @@ import org.jspecify.annotations.Nullable;
  *     means any number
  * @param leastTotalWeight a lower bound of the weight of all members; null unless the vote is
  *     secret
+ * @param token the rule of the space's token; null if members have the weights
+ * @param tokenProblem why the holders of the token cannot vote now, for people; null if they can
  */
 @JsonIgnoreProperties(ignoreUnknown = true)
 public record PublishingFacts(
@@ -28,7 +31,14 @@ public record PublishingFacts(
         @Nullable Integer mostOpenProposals,
         @Nullable Integer weightDecimals,
         @Nullable String weightUnit,
-        @Nullable String leastTotalWeight) {
+        @Nullable String leastTotalWeight,
+        @Nullable JsonNode token,
+        @Nullable String tokenProblem) {
+
+    public PublishingFacts {
+        // Jackson reads a JSON null as a node.
+        token = token == null || token.isNull() ? null : token;
+    }
 
     /**
      * A change that user-service would refuse.

@@ -1,0 +1,17 @@
+package com.rechain.dao.platform.domain.token;
+
+/** user-service has not read all holders yet, so the caller must ask again later. */
+public class ReadingIncompleteException extends RuntimeException {
+    private static final long serialVersionUID = 1L;
+
+    private final WaitingFor waitingFor;
+
+    ReadingIncompleteException(WaitingFor waitingFor) {
+        super("The reading of the token waits for " + waitingFor);
+        this.waitingFor = waitingFor;
+    }
+
+    public WaitingFor waitingFor() {
+        return waitingFor;
+    }
+}

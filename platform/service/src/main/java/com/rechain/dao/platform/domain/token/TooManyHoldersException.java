@@ -1,0 +1,10 @@
+package com.rechain.dao.platform.domain.token;
+
+/** A reading has more holders and delegates than one vote can list. */
+public class TooManyHoldersException extends RuntimeException {
+    private static final long serialVersionUID = 1L;
+
+    public TooManyHoldersException() {
+        super("The token has too many holders for a vote");
+    }
+}
