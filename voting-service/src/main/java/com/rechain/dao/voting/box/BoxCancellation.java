@@ -26,7 +26,11 @@ public final class BoxCancellation {
         /** The vote had ended when a backup without its result was restored. */
         RESTORED,
         /** Its sheet was not confirmed in time. */
-        PAPER_MISSING
+        PAPER_MISSING,
+        /** The holders of its token were not read within a quarter of its time. */
+        NODES_FAILED,
+        /** Its token has more holders than a vote can list. */
+        TOO_MANY_HOLDERS
     }
 
     /** The payload of vote.failed.v1. */

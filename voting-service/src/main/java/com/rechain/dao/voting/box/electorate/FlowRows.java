@@ -3,6 +3,7 @@ package com.rechain.dao.voting.box.electorate;
 import com.rechain.dao.platform.storage.sql.Columns;
 import com.rechain.dao.platform.storage.sql.Sql;
 import com.rechain.dao.voting.box.electorate.VoterView.FlowView;
+import com.rechain.dao.voting.box.electorate.store.AddressColumn;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.List;
@@ -12,7 +13,7 @@ import java.util.UUID;
 final class FlowRows {
     private static final String SHOWN =
             """
-            SELECT flow_no, owner_id, amount, path, overridden_by FROM electorate_flow
+            SELECT flow_no, owner_id, amount, path, overridden_by, owner_address FROM electorate_flow
             WHERE proposal_id = ? AND %s = ? AND flow_no > ? ORDER BY flow_no LIMIT ?\
             """;
 
@@ -39,6 +40,7 @@ final class FlowRows {
                                 new FlowView(
                                         row.getInt(1),
                                         Columns.id(row, 2),
+                                        AddressColumn.read(row, 6),
                                         Columns.number(row, 3).toString(),
                                         row.getString(4),
                                         Columns.idOrNull(row, 5)));

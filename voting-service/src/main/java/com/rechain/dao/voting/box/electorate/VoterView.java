@@ -15,6 +15,9 @@ import org.jspecify.annotations.Nullable;
 public record VoterView(
         UUID proposalId,
         UUID userId,
+        @Schema(description = "The wallet, in a vote of token holders; leafHash covers it")
+                @JsonInclude(JsonInclude.Include.NON_NULL)
+                @Nullable String address,
         @Schema(
                         description =
                                 "Only for a voter who was an invitee at the start: the id that leafHash has in place of userId")
@@ -53,6 +56,9 @@ public record VoterView(
                                     "Its number in the electorate; sourcesRoot hashes the flows in this order")
                     int number,
             UUID ownerId,
+            @Schema(description = "The owner's wallet, in a vote of token holders")
+                    @JsonInclude(JsonInclude.Include.NON_NULL)
+                    @Nullable String ownerAddress,
             @Schema(ref = "WholeNumber") String amount,
             @JsonRawValue
                     @Schema(
@@ -66,7 +72,7 @@ public record VoterView(
                     @Nullable UUID overriddenBy) {
 
         public FlowView sealed() {
-            return new FlowView(number, ownerId, amount, path, null);
+            return new FlowView(number, ownerId, ownerAddress, amount, path, null);
         }
     }
 
@@ -87,6 +93,7 @@ public record VoterView(
         return new VoterView(
                 proposalId,
                 userId,
+                address,
                 inviteeId,
                 ownWeight,
                 receivedWeight,
@@ -108,6 +115,7 @@ public record VoterView(
         return new VoterView(
                 proposalId,
                 voter.voterId(),
+                voter.address(),
                 inviteeId,
                 voter.ownWeight().toString(),
                 voter.receivedWeight().toString(),

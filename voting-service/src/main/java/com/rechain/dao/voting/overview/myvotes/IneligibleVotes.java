@@ -57,8 +57,11 @@ public class IneligibleVotes {
 
     private static IneligibleVote view(OpenVote open, Instant joinedAt) {
         PendingVote vote = open.vote();
+        // Holders vote without joining, so joining late is never their reason.
         Reason withoutEntry =
-                joinedAt.isAfter(vote.startsAt()) ? Reason.JOINED_LATER : Reason.NO_WEIGHT;
+                !open.isOfHolders() && joinedAt.isAfter(vote.startsAt())
+                        ? Reason.JOINED_LATER
+                        : Reason.NO_WEIGHT;
         return new IneligibleVote(
                 vote.proposalId(),
                 vote.spaceId(),

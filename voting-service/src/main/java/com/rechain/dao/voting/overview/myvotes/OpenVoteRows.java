@@ -26,7 +26,8 @@ final class OpenVoteRows {
             SELECT box.proposal_id, box.space_id, box.title, box.starts_at, box.ends_at,
                 entry.own_weight + entry.received_weight - entry.overridden_weight,
                 electorate.weight_decimals, electorate.weight_unit, box.has_invitees,
-                IF(entry.own_weight + entry.received_weight > entry.overridden_weight, 1, 0) AS can_vote
+                IF(entry.own_weight + entry.received_weight > entry.overridden_weight, 1, 0) AS can_vote,
+                electorate.block_hash
             FROM box FORCE INDEX (ix_box_state_space_ends_at)
             STRAIGHT_JOIN electorate ON electorate.proposal_id = box.proposal_id
             LEFT JOIN electorate_entry entry ON entry.proposal_id = box.proposal_id AND entry.voter_id = ?
@@ -64,7 +65,12 @@ final class OpenVoteRows {
      *
      * @param vote with the weight 0 if the person has no entry
      */
-    record OpenVote(PendingVote vote, boolean hasEntry, boolean hasInvitees, boolean canVote) {
+    record OpenVote(
+            PendingVote vote,
+            boolean hasEntry,
+            boolean hasInvitees,
+            boolean canVote,
+            boolean isOfHolders) {
         /** Whether a member of these spaces may be one of its invitees, and not be admitted yet. */
         boolean mayAdmit(List<JoinedSpace> spaces) {
             return !hasEntry
@@ -133,6 +139,7 @@ final class OpenVoteRows {
                         hasEntry ? Columns.number(row, 6).toString() : "0",
                         scale.decimals() == 0 ? null : scale.decimals(),
                         scale.unit());
-        return new OpenVote(vote, hasEntry, row.getBoolean(9), row.getBoolean(10));
+        return new OpenVote(
+                vote, hasEntry, row.getBoolean(9), row.getBoolean(10), row.getString(11) != null);
     }
 }

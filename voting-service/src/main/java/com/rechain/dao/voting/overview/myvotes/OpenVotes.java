@@ -31,6 +31,7 @@ import org.jspecify.annotations.Nullable;
 class OpenVotes {
     private static final long MAX_BYTES = 8L << 20;
     private static final int BYTES_OF_A_SPACE = 40;
+    private static final int WALLET_ID_VERSION = 8;
 
     private final TieredCache<UUID, List<UUID>> votedIn;
     private final MemberChanges changes;
@@ -91,9 +92,11 @@ class OpenVotes {
 
     /** The ids of these spaces, and of all in which the person has had a vote. */
     Set<UUID> withFormer(UUID voterId, List<JoinedSpace> joined) {
+        // A wallet gets votes without a change of memberships, which the cache would miss.
+        boolean isWallet = voterId.version() == WALLET_ID_VERSION;
         Set<UUID> spaceIds =
                 new HashSet<>(
-                        changes.areKnown() && !joined.isEmpty()
+                        !isWallet && changes.areKnown() && !joined.isEmpty()
                                 ? votedIn.get(voterId).orElseThrow()
                                 : reads.read(connection -> VoterSpaces.of(connection, voterId)));
         joined.forEach(space -> spaceIds.add(space.spaceId()));

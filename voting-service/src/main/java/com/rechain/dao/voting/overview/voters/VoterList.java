@@ -61,7 +61,12 @@ class VoterList {
         invited.forEach(one ->
                 all.add(
                         new ListedVoter(
-                                one.id(), one.weight(), "0", true, names.get(one.invitationId()))));
+                                one.id(),
+                                one.weight(),
+                                "0",
+                                true,
+                                names.get(one.invitationId()),
+                                null)));
         all.sort(Comparator.comparing(one -> one.userId().toString()));
         return Page.of(all, limit, last -> Cursor.encode(last.userId()));
     }

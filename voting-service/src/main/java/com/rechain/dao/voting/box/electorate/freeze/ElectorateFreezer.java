@@ -2,56 +2,42 @@ package com.rechain.dao.voting.box.electorate.freeze;
 
 import com.rechain.dao.platform.background.event.outbox.Outbox;
 import com.rechain.dao.platform.cache.Invalidations;
-import com.rechain.dao.platform.domain.meeting.MeetingPart;
-import com.rechain.dao.platform.domain.userservice.ElectorateApi;
-import com.rechain.dao.platform.domain.userservice.ElectorateApi.ElectoratePage;
-import com.rechain.dao.platform.domain.weight.WeightScale;
+import com.rechain.dao.platform.domain.token.ReadingIncompleteException;
+import com.rechain.dao.platform.domain.token.TooManyHoldersException;
+import com.rechain.dao.platform.domain.token.WaitingFor;
 import com.rechain.dao.platform.id.Ids;
 import com.rechain.dao.platform.storage.sql.Primary;
-import com.rechain.dao.platform.storage.sql.SqlFunction;
 import com.rechain.dao.platform.time.ExponentialBackoff;
-import com.rechain.dao.tally.rules.SecretLimits;
 import com.rechain.dao.voting.box.Box;
-import com.rechain.dao.voting.box.BoxCancellation;
+import com.rechain.dao.voting.box.BoxCancellation.Failure;
 import com.rechain.dao.voting.box.BoxPublished;
-import com.rechain.dao.voting.box.BoxRows;
 import com.rechain.dao.voting.box.Boxes;
 import com.rechain.dao.voting.box.VoteChanges;
-import com.rechain.dao.voting.box.electorate.store.Voter;
-import com.rechain.dao.voting.box.electorate.store.VoterSpaceRows;
-import com.rechain.dao.voting.box.meeting.Floors;
-import com.rechain.dao.voting.log.store.LogRecordRows;
+import com.rechain.dao.voting.box.electorate.freeze.lease.Lease;
+import com.rechain.dao.voting.box.electorate.freeze.lease.LeaseLostException;
+import com.rechain.dao.voting.box.electorate.freeze.lease.LeaseRows;
+import com.rechain.dao.voting.box.electorate.freeze.source.ElectorateSources;
 import io.micrometer.core.instrument.MeterRegistry;
 import jakarta.enterprise.context.ApplicationScoped;
-import java.math.BigInteger;
-import java.sql.Connection;
-import java.sql.SQLException;
 import java.time.Clock;
+import java.time.Duration;
 import java.time.Instant;
-import java.util.HexFormat;
 import java.util.List;
-import java.util.Optional;
-import java.util.UUID;
-import java.util.function.Function;
-import org.eclipse.microprofile.rest.client.inject.RestClient;
 import org.jboss.logging.Logger;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Freezes one electorate at a time: reads it from user-service, replaces the rows of an earlier
- * attempt, marks it as READY, opens the box and announces it. Any number of instances may do this
- * at once, because only the holder of the lease can write.
+ * Freezes one electorate at a time, and decides what follows if that fails. Any number of instances
+ * may do this at once, because only the holder of the lease can write.
  */
 @ApplicationScoped
 public class ElectorateFreezer {
     private static final Logger LOG = Logger.getLogger(ElectorateFreezer.class);
 
     private final Primary primary;
-    private final ElectorateApi users;
+    private final ElectorateSources sources;
     private final Boxes boxes;
-    private final Floors floors;
-    private final Outbox outbox;
-    private final SecretVoteSetup elections;
+    private final ElectorateWriter.Context writing;
     private final ElectorateConfig config;
     private final ExponentialBackoff pause;
     private final MeterRegistry metrics;
@@ -60,9 +46,8 @@ public class ElectorateFreezer {
 
     ElectorateFreezer(
             Primary primary,
-            @RestClient ElectorateApi users,
+            ElectorateSources sources,
             Boxes boxes,
-            Floors floors,
             Outbox outbox,
             SecretVoteSetup elections,
             ElectorateConfig config,
@@ -71,11 +56,9 @@ public class ElectorateFreezer {
             Invalidations invalidations) {
         this.invalidations = invalidations;
         this.primary = primary;
-        this.users = users;
+        this.sources = sources;
         this.boxes = boxes;
-        this.floors = floors;
-        this.outbox = outbox;
-        this.elections = elections;
+        this.writing = new ElectorateWriter.Context(primary, outbox, elections, config, clock);
         this.config = config;
         this.pause = new ExponentialBackoff(config.firstPause(), config.longestPause());
         this.metrics = metrics;
@@ -120,96 +103,67 @@ public class ElectorateFreezer {
 
     private void attempt(Lease lease) {
         try {
-            freeze(lease, box(lease));
-            invalidations.now(List.of(VoteChanges.tag(lease.proposalId())));
-            count("frozen");
+            Box box = box(lease);
+            if (box.rules().token() == null) {
+                freeze(lease, box);
+            } else {
+                freezeHolders(lease, box);
+            }
         } catch (LeaseLostException e) {
             LOG.warn(e.getMessage());
             count("lost");
         } catch (RuntimeException e) {
-            LOG.warnf(
-                    "Failed to freeze the electorate of proposal %s; will retry: %s",
-                    lease.proposalId(), e.toString());
-            count("failed");
-            Instant next = clock.instant().plus(pause.after(lease.attempts()));
-            primary.transact(connection -> {
-                LeaseRows.giveBack(connection, lease, next);
-                return next;
-            });
+            failed(lease, e);
+            giveBack(lease, pause.after(lease.attempts()), null);
         }
     }
 
     private void freeze(Lease lease, Box box) {
-        LeasedWrites writes = new LeasedWrites(lease, primary, config, clock);
-        FlowResolver source = new FlowResolver(users, config, meetingTerms(box));
-        if (lease.attempts() > 1) {
-            clear(lease, writes);
-        }
-        VoteScale scale = source.scale(lease, box, lease.fixedDecimals());
-        List<FrozenInvitee> invitees = source.invitees(lease, box, scale);
-        BigInteger invited =
-                invitees.stream()
-                        .map(FrozenInvitee::weight)
-                        .reduce(BigInteger.ZERO, BigInteger::add);
-        FrozenFlows flows = source.flows(lease, box, scale, invited, writes::keepLease);
-        copy(lease, writes, flows);
-        ElectorateTotals totals =
-                copyEntries(lease, writes, after -> source.page(lease, scale, after), flows);
-        boolean listed = listVotersIfFew(lease, totals);
-        invitees.forEach(totals::add);
-        writes.inChunks(
-                invitees,
-                (connection, _, chunk) ->
-                        FrozenInviteeRows.insert(connection, lease.proposalId(), chunk));
-        Optional<BoxCancellation.Failure> failure =
-                box.rules().isSecret() ? whyNotSecret(box, totals) : Optional.empty();
-        if (failure.isPresent()) {
-            LOG.warnf(
-                    "The secret vote on proposal %s is canceled before it opens: %s",
-                    box.proposalId(), failure.get());
-            writes.transact(
-                    connection -> BoxCancellation.fail(connection, outbox, box, failure.get()));
-            return;
-        }
-        finish(
-                lease,
-                writes,
-                source,
-                listed,
-                scale.scale(),
-                flows,
-                totals,
-                invitees.size(),
-                box.rules().isSecret() ? election(writes, box, totals) : _ -> 0);
+        new ElectorateWriter(lease, box, writing)
+                .freeze(sources.open(lease, box, config.pageSize()))
+                .ifPresentOrElse(
+                        failure -> cancel(lease, box, failure), () -> changed(box, "frozen"));
     }
 
-    private Optional<BoxCancellation.Failure> whyNotSecret(Box box, ElectorateTotals totals) {
-        if (!SecretLimits.allow(totals.voters(), totals.totalWeight())) {
-            return Optional.of(BoxCancellation.Failure.TOO_LARGE);
+    private void freezeHolders(Lease lease, Box box) {
+        try {
+            freeze(lease, box);
+        } catch (TooManyHoldersException _) {
+            cancel(lease, box, Failure.TOO_MANY_HOLDERS);
+        } catch (ReadingIncompleteException e) {
+            count("waiting");
+            waitOrCancel(lease, box, e.waitingFor());
+        } catch (LeaseLostException e) {
+            throw e;
+        } catch (RuntimeException e) {
+            failed(lease, e);
+            waitOrCancel(lease, box, WaitingFor.HOLDERS);
         }
-        return elections.canBeOpened(box)
-                ? Optional.empty()
-                : Optional.of(BoxCancellation.Failure.TRUSTEES_LEFT);
     }
 
-    /** Stores the credentials, and returns the write that stores the election. */
-    private SqlFunction<Connection, ?> election(
-            LeasedWrites writes, Box box, ElectorateTotals totals) {
-        SecretVoteSetup.PendingElection election = elections.prepare(box);
-        writes.inChunks(
-                totals.sortedIds(),
-                (connection, _, chunk) -> election.addCredentials(connection, chunk));
-        // The election has the hash of the credentials, so all of them must be made first.
-        writes.transact(_ -> 0);
-        return election.complete(HexFormat.of().formatHex(totals.merkleRoot()));
+    private void waitOrCancel(Lease lease, Box box, WaitingFor reason) {
+        new ReadingWait(
+                        box.startsAt(),
+                        box.scheduledEnd(),
+                        config.firstPause(),
+                        config.longestPause())
+                .pauseAt(clock.instant())
+                .ifPresentOrElse(
+                        wait -> giveBack(lease, wait, reason),
+                        () -> cancel(lease, box, Failure.NODES_FAILED));
     }
 
-    private @Nullable MeetingTerms meetingTerms(Box box) {
-        MeetingPart part = box.meeting();
-        return part == null
-                ? null
-                : new MeetingTerms(
-                        box, part, floors.read(part.meetingId()).orElseThrow().journal());
+    private void cancel(Lease lease, Box box, Failure failure) {
+        new ElectorateWriter(lease, box, writing).cancel(failure);
+        LOG.warnf(
+                "The vote on proposal %s is canceled before it opens: %s",
+                box.proposalId(), failure);
+        changed(box, "canceled");
+    }
+
+    private void giveBack(Lease lease, Duration wait, @Nullable WaitingFor reason) {
+        Instant next = clock.instant().plus(wait);
+        primary.call(connection -> LeaseRows.giveBack(connection, lease, next, reason));
     }
 
     private Box box(Lease lease) {
@@ -218,112 +172,16 @@ public class ElectorateFreezer {
                         new IllegalStateException("the proposal has an electorate but no box"));
     }
 
-    private void clear(Lease lease, LeasedWrites writes) {
-        int most = config.chunkSize();
-        int deleted;
-        do {
-            deleted = writes.transact(connection -> clear(connection, lease.proposalId(), most));
-        } while (deleted == most);
+    private void changed(Box box, String outcome) {
+        invalidations.now(List.of(VoteChanges.tag(box.proposalId())));
+        count(outcome);
     }
 
-    /** Deletes up to {@code limit} rows of each table; returns the largest number. */
-    private int clear(Connection connection, UUID proposalId, int limit) throws SQLException {
-        int entries = FrozenEntryRows.clear(connection, proposalId, limit);
-        int flows = FrozenFlowRows.clear(connection, proposalId, limit);
-        int invitees = FrozenInviteeRows.clear(connection, proposalId, limit);
-        int credentials = elections.clearCredentials(connection, proposalId, limit);
-        return Math.max(Math.max(entries, credentials), Math.max(flows, invitees));
-    }
-
-    private static void copy(Lease lease, LeasedWrites writes, FrozenFlows flows) {
-        writes.inChunks(
-                flows.all(),
-                (connection, from, chunk) ->
-                        FrozenFlowRows.insert(connection, lease.proposalId(), from, chunk));
-    }
-
-    /**
-     * The voters of a larger electorate are listed after it has opened. A row does no harm without
-     * an entry.
-     */
-    private boolean listVotersIfFew(Lease lease, ElectorateTotals totals) {
-        boolean few =
-                totals.voters() > 0
-                        && totals.voters() <= Math.min(config.chunkSize(), SecretLimits.VOTERS);
-        if (few) {
-            primary.call(connection ->
-                    VoterSpaceRows.add(connection, lease.spaceId(), totals.sortedIds()));
-        }
-        return few;
-    }
-
-    private static ElectorateTotals copyEntries(
-            Lease lease,
-            LeasedWrites writes,
-            Function<@Nullable UUID, ElectoratePage> pages,
-            FrozenFlows flows) {
-        ElectorateTotals totals = new ElectorateTotals();
-        UUID after = null;
-        do {
-            writes.keepLease();
-            ElectoratePage page = pages.apply(after);
-            List<Voter> voters = flows.voters(page, after);
-            voters.forEach(totals::add);
-            writes.inChunks(
-                    voters,
-                    (connection, _, chunk) ->
-                            FrozenEntryRows.insert(connection, lease.proposalId(), chunk));
-            after = page.next();
-        } while (after != null);
-        return totals;
-    }
-
-    private void finish(
-            Lease lease,
-            LeasedWrites writes,
-            FlowResolver source,
-            boolean votersListed,
-            WeightScale scale,
-            FrozenFlows flows,
-            ElectorateTotals totals,
-            int invitees,
-            SqlFunction<Connection, ?> election) {
-        Instant now = clock.instant();
-        writes.finish(
-                connection -> FrozenEntryRows.ready(connection, lease, totals, scale, now),
-                connection -> {
-                    if (!flows.all().isEmpty()) {
-                        FrozenFlowRows.markDelegated(connection, lease.proposalId());
-                    }
-                    if (invitees > 0) {
-                        FrozenInviteeRows.mark(connection, lease.proposalId());
-                    }
-                    if (!BoxRows.begin(connection, lease.proposalId(), votersListed)) {
-                        throw new LeaseLostException(lease.proposalId());
-                    }
-                    ElectorateReady ready = ready(lease, totals, scale, now);
-                    outbox.append(ElectorateReady.TYPE, lease.proposalId(), ready);
-                    LogRecordRows.append(
-                            connection,
-                            source.described(
-                                    ready.logRecord(invitees).with("proxies", totals.proxies())));
-                    election.apply(connection);
-                    return now;
-                });
-    }
-
-    private static ElectorateReady ready(
-            Lease lease, ElectorateTotals totals, WeightScale scale, Instant now) {
-        return new ElectorateReady(
-                lease.proposalId(),
-                lease.spaceId(),
-                lease.takenAt(),
-                totals.voters(),
-                totals.totalWeight().toString(),
-                scale.decimals(),
-                scale.unit(),
-                HexFormat.of().formatHex(totals.merkleRoot()),
-                now);
+    private void failed(Lease lease, RuntimeException cause) {
+        LOG.warnf(
+                "Failed to freeze the electorate of proposal %s; will retry: %s",
+                lease.proposalId(), cause.toString());
+        count("failed");
     }
 
     private void count(String outcome) {

@@ -1,8 +1,11 @@
 package com.rechain.dao.voting.box.electorate.freeze;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import com.rechain.dao.platform.domain.weight.WeightScale;
 import com.rechain.dao.tally.record.VoteRecord;
+import com.rechain.dao.voting.box.electorate.freeze.lease.Lease;
 import java.time.Instant;
+import java.util.HexFormat;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
@@ -18,6 +21,20 @@ record ElectorateReady(
         String merkleRoot,
         Instant readyAt) {
     static final String TYPE = "electorate.ready.v1";
+
+    static ElectorateReady of(
+            Lease lease, ElectorateTotals totals, WeightScale scale, Instant now) {
+        return new ElectorateReady(
+                lease.proposalId(),
+                lease.spaceId(),
+                lease.takenAt(),
+                totals.voters(),
+                totals.totalWeight().toString(),
+                scale.decimals(),
+                scale.unit(),
+                HexFormat.of().formatHex(totals.merkleRoot()),
+                now);
+    }
 
     /**
      * The record for the public log.

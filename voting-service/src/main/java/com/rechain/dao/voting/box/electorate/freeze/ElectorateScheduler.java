@@ -3,6 +3,7 @@ package com.rechain.dao.voting.box.electorate.freeze;
 import com.rechain.dao.platform.background.schedule.DueWork;
 import com.rechain.dao.platform.runtime.failure.RetryLog;
 import com.rechain.dao.voting.box.BoxPublished;
+import com.rechain.dao.voting.box.electorate.freeze.lease.LeaseRows;
 import io.quarkus.scheduler.Scheduled;
 import io.quarkus.scheduler.Scheduled.ConcurrentExecution;
 import io.smallrye.common.annotation.RunOnVirtualThread;

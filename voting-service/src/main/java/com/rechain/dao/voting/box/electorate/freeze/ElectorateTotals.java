@@ -3,6 +3,7 @@ package com.rechain.dao.voting.box.electorate.freeze;
 import com.rechain.dao.tally.ballot.Weights;
 import com.rechain.dao.tally.log.MerkleTree;
 import com.rechain.dao.tally.rules.SecretLimits;
+import com.rechain.dao.voting.box.electorate.freeze.source.FrozenInvitee;
 import com.rechain.dao.voting.box.electorate.store.Voter;
 import java.math.BigInteger;
 import java.util.ArrayList;

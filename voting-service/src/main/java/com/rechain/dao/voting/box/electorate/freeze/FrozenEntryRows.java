@@ -3,6 +3,10 @@ package com.rechain.dao.voting.box.electorate.freeze;
 import com.rechain.dao.platform.domain.weight.WeightScale;
 import com.rechain.dao.platform.storage.sql.Columns;
 import com.rechain.dao.platform.storage.sql.Sql;
+import com.rechain.dao.voting.box.electorate.freeze.lease.Lease;
+import com.rechain.dao.voting.box.electorate.freeze.lease.LeaseLostException;
+import com.rechain.dao.voting.box.electorate.store.AddressColumn;
+import com.rechain.dao.voting.box.electorate.store.ElectorateBlock;
 import com.rechain.dao.voting.box.electorate.store.Voter;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
@@ -22,12 +26,14 @@ final class FrozenEntryRows {
             WHERE proposal_id = ? AND lease_owner = ? AND state = 'WAITING'\
             """;
 
+    private static final String BLOCK =
+            "UPDATE electorate SET block_number = ?, block_hash = ?, block_time = ? WHERE proposal_id = ?";
     private static final String CLEAR =
             "DELETE FROM electorate_entry WHERE proposal_id = ? ORDER BY voter_id LIMIT ?";
     private static final String INSERT =
             """
-            INSERT INTO electorate_entry (proposal_id, voter_id, own_weight, received_weight, leaf_hash, sources_root)
-            VALUES (?, ?, ?, ?, ?, ?)\
+            INSERT INTO electorate_entry (proposal_id, voter_id, own_weight, received_weight, leaf_hash, sources_root, address)
+            VALUES (?, ?, ?, ?, ?, ?, ?)\
             """;
 
     private FrozenEntryRows() {}
@@ -47,6 +53,7 @@ final class FrozenEntryRows {
                 Columns.set(insert, 4, voter.receivedWeight());
                 insert.setBytes(5, voter.leafHash());
                 insert.setBytes(6, bytes(voter.sourcesRoot()));
+                insert.setBytes(7, AddressColumn.bytes(voter.address()));
                 insert.addBatch();
             }
             insert.executeBatch();
@@ -75,6 +82,13 @@ final class FrozenEntryRows {
             throw new LeaseLostException(lease.proposalId());
         }
         return changed;
+    }
+
+    static void setBlock(Connection connection, UUID proposalId, ElectorateBlock block)
+            throws SQLException {
+        Sql.of(BLOCK)
+                .with(block.number(), block.hash(), block.time(), proposalId)
+                .update(connection);
     }
 
     private static byte @Nullable [] bytes(@Nullable String hex) {

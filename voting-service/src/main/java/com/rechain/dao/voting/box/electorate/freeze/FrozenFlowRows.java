@@ -4,6 +4,8 @@ import com.rechain.dao.platform.storage.sql.Columns;
 import com.rechain.dao.platform.storage.sql.Sql;
 import com.rechain.dao.tally.json.CanonicalJson;
 import com.rechain.dao.tally.power.Flow;
+import com.rechain.dao.voting.box.electorate.freeze.source.NumberedFlow;
+import com.rechain.dao.voting.box.electorate.store.AddressColumn;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.SQLException;
@@ -14,8 +16,8 @@ import java.util.UUID;
 final class FrozenFlowRows {
     private static final String INSERT =
             """
-            INSERT INTO electorate_flow (proposal_id, flow_no, owner_id, target_id, amount, path)
-            VALUES (?, ?, ?, ?, ?, ?)\
+            INSERT INTO electorate_flow (proposal_id, flow_no, owner_id, target_id, amount, path, owner_address)
+            VALUES (?, ?, ?, ?, ?, ?, ?)\
             """;
     private static final String INSERT_VIA =
             "INSERT INTO electorate_flow_via (proposal_id, via_id, flow_no) VALUES (?, ?, ?)";
@@ -26,24 +28,24 @@ final class FrozenFlowRows {
 
     private FrozenFlowRows() {}
 
-    /** Inserts flows; the first one gets the number {@code first}. */
-    static void insert(Connection connection, UUID proposalId, int first, List<Flow> flows)
+    static void insert(Connection connection, UUID proposalId, List<NumberedFlow> flows)
             throws SQLException {
         try (PreparedStatement insert = connection.prepareStatement(INSERT);
                 PreparedStatement via = connection.prepareStatement(INSERT_VIA)) {
-            for (int i = 0; i < flows.size(); i++) {
-                Flow flow = flows.get(i);
+            for (NumberedFlow numbered : flows) {
+                Flow flow = numbered.flow();
                 Columns.set(insert, 1, proposalId);
-                insert.setInt(2, first + i);
+                insert.setInt(2, numbered.number());
                 Columns.set(insert, 3, flow.ownerId());
                 Columns.set(insert, 4, flow.targetId());
                 Columns.set(insert, 5, flow.amount());
                 insert.setString(6, CanonicalJson.text(flow.pathJson()));
+                insert.setBytes(7, AddressColumn.bytes(numbered.ownerAddress()));
                 insert.addBatch();
                 for (UUID member : flow.via()) {
                     Columns.set(via, 1, proposalId);
                     Columns.set(via, 2, member);
-                    via.setInt(3, first + i);
+                    via.setInt(3, numbered.number());
                     via.addBatch();
                 }
             }

@@ -2,6 +2,7 @@ package com.rechain.dao.voting.box.electorate.freeze;
 
 import com.rechain.dao.platform.storage.sql.Columns;
 import com.rechain.dao.platform.storage.sql.Sql;
+import com.rechain.dao.voting.box.electorate.freeze.source.FrozenInvitee;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.SQLException;

@@ -1,7 +1,8 @@
 /**
- * Freezes an electorate when its vote starts: reads members, weights and delegations from
- * user-service, and stores them as entries and flows. A lease makes sure that only one instance
- * writes. All weights enter through {@code FlowResolver}, so another source of voters starts there.
+ * Freezes an electorate when its vote starts. {@code ElectorateFreezer} takes the {@code lease},
+ * and decides after a failure whether the vote waits or is canceled. {@code ElectorateWriter}
+ * stores the entries and flows of a {@code source}, and opens the box in its last transaction, so a
+ * partial electorate is never used.
  */
 @NullMarked
 package com.rechain.dao.voting.box.electorate.freeze;

@@ -1,6 +1,7 @@
 package com.rechain.dao.voting.box.electorate.store;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import com.rechain.dao.platform.domain.token.WaitingFor;
 import com.rechain.dao.tally.outcome.Eligible;
 import java.math.BigInteger;
 import java.time.Instant;
@@ -9,14 +10,12 @@ import java.util.UUID;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The electorate of a vote in the API. All fields after {@code state} are null until it is READY.
- */
+/** The electorate of a vote in the API. Its numbers, root and block are null until it is READY. */
 @JsonInclude(JsonInclude.Include.ALWAYS)
 public record Electorate(
         UUID proposalId,
         @Schema(description = "Members and weights are those of this instant") Instant at,
-        @Schema(enumeration = {"WAITING", "READY"}) String state,
+        @Schema(enumeration = {"WAITING", "READY", "CANCELED"}) String state,
         @Schema(
                         description =
                                 "The number of voters, including delegates without own weight, and invitees if the rules count them")
@@ -33,7 +32,15 @@ public record Electorate(
                         description =
                                 "RFC 6962 root over the voters' leafHash, sorted by user id; those of invitees follow, sorted by inviteeId")
                 @Nullable String merkleRoot,
-        @Nullable Instant readyAt) {
+        @Nullable Instant readyAt,
+        @Schema(description = "Only in a vote of token holders")
+                @JsonInclude(JsonInclude.Include.NON_NULL)
+                @Nullable ElectorateBlock block,
+        @Schema(
+                        description =
+                                "Why a vote of token holders has not opened at its start: its block is not final yet, the holders are being read, or the nodes fail. After a quarter of its time it is canceled")
+                @JsonInclude(JsonInclude.Include.NON_NULL)
+                @Nullable WaitingFor waitingFor) {
 
     public boolean isReady() {
         return state.equals("READY");

@@ -1,5 +1,6 @@
 package com.rechain.dao.voting.box.electorate.store;
 
+import com.rechain.dao.platform.domain.token.WaitingFor;
 import com.rechain.dao.platform.domain.weight.WeightScale;
 import com.rechain.dao.platform.storage.sql.Columns;
 import com.rechain.dao.platform.storage.sql.Sql;
@@ -16,13 +17,14 @@ import org.jspecify.annotations.Nullable;
 public final class ElectorateRows {
     private static final String FIND =
             """
-            SELECT proposal_id, taken_at, state, voters, total_weight, merkle_root, ready_at, proxies
+            SELECT proposal_id, taken_at, state, voters, total_weight, merkle_root, ready_at, proxies,
+                block_number, block_hash, block_time, waiting_for
             FROM electorate WHERE proposal_id = ?\
             """;
     private static final String VOTER =
             """
             SELECT entry.voter_id, entry.own_weight, entry.received_weight, entry.sources_root, entry.overridden_weight,
-                box.delegated, ballot.revision
+                box.delegated, ballot.revision, entry.address
             FROM electorate JOIN electorate_entry entry ON entry.proposal_id = electorate.proposal_id
             JOIN box ON box.proposal_id = electorate.proposal_id
             LEFT JOIN ballot ON ballot.proposal_id = entry.proposal_id AND ballot.voter_id = entry.voter_id
@@ -31,7 +33,7 @@ public final class ElectorateRows {
 
     private static final String VOTERS =
             """
-            SELECT voter_id, own_weight, received_weight FROM electorate_entry
+            SELECT voter_id, own_weight, received_weight, address FROM electorate_entry
             WHERE proposal_id = ? AND voter_id > ? ORDER BY voter_id LIMIT ?\
             """;
 
@@ -79,7 +81,12 @@ public final class ElectorateRows {
                         connection,
                         row ->
                                 new ListedVoter(
-                                        Columns.id(row, 1), row.getString(2), row.getString(3)));
+                                        Columns.id(row, 1),
+                                        row.getString(2),
+                                        row.getString(3),
+                                        null,
+                                        null,
+                                        AddressColumn.read(row, 4)));
     }
 
     private static Voter voter(ResultSet row) throws SQLException {
@@ -88,19 +95,27 @@ public final class ElectorateRows {
                 Columns.number(row, 2),
                 Columns.number(row, 3),
                 hex(row.getBytes(4)),
-                Columns.number(row, 5));
+                Columns.number(row, 5),
+                AddressColumn.read(row, 8));
     }
 
     private static Electorate electorate(ResultSet row) throws SQLException {
+        String state = row.getString(3);
+        String blockHash = row.getString(10);
+        String waitingFor = state.equals("WAITING") ? row.getString(12) : null;
         return new Electorate(
                 Columns.id(row, 1),
                 Columns.instant(row, 2),
-                row.getString(3),
+                state,
                 row.getObject(4, Long.class),
                 row.getLong(8) == 0 ? null : row.getLong(8),
                 row.getString(5),
                 hex(row.getBytes(6)),
-                Columns.instantOrNull(row, 7));
+                Columns.instantOrNull(row, 7),
+                blockHash == null
+                        ? null
+                        : new ElectorateBlock(row.getLong(9), blockHash, Columns.instant(row, 11)),
+                waitingFor == null ? null : WaitingFor.valueOf(waitingFor));
     }
 
     private static @Nullable String hex(byte @Nullable [] bytes) {

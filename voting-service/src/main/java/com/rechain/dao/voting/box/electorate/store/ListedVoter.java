@@ -17,10 +17,11 @@ public record ListedVoter(
                                 "True for an invitee who has not joined. Then userId is not that of an account")
                 @Nullable Boolean invited,
         @Schema(description = "The name of such an invitee, only for admins and owners")
-                @Nullable String name) {
+                @Nullable String name,
+        @Schema(description = "The wallet, in a vote of token holders") @Nullable String address) {
 
     /** A voter with an account. */
     public ListedVoter(UUID userId, String ownWeight, String receivedWeight) {
-        this(userId, ownWeight, receivedWeight, null, null);
+        this(userId, ownWeight, receivedWeight, null, null, null);
     }
 }

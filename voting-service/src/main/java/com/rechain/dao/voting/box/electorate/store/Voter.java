@@ -12,17 +12,19 @@ import org.jspecify.annotations.Nullable;
  * @param sourcesRoot RFC 6962 root over the received flows, in hexadecimal; null if there are none
  * @param overriddenWeight the part of receivedWeight that delegators have taken back by voting in
  *     person
+ * @param address the wallet in a vote of token holders, in lower case; null in other votes
  */
 public record Voter(
         UUID voterId,
         BigInteger ownWeight,
         BigInteger receivedWeight,
         @Nullable String sourcesRoot,
-        BigInteger overriddenWeight) {
+        BigInteger overriddenWeight,
+        @Nullable String address) {
 
     /** The entry of an invitee as it is frozen: under its own id, without delegated weight. */
     public static Voter invitee(UUID inviteeId, BigInteger weight) {
-        return new Voter(inviteeId, weight, BigInteger.ZERO, null, BigInteger.ZERO);
+        return new Voter(inviteeId, weight, BigInteger.ZERO, null, BigInteger.ZERO, null);
     }
 
     /** The weight of a ballot of this voter now. */
@@ -32,6 +34,6 @@ public record Voter(
 
     /** The hash of the frozen part of this entry, a leaf in the electorate's Merkle tree. */
     public byte[] leafHash() {
-        return new EligibleVoter(voterId, ownWeight, receivedWeight, sourcesRoot).leafHash();
+        return new EligibleVoter(voterId, ownWeight, receivedWeight, sourcesRoot).leafHash(address);
     }
 }

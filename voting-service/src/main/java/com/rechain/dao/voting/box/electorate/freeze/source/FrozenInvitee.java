@@ -1,4 +1,4 @@
-package com.rechain.dao.voting.box.electorate.freeze;
+package com.rechain.dao.voting.box.electorate.freeze.source;
 
 import com.rechain.dao.platform.domain.userservice.ElectorateApi;
 import com.rechain.dao.platform.id.Ids;
@@ -15,7 +15,7 @@ import java.util.UUID;
  *
  * @param id stands for the person in the Merkle tree; it is new for each vote
  */
-record FrozenInvitee(UUID id, BigInteger weight, List<UUID> invitationIds) {
+public record FrozenInvitee(UUID id, BigInteger weight, List<UUID> invitationIds) {
     /** Gives each invitee an id. The result is sorted by these ids. */
     static List<FrozenInvitee> of(List<ElectorateApi.Invitee> invitees) {
         // Ids grow with time. In the order of the invitations, they would tell whose address it is.

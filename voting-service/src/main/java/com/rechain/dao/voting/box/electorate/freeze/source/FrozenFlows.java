@@ -1,17 +1,16 @@
-package com.rechain.dao.voting.box.electorate.freeze;
+package com.rechain.dao.voting.box.electorate.freeze.source;
 
 import com.rechain.dao.platform.domain.userservice.ElectorateApi.ElectoratePage;
 import com.rechain.dao.platform.domain.userservice.ElectorateApi.Entry;
-import com.rechain.dao.tally.log.MerkleTree;
 import com.rechain.dao.tally.power.Flow;
 import com.rechain.dao.voting.box.electorate.store.Voter;
 import java.math.BigInteger;
 import java.util.ArrayList;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.NavigableMap;
 import java.util.TreeMap;
 import java.util.UUID;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -35,8 +34,10 @@ final class FrozenFlows {
                         .add(flow));
     }
 
-    List<Flow> all() {
-        return all;
+    List<NumberedFlow> numbered() {
+        return IntStream.range(0, all.size())
+                .mapToObj(i -> new NumberedFlow(i, all.get(i), null))
+                .toList();
     }
 
     /**
@@ -64,14 +65,8 @@ final class FrozenFlows {
     }
 
     private Voter voter(UUID id, BigInteger own) {
-        List<Flow> received = byTarget.getOrDefault(id.toString(), List.of());
-        MerkleTree sources = new MerkleTree();
-        received.forEach(flow -> sources.append(flow.leafHash()));
-        return new Voter(
-                id,
-                own,
-                received.stream().map(Flow::amount).reduce(BigInteger.ZERO, BigInteger::add),
-                received.isEmpty() ? null : HexFormat.of().formatHex(sources.root()),
-                BigInteger.ZERO);
+        ReceivedFlows received = new ReceivedFlows();
+        byTarget.getOrDefault(id.toString(), List.of()).forEach(received::add);
+        return received.voter(id, own, null);
     }
 }

@@ -1,4 +1,4 @@
-package com.rechain.dao.voting.box.electorate.freeze;
+package com.rechain.dao.voting.box.electorate.freeze.lease;
 
 import java.time.Instant;
 import java.util.UUID;
@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  * @param takenAt the instant whose members and weights are frozen
  * @param fixedDecimals the decimals of the amounts in the proposal; null if it names none
  */
-record Lease(
+public record Lease(
         UUID proposalId,
         UUID spaceId,
         UUID owner,

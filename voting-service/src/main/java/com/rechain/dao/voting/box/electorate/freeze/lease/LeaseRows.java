@@ -1,5 +1,6 @@
-package com.rechain.dao.voting.box.electorate.freeze;
+package com.rechain.dao.voting.box.electorate.freeze.lease;
 
+import com.rechain.dao.platform.domain.token.WaitingFor;
 import com.rechain.dao.platform.id.Ids;
 import com.rechain.dao.platform.storage.sql.Columns;
 import com.rechain.dao.platform.storage.sql.Sql;
@@ -7,13 +8,14 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Instant;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** The SQL that takes, renews and gives back the lease of an electorate. */
-final class LeaseRows {
+public final class LeaseRows {
     private static final String FREE =
             "state = 'WAITING' AND next_attempt_at < ? AND (lease_until IS NULL OR lease_until < ?)";
     // Several leases are read at once, because other instances may take the first ones.
-    static final int AT_ONCE = 8;
+    public static final int AT_ONCE = 8;
 
     private static final String DUE =
             "SELECT proposal_id, space_id, taken_at, attempts, weight_decimals FROM electorate WHERE %s ORDER BY next_attempt_at LIMIT ?"
@@ -29,7 +31,7 @@ final class LeaseRows {
             """;
     private static final String GIVE_BACK =
             """
-            UPDATE electorate SET lease_owner = NULL, lease_until = NULL, next_attempt_at = ?
+            UPDATE electorate SET lease_owner = NULL, lease_until = NULL, next_attempt_at = ?, waiting_for = ?
             WHERE proposal_id = ? AND lease_owner = ? AND state = 'WAITING'\
             """;
 
@@ -39,7 +41,7 @@ final class LeaseRows {
      * The leases that could be taken of some electorates that are due, longest due first. Their
      * instant is strictly past. Takes no locks, because they may be in several shards.
      */
-    static List<Lease> due(Connection connection, Instant now) throws SQLException {
+    public static List<Lease> due(Connection connection, Instant now) throws SQLException {
         return Sql.of(DUE)
                 .with(now, now, AT_ONCE)
                 .list(
@@ -55,12 +57,12 @@ final class LeaseRows {
     }
 
     /** Finds a row if {@link #due} would. */
-    static List<Sql> anyDue(Instant now) {
+    public static List<Sql> anyDue(Instant now) {
         return List.of(Sql.of(ANY_DUE).with(now, now));
     }
 
     /** Takes a lease; returns false if another instance was quicker. */
-    static boolean take(Connection connection, Lease lease, Instant now, Instant until)
+    public static boolean take(Connection connection, Lease lease, Instant now, Instant until)
             throws SQLException {
         return Sql.of(TAKE)
                         .with(
@@ -85,8 +87,11 @@ final class LeaseRows {
         }
     }
 
-    static void giveBack(Connection connection, Lease lease, Instant nextAttempt)
+    public static int giveBack(
+            Connection connection, Lease lease, Instant nextAttempt, @Nullable WaitingFor reason)
             throws SQLException {
-        Sql.of(GIVE_BACK).with(nextAttempt, lease.proposalId(), lease.owner()).update(connection);
+        return Sql.of(GIVE_BACK)
+                .with(nextAttempt, reason, lease.proposalId(), lease.owner())
+                .update(connection);
     }
 }

@@ -1,10 +1,11 @@
-package com.rechain.dao.voting.box.electorate.freeze;
+package com.rechain.dao.voting.box.electorate.freeze.lease;
 
 import com.rechain.dao.platform.storage.sql.Primary;
 import com.rechain.dao.platform.storage.sql.SqlFunction;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Clock;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -12,59 +13,58 @@ import java.util.List;
  * Writes for the holder of a lease. Each transaction renews it, or fails if it is lost. Rows wait
  * for the next transaction until they fill a chunk, so a small electorate is frozen in one.
  */
-final class LeasedWrites {
+public final class LeasedWrites {
     private final Lease lease;
     private final Primary primary;
-    private final ElectorateConfig config;
+    private final Duration term;
+    private final int chunkSize;
     private final Clock clock;
     private final List<Waiting<?>> waiting = new ArrayList<>();
     private long renewedAt = System.nanoTime();
 
-    /** Writes a part of a list that begins at index {@code from}. */
-    interface Writing<T> {
-        void write(Connection connection, int from, List<T> chunk) throws SQLException;
+    /** Writes a part of a list. */
+    public interface Writing<T> {
+        void write(Connection connection, List<T> chunk) throws SQLException;
     }
 
-    private record Waiting<T>(Writing<T> writing, int from, List<T> chunk) {
+    private record Waiting<T>(Writing<T> writing, List<T> chunk) {
         void write(Connection connection) throws SQLException {
-            writing.write(connection, from, chunk);
+            writing.write(connection, chunk);
         }
     }
 
-    LeasedWrites(Lease lease, Primary primary, ElectorateConfig config, Clock clock) {
+    public LeasedWrites(Lease lease, Primary primary, Duration term, int chunkSize, Clock clock) {
         this.lease = lease;
         this.primary = primary;
-        this.config = config;
+        this.term = term;
+        this.chunkSize = chunkSize;
         this.clock = clock;
     }
 
-    <T> void inChunks(List<T> all, Writing<T> writing) {
-        for (int from = 0; from < all.size(); from += config.chunkSize()) {
+    public <T> void inChunks(List<T> all, Writing<T> writing) {
+        for (int from = 0; from < all.size(); from += chunkSize) {
             waiting.add(
                     new Waiting<>(
-                            writing,
-                            from,
-                            all.subList(from, Math.min(all.size(), from + config.chunkSize()))));
-            if (waiting.stream().mapToInt(rows -> rows.chunk().size()).sum()
-                    >= config.chunkSize()) {
+                            writing, all.subList(from, Math.min(all.size(), from + chunkSize))));
+            if (waiting.stream().mapToInt(rows -> rows.chunk().size()).sum() >= chunkSize) {
                 transact(_ -> 0);
             }
         }
     }
 
     /** Renews the lease if a fifth of it is used. */
-    void keepLease() {
-        if (System.nanoTime() - renewedAt > config.lease().toNanos() / 5) {
+    public void keepLease() {
+        if (System.nanoTime() - renewedAt > term.toNanos() / 5) {
             transact(_ -> 0);
         }
     }
 
     /** Runs {@code work} after the rows that wait, in one transaction. */
-    <T> T transact(SqlFunction<Connection, T> work) {
+    public <T> T transact(SqlFunction<Connection, T> work) {
         renewedAt = System.nanoTime();
         return finish(
                 connection -> {
-                    LeaseRows.keep(connection, lease, clock.instant().plus(config.lease()));
+                    LeaseRows.keep(connection, lease, clock.instant().plus(term));
                     return 1;
                 },
                 work);
@@ -74,7 +74,7 @@ final class LeasedWrites {
      * Like {@link #transact}, but {@code holdsLease} locks the row of the lease, or throws if it is
      * lost.
      */
-    <T> T finish(SqlFunction<Connection, ?> holdsLease, SqlFunction<Connection, T> work) {
+    public <T> T finish(SqlFunction<Connection, ?> holdsLease, SqlFunction<Connection, T> work) {
         T result =
                 primary.transact(connection -> {
                     holdsLease.apply(connection);

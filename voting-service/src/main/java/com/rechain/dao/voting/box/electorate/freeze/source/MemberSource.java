@@ -1,10 +1,11 @@
-package com.rechain.dao.voting.box.electorate.freeze;
+package com.rechain.dao.voting.box.electorate.freeze.source;
 
 import com.rechain.dao.platform.domain.userservice.ElectorateApi;
 import com.rechain.dao.platform.domain.userservice.ElectorateApi.DelegationPage;
 import com.rechain.dao.platform.domain.userservice.ElectorateApi.Edge;
 import com.rechain.dao.platform.domain.userservice.ElectorateApi.ElectoratePage;
 import com.rechain.dao.platform.domain.userservice.ElectorateApi.Entry;
+import com.rechain.dao.platform.domain.weight.WeightScale;
 import com.rechain.dao.tally.power.Delegation;
 import com.rechain.dao.tally.power.Flows;
 import com.rechain.dao.tally.power.Occasion;
@@ -12,6 +13,7 @@ import com.rechain.dao.tally.power.Policy;
 import com.rechain.dao.tally.power.Scope;
 import com.rechain.dao.tally.record.VoteRecord;
 import com.rechain.dao.voting.box.Box;
+import com.rechain.dao.voting.box.electorate.freeze.lease.Lease;
 import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -23,64 +25,98 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Resolves the delegations at the start of a vote into flows of weight. Delegations and weights
- * come from user-service. Only voters with a delegation are kept in memory, however large the
- * electorate is. One resolver serves one attempt.
+ * The members of a space at the start of a vote, with their delegations as flows of weight. Only
+ * voters with a delegation are kept in memory, however large the electorate is.
  */
-final class FlowResolver {
+final class MemberSource implements ElectorateSource {
     private final ElectorateApi users;
-    private final ElectorateConfig config;
+    private final Lease lease;
+    private final Box box;
     private final @Nullable MeetingTerms meeting;
-    private @Nullable ElectoratePage first;
+    private final int pageSize;
+    private final ElectoratePage first;
+    private final VoteScale scale;
+    private final List<FrozenInvitee> invitees;
 
-    FlowResolver(ElectorateApi users, ElectorateConfig config, @Nullable MeetingTerms meeting) {
-        this.meeting = meeting;
+    /** Reads the first page, which tells the scale, and the invitees. */
+    MemberSource(
+            ElectorateApi users,
+            Lease lease,
+            Box box,
+            @Nullable MeetingTerms meeting,
+            int pageSize) {
         this.users = users;
-        this.config = config;
+        this.lease = lease;
+        this.box = box;
+        this.meeting = meeting;
+        this.pageSize = pageSize;
+        first = read(null);
+        scale =
+                box.rules().oneMemberOneVote()
+                        ? VoteScale.ofOneVoteEach(lease.fixedDecimals())
+                        : VoteScale.of(lease.fixedDecimals(), first);
+        invitees = box.rules().inviteesEligible() ? readInvitees() : List.of();
     }
 
-    /**
-     * All flows of a vote.
-     *
-     * @param invited the weight of the invitees, which is part of what a cap is a share of
-     * @param keepLease called before each request to user-service: renews the lease, or throws if
-     *     it is lost
-     */
-    FrozenFlows flows(
-            Lease lease, Box box, VoteScale scale, BigInteger invited, Runnable keepLease) {
+    @Override
+    public WeightScale scale() {
+        return scale.scale();
+    }
+
+    @Override
+    public List<FrozenInvitee> invitees() {
+        return invitees;
+    }
+
+    /** Adds a meeting's exclusions, and the size of its journal. */
+    @Override
+    public VoteRecord described(VoteRecord electorate) {
+        return meeting == null ? electorate : meeting.addTo(electorate);
+    }
+
+    @Override
+    public void copyTo(ElectorateSink sink) {
+        FrozenFlows flows = flows(sink::keepLease);
+        sink.flows(flows.numbered());
+        UUID after = null;
+        do {
+            sink.keepLease();
+            ElectoratePage page = page(after);
+            sink.voters(flows.voters(page, after));
+            after = page.next();
+        } while (after != null);
+    }
+
+    private FrozenFlows flows(Runnable keepLease) {
         if (box.rules().delegation().depth() == 0) {
             return FrozenFlows.NONE;
         }
         Map<UUID, List<Delegation>> inForce = new HashMap<>();
         if ((meeting == null || meeting.takesStandingDelegations())
-                && !Boolean.FALSE.equals(stored(lease, null).hasDelegations())) {
+                && !Boolean.FALSE.equals(first.hasDelegations())) {
             inForce.putAll(
-                    new Occasion(box.proposalId(), box.labels())
-                            .inForce(delegations(lease, box, keepLease)));
+                    new Occasion(box.proposalId(), box.labels()).inForce(delegations(keepLease)));
         }
         if (meeting != null) {
             inForce.putAll(meeting.proxies());
         }
-        return inForce.isEmpty()
-                ? FrozenFlows.NONE
-                : flows(lease, box, scale, inForce, invited, keepLease);
+        return inForce.isEmpty() ? FrozenFlows.NONE : flows(inForce, keepLease);
     }
 
-    private FrozenFlows flows(
-            Lease lease,
-            Box box,
-            VoteScale scale,
-            Map<UUID, List<Delegation>> inForce,
-            BigInteger invited,
-            Runnable keepLease) {
+    private FrozenFlows flows(Map<UUID, List<Delegation>> inForce, Runnable keepLease) {
+
         Set<UUID> concerned = new HashSet<>(inForce.keySet());
         inForce.values().forEach(some -> some.forEach(edge -> concerned.add(edge.delegateId())));
         Map<UUID, BigInteger> own = new HashMap<>();
-        BigInteger total = invited;
+        // A cap is a share of all weight, which includes the invitees' weight.
+        BigInteger total =
+                invitees.stream()
+                        .map(FrozenInvitee::weight)
+                        .reduce(BigInteger.ZERO, BigInteger::add);
         UUID after = null;
         do {
             keepLease.run();
-            ElectoratePage page = page(lease, scale, after);
+            ElectoratePage page = page(after);
             for (Entry entry : page.entries()) {
                 BigInteger weight = new BigInteger(entry.weight());
                 total = total.add(weight);
@@ -96,7 +132,7 @@ final class FlowResolver {
         return new FrozenFlows(Flows.of(own, inForce, Policy.of(box.rules().delegation(), total)));
     }
 
-    private List<Delegation> delegations(Lease lease, Box box, Runnable keepLease) {
+    private List<Delegation> delegations(Runnable keepLease) {
         List<Delegation> all = new ArrayList<>();
         UUID after = null;
         do {
@@ -108,51 +144,28 @@ final class FlowResolver {
                             box.proposalId(),
                             box.labels(),
                             after,
-                            config.pageSize());
+                            pageSize);
             page.delegations().forEach(edge -> all.add(delegation(edge)));
             after = page.next();
         } while (after != null);
         return all;
     }
 
-    /** The invitees of a vote; none if its rules do not count them. */
-    List<FrozenInvitee> invitees(Lease lease, Box box, VoteScale scale) {
-        return box.rules().inviteesEligible()
-                ? FrozenInvitee.of(
-                        users.invitees(lease.spaceId(), lease.takenAt().toString()).stream()
-                                .map(scale::convert)
-                                .toList())
-                : List.of();
-    }
-
-    /** The scale of a vote: that of its space at the start, unless {@code fixed} has decimals. */
-    VoteScale scale(Lease lease, Box box, @Nullable Integer fixed) {
-        return box.rules().oneMemberOneVote()
-                ? VoteScale.ofOneVoteEach(fixed)
-                : VoteScale.of(fixed, stored(lease, null));
+    private List<FrozenInvitee> readInvitees() {
+        return FrozenInvitee.of(
+                users.invitees(lease.spaceId(), lease.takenAt().toString()).stream()
+                        .map(scale::convert)
+                        .toList());
     }
 
     /** A page of voters with their own weights. */
-    ElectoratePage page(Lease lease, VoteScale scale, @Nullable UUID after) {
-        ElectoratePage page = scale.convert(stored(lease, after));
+    private ElectoratePage page(@Nullable UUID after) {
+        ElectoratePage page = scale.convert(after == null ? first : read(after));
         return meeting == null ? page : meeting.withoutExcluded(page);
     }
 
-    /** Adds a meeting's exclusions, and the size of its journal, to the electorate's record. */
-    VoteRecord described(VoteRecord electorate) {
-        return meeting == null ? electorate : meeting.addTo(electorate);
-    }
-
-    /** The first page also tells the scale, and is asked for once. */
-    private ElectoratePage stored(Lease lease, @Nullable UUID after) {
-        if (after == null && first != null) {
-            return first;
-        }
-        ElectoratePage page =
-                users.electorate(
-                        lease.spaceId(), lease.takenAt().toString(), after, config.pageSize());
-        first = after == null ? page : first;
-        return page;
+    private ElectoratePage read(@Nullable UUID after) {
+        return users.electorate(lease.spaceId(), lease.takenAt().toString(), after, pageSize);
     }
 
     private static Delegation delegation(Edge edge) {

@@ -1,0 +1,12 @@
+package com.rechain.dao.voting.box.electorate.freeze.source;
+
+import com.rechain.dao.tally.power.Flow;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A flow as it is stored.
+ *
+ * @param number its position among all flows of the vote in {@link Flow#ORDER}, from 0
+ * @param ownerAddress null unless the holders of a token vote
+ */
+public record NumberedFlow(int number, Flow flow, @Nullable String ownerAddress) {}

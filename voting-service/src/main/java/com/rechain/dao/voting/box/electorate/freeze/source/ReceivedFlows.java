@@ -1,0 +1,29 @@
+package com.rechain.dao.voting.box.electorate.freeze.source;
+
+import com.rechain.dao.tally.log.MerkleTree;
+import com.rechain.dao.tally.power.Flow;
+import com.rechain.dao.voting.box.electorate.store.Voter;
+import java.math.BigInteger;
+import java.util.HexFormat;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+
+/** Adds up the flows to one voter without keeping them. They must come in {@link Flow#ORDER}. */
+final class ReceivedFlows {
+    private final MerkleTree sources = new MerkleTree();
+    private BigInteger weight = BigInteger.ZERO;
+
+    void add(Flow flow) {
+        sources.append(flow.leafHash());
+        weight = weight.add(flow.amount());
+    }
+
+    int count() {
+        return Math.toIntExact(sources.size());
+    }
+
+    Voter voter(UUID id, BigInteger own, @Nullable String address) {
+        String root = count() == 0 ? null : HexFormat.of().formatHex(sources.root());
+        return new Voter(id, own, weight, root, BigInteger.ZERO, address);
+    }
+}

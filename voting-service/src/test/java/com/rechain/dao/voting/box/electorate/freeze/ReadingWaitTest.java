@@ -1,0 +1,32 @@
+package com.rechain.dao.voting.box.electorate.freeze;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.time.Duration;
+import java.time.Instant;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class ReadingWaitTest {
+    private static final Instant START = Instant.parse("2027-01-01T00:00:00Z");
+
+    private final ReadingWait wait =
+            new ReadingWait(
+                    START,
+                    START.plusSeconds(4_000),
+                    Duration.ofMillis(250),
+                    Duration.ofSeconds(10));
+
+    @ParameterizedTest
+    @CsvSource({"0, 250", "20, 1000", "999, 10000"})
+    void aPauseAddsLittleToTheWait(long seconds, long millis) {
+        assertThat(wait.pauseAt(START.plusSeconds(seconds))).contains(Duration.ofMillis(millis));
+    }
+
+    @Test
+    void theWaitEndsAfterAQuarter() {
+        assertThat(wait.pauseAt(START.plusSeconds(1_000).minusNanos(1))).isPresent();
+        assertThat(wait.pauseAt(START.plusSeconds(1_000))).isEmpty();
+    }
+}
