@@ -12,6 +12,9 @@ public enum ProposalProblem implements ProblemType {
     TOO_MANY_PROPOSALS(409, "The author has reached the space's limit of proposals"),
     TOO_HEAVY_FOR_SECRET(409, "The weights of the space are too large for a secret vote"),
     WEIGHTS_DO_NOT_FIT(409, "The decimals of the space cannot hold an amount of the draft"),
+    TOKEN_NOT_READY(409, "The holders of the space's token cannot vote on the proposal now"),
+    TOKEN_RULES_UNFIT(409, "The rules of the proposal do not fit the token of the space"),
+    TOKEN_SPACE(409, "This is not possible in a space whose weights come from a token"),
     ACTION_UNFIT(409, "An action of the proposal cannot be carried out"),
     OWN_PROPOSAL(403, "Authors cannot sign their own proposals"),
     DEFAULT_RULES_UNFIT(

@@ -41,6 +41,9 @@ class ProposalProblemTest {
                                 Map.entry("no-second-round", 409),
                                 Map.entry("weights-do-not-fit", 409),
                                 Map.entry("too-heavy-for-secret", 409),
+                                Map.entry("token-not-ready", 409),
+                                Map.entry("token-rules-unfit", 409),
+                                Map.entry("token-space", 409),
                                 Map.entry("space-closed", 409),
                                 Map.entry("space-limit-reached", 409),
                                 Map.entry("membership-unknown", 503)));

@@ -59,6 +59,7 @@ public class PlanResource {
             value = Meeting.class,
             responseCode = "201",
             responseDescription = "The draft")
+    @Problems("token-space: a token community has no meetings")
     @Problems({"meeting-full", "space-closed", "space-limit-reached", "idempotency-key-reused"})
     public Response create(
             @HeaderParam(IdempotentRequest.HEADER) @Nullable String key, MeetingRequest request) {

@@ -38,7 +38,7 @@ public class PlanningClient {
         this.clock = clock;
     }
 
-    /** The default rules, decimals and limits of a space, which must be open. */
+    /** The default rules, decimals and limits of a space, which must be open and have no token. */
     public PublishingFacts facts(UUID spaceId, UUID userId) {
         PublishingFacts facts =
                 users.publishing(spaceId, userId, clock.instant(), List.of(), true)
@@ -46,6 +46,11 @@ public class PlanningClient {
                                 () -> new ProblemException(ProposalProblem.membershipUnknown()));
         if (facts.closedReason() != null) {
             Refusals.refuse(ProposalProblem.spaceClosed(facts.closedReason()));
+        }
+        if (facts.token() != null) {
+            Refusals.refuse(
+                    ProposalProblem.TOKEN_SPACE.with(
+                            "A token community cannot hold meetings, because only wallets can cast its ballots. Publish a proposal instead."));
         }
         return facts;
     }

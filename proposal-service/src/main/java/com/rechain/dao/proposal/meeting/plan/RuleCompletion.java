@@ -95,7 +95,8 @@ public final class RuleCompletion {
                         Motions.wording(item.text(), chosen),
                         fromDecimals,
                         inherited,
-                        space.scale())) {
+                        space.scale(),
+                        null)) {
                     case RulesOutcome.Complete(Rules complete) ->
                             underTheMeeting(complete, toDecimals);
                     case RulesOutcome.Refused(Problem problem) ->

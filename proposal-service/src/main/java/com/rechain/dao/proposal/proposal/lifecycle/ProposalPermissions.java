@@ -20,6 +20,7 @@ import com.rechain.dao.proposal.space.permission.SpacePermissions;
 import com.rechain.dao.tally.json.Parsed;
 import com.rechain.dao.tally.rules.Rules;
 import com.rechain.dao.tally.rules.SecretLimits;
+import com.rechain.dao.tally.rules.TokenRule;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.math.BigInteger;
 import java.time.Clock;
@@ -55,12 +56,14 @@ public class ProposalPermissions {
          *
          * @param mostOpen how many proposals of the space can be undecided at the same time; null
          *     means any number
+         * @param token null if members have the weights
          */
         record Granted(
                 SpaceRole role,
                 SpaceSettings settings,
                 @Nullable Integer mostOpen,
-                WeightScale scale)
+                WeightScale scale,
+                @Nullable TokenRule token)
                 implements PublishPermission {}
 
         /** No, or it cannot be checked now. {@code problem} is the response. */
@@ -114,23 +117,32 @@ public class ProposalPermissions {
                                             role,
                                             settings,
                                             facts.mostOpenProposals(),
-                                            facts.scale()));
+                                            facts.scale(),
+                                            token(facts)));
         };
     }
 
+    private static @Nullable TokenRule token(PublishingFacts facts) {
+        return facts.token() == null ? null : TokenRule.parse(facts.token()).orElseThrow();
+    }
+
     private static boolean isOneVoteEach(ProposalRow row, PublishingFacts facts) {
-        return VotingSystems.rulesOf(row.wording(), facts.settings().settings().defaultRules())
+        return facts.token() == null
+                && VotingSystems.rulesOf(row.wording(), facts.settings().settings().defaultRules())
                         instanceof Parsed.Accepted<Rules>(Rules rules)
                 && rules.oneMemberOneVote();
     }
 
     /**
-     * The problem if the space is closed, the weights do not fit, or an action could never be
-     * carried out.
+     * The problem if the space is closed, its token is not ready, the weights do not fit, or an
+     * action could never be carried out.
      */
     private static Optional<Problem> refusal(ProposalRow row, PublishingFacts facts) {
         if (facts.closedReason() != null) {
             return Optional.of(ProposalProblem.spaceClosed(facts.closedReason()));
+        }
+        if (facts.tokenProblem() != null) {
+            return Optional.of(ProposalProblem.TOKEN_NOT_READY.with(facts.tokenProblem()));
         }
         Optional<Problem> tooHeavy =
                 tooHeavyForSecret(facts).filter(_ -> !isOneVoteEach(row, facts));
@@ -151,12 +163,15 @@ public class ProposalPermissions {
 
     /** The problem if a secret vote by weight cannot be counted in the space. */
     public static Optional<Problem> tooHeavyForSecret(PublishingFacts facts) {
+        String remedy =
+                facts.token() == null ? "Give weights fewer digits" : "Exclude large holders";
         return Optional.ofNullable(facts.leastTotalWeight())
                 .filter(total -> new BigInteger(total).compareTo(SecretLimits.WEIGHT) > 0)
                 .map(_ ->
                         ProposalProblem.TOO_HEAVY_FOR_SECRET.with(
-                                "All weights together may be at most %s in a secret vote. Give weights fewer digits, or hold an open vote."
-                                        .formatted(facts.scale().text(SecretLimits.WEIGHT))));
+                                "All weights together may be at most %s in a secret vote. %s, or hold an open vote."
+                                        .formatted(
+                                                facts.scale().text(SecretLimits.WEIGHT), remedy)));
     }
 
     private static Problem belowThreshold(BigInteger least, BigInteger weight, WeightScale scale) {

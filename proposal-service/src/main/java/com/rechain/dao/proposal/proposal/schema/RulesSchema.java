@@ -67,6 +67,7 @@ public record RulesSchema(
         DefaultOption defaultOption,
         Ending ending,
         Delegation delegation,
+        TokenSchema token,
         @Schema(description = "Whether the vote is a survey, which decides nothing.")
                 boolean survey,
         @Schema(

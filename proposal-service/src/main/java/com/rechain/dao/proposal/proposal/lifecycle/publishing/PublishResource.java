@@ -79,6 +79,8 @@ public class PublishResource {
     @Problems("text-unfit: edit the texts in errors")
     @Problems({"predecessor-unknown", "default-rules-unfit", "too-many-proposals", "action-unfit"})
     @Problems({"weights-do-not-fit", "too-heavy-for-secret", "space-closed", "space-limit-reached"})
+    @Problems("token-not-ready: the holders are still being found, or cannot be listed")
+    @Problems("token-rules-unfit: edit the rules in errors")
     @Problems("precondition-failed: the draft has changed since it was read")
     @Problems({"idempotency-key-reused", "membership-unknown"})
     public Response publish(

@@ -81,7 +81,7 @@ public class PublishService {
         WeightScale scale = permission.scale();
         JsonNode defaults = permission.settings().settings().defaultRules();
         return switch (RulesOutcome.complete(
-                draft.wording(), draft.scale().decimals(), defaults, scale)) {
+                draft.wording(), draft.scale().decimals(), defaults, scale, permission.token())) {
             case RulesOutcome.Refused(Problem problem) -> new LifecycleOutcome.Refused(problem);
             case RulesOutcome.Complete(Rules rules) when rules.needsMeeting() ->
                     new LifecycleOutcome.Refused(

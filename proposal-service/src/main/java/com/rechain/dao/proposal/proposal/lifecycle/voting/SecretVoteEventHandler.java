@@ -77,6 +77,10 @@ public class SecretVoteEventHandler implements EventHandler {
                     case "TRUSTEES_LEFT" ->
                             "Too few trustees are still members to open the result of this secret vote.";
                     case "PAPER_MISSING" -> "The tellers did not enter the paper ballots in time.";
+                    case "NODES_FAILED" ->
+                            "The holders could not be read from the nodes of the chain in time.";
+                    case "TOO_MANY_HOLDERS" ->
+                            "The token has too many holders for a vote. Raise the minimum balance.";
                     case "RESTORED" ->
                             "The platform was restored from a backup that lacks the result of this secret vote.";
                     default -> "Too few trustees opened the result of this secret vote in time.";

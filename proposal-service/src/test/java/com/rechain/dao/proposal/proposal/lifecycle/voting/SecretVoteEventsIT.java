@@ -19,6 +19,8 @@ import io.quarkus.test.junit.QuarkusTest;
 import io.restassured.path.json.JsonPath;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** What becomes of the news that voting-service sends about secret votes. */
 @QuarkusTest
@@ -27,8 +29,13 @@ class SecretVoteEventsIT {
     BackingServices backing;
     FakeUserService users;
 
-    @Test
-    void aVoteThatWasNotOpenedCancelsItsProposalWithTheReason() {
+    @ParameterizedTest
+    @CsvSource({
+        "NOT_OPENED, Too few trustees",
+        "NODES_FAILED, nodes",
+        "TOO_MANY_HOLDERS, too many holders"
+    })
+    void aFailedVoteCancelsItsProposalWithTheReason(String reason, String words) {
         FakeSpace space = users.aSpace();
         UUID author = space.aMember(5);
         UUID id = created(author, draft(space.id()));
@@ -37,10 +44,10 @@ class SecretVoteEventsIT {
         send(
                 "vote.failed.v1",
                 id,
-                "{\"proposalId\":\"%s\",\"spaceId\":\"%s\",\"reason\":\"NOT_OPENED\"}"
-                        .formatted(id, space.id()));
+                "{\"proposalId\":\"%s\",\"spaceId\":\"%s\",\"reason\":\"%s\"}"
+                        .formatted(id, space.id(), reason));
 
-        assertThat(next("proposal.canceled.v1", id)).contains("Too few trustees");
+        assertThat(next("proposal.canceled.v1", id)).contains(words);
         assertThat(
                         given().header("Freshness-Token", now())
                                 .get(PROPOSAL, id)
