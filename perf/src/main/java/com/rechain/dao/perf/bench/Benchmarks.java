@@ -20,6 +20,8 @@ import com.rechain.dao.perf.bench.suite.secret.LastMinuteBenchmark;
 import com.rechain.dao.perf.bench.suite.secret.SecretBenchmark;
 import com.rechain.dao.perf.bench.suite.session.LoginBenchmark;
 import com.rechain.dao.perf.bench.suite.session.RefreshBenchmark;
+import com.rechain.dao.perf.bench.suite.token.HoldersBenchmark;
+import com.rechain.dao.perf.bench.suite.token.SignedVotesBenchmark;
 import com.rechain.dao.perf.bench.suite.upload.UploadsBenchmark;
 import com.rechain.dao.perf.bench.suite.visit.VisitsBenchmark;
 import com.rechain.dao.perf.bench.suite.vote.ExportBenchmark;
@@ -47,6 +49,8 @@ final class Benchmarks {
                     new ListBenchmark(),
                     new MicrocacheBenchmark(),
                     new VotesBenchmark(),
+                    new SignedVotesBenchmark(),
+                    new HoldersBenchmark(),
                     new LogBenchmark(),
                     new SecretBenchmark(),
                     new LastMinuteBenchmark(),

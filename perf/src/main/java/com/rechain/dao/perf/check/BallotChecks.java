@@ -1,8 +1,11 @@
 package com.rechain.dao.perf.check;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.rechain.dao.perf.check.BoxPages.Box;
 import com.rechain.dao.perf.platform.Sql;
 import com.rechain.dao.tally.json.Sha256;
+import com.rechain.dao.tally.json.StrictJson;
+import com.rechain.dao.tally.record.BallotSignature;
 import com.rechain.dao.tally.record.RecordedBallot;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -10,6 +13,7 @@ import java.util.HexFormat;
 import java.util.Map;
 import java.util.Objects;
 import java.util.UUID;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Computes the hash and the receipt of every recorded ballot again, and compares them byte for
@@ -18,7 +22,7 @@ import java.util.UUID;
 final class BallotChecks {
     private static final String REVISIONS =
             """
-            SELECT proposal_id, voter_id, revision, choice, weight, reason, nonce, cast_at, ballot_hash, receipt
+            SELECT proposal_id, voter_id, revision, choice, weight, reason, nonce, cast_at, ballot_hash, receipt, signature
             FROM ballot_revision WHERE proposal_id IN %s\
             """;
 
@@ -50,13 +54,23 @@ final class BallotChecks {
                         Objects.requireNonNull(boxes.get(proposal)).rulesHash(),
                         HexFormat.of().formatHex(row.getBytes(7)),
                         Objects.requireNonNull(Columns.time(row, 8)));
-        String hash = ballot.hash();
+        BallotSignature signature = signature(row.getBytes(11), row.getString(10));
+        String hash = ballot.hash(signature);
         boolean same =
                 hash.equals(HexFormat.of().formatHex(row.getBytes(9)))
-                        && ballot.receipt(hash).equals(row.getString(10));
+                        && ballot.receipt(hash, signature).equals(row.getString(10));
         receipts.looked(1);
         if (!same) {
             receipts.broken("the ballot of %s on %s".formatted(ballot.voterId(), proposal));
         }
+    }
+
+    /** Only the receipt has the block at which a contract's signature was checked. */
+    private static @Nullable BallotSignature signature(byte @Nullable [] bytes, String receipt) {
+        if (bytes == null) {
+            return null;
+        }
+        JsonNode block = StrictJson.parse(receipt).orElseThrow().get("signatureBlock");
+        return BallotSignature.of(bytes, block == null ? null : block.asLong());
     }
 }

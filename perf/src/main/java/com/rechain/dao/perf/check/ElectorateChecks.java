@@ -30,7 +30,7 @@ final class ElectorateChecks {
             """;
     private static final String ENTRIES =
             """
-            SELECT voter_id, own_weight, received_weight, sources_root, leaf_hash FROM electorate_entry entry
+            SELECT voter_id, own_weight, received_weight, sources_root, address FROM electorate_entry entry
             WHERE proposal_id = ? AND NOT EXISTS (
                 SELECT 1 FROM electorate_invitee invitee
                 WHERE invitee.proposal_id = entry.proposal_id AND invitee.voter_id = entry.voter_id)
@@ -138,10 +138,17 @@ final class ElectorateChecks {
                 List.of(electorate.id()),
                 row -> {
                     EligibleVoter voter = voter(row);
-                    tree.append(voter.leafHash());
+                    byte[] address = row.getBytes(5);
+                    tree.append(
+                            voter.leafHash(
+                                    address == null
+                                            ? null
+                                            : "0x" + HexFormat.of().formatHex(address)));
                     total[0] = total[0].add(voter.ownWeight());
                     sources(voter, received);
-                    if (Math.floorMod(voter.hashCode(), ENTRIES_PER_CHECK) == 0) {
+                    // A wallet's weight is on its chain, not in the ledger.
+                    if (address == null
+                            && Math.floorMod(voter.hashCode(), ENTRIES_PER_CHECK) == 0) {
                         sampled.put(voter.voterId(), voter.ownWeight());
                     }
                 });

@@ -1,5 +1,7 @@
 package com.rechain.dao.perf.platform;
 
+import com.rechain.dao.devstack.chain.LocalChain;
+import com.rechain.dao.devstack.chain.contract.DemoToken;
 import com.rechain.dao.devstack.client.ApiClient;
 import com.rechain.dao.devstack.client.Reply;
 import com.rechain.dao.devstack.client.SignedIn;
@@ -42,9 +44,35 @@ public final class Space {
 
     /** Creates a public space and its owner. */
     public static Space create(ApiClient anonymous, String slug, String name) {
+        return create(anonymous, slug, Map.of("name", name));
+    }
+
+    /**
+     * Creates the community of a token with its delegations, and waits until its holders are found.
+     */
+    public static Space ofToken(ApiClient anonymous, String slug, DemoToken token) {
+        Map<String, ?> rule =
+                Map.of(
+                        "chainId",
+                        LocalChain.ID,
+                        "contract",
+                        token.address(),
+                        "delegation",
+                        "TOKEN");
+        Space space = create(anonymous, slug, Map.of("name", slug, "token", rule));
+        String path = "/api/v1/chains/%d/tokens/%s".formatted(LocalChain.ID, token.address());
+        ApiClient owner = space.owner.api();
+        if (!Await.until(OPEN_LIMIT, () -> owner.get(path).text("state").equals("READY"))) {
+            throw new IllegalStateException(
+                    "the holders were not found: " + owner.get(path).body());
+        }
+        return space;
+    }
+
+    private static Space create(ApiClient anonymous, String slug, Map<String, ?> fields) {
         SignedIn owner = SignedIn.register(anonymous, slug + "-owner", PASSWORD);
-        Map<String, String> wanted =
-                Map.of("slug", slug, "name", name, "about", "Load", "visibility", "PUBLIC");
+        Map<String, Object> wanted = new HashMap<>(fields);
+        wanted.putAll(Map.of("slug", slug, "about", "Load", "visibility", "PUBLIC"));
         Reply made = owner.api().post("/api/v1/spaces", wanted).orFail();
         return new Space(anonymous, slug, owner, UUID.fromString(made.text("id")));
     }
