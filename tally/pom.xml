@@ -82,6 +82,32 @@
                             <createDependencyReducedPom>false</createDependencyReducedPom>
                             <filters>
                                 <filter>
+                                    <!-- Only Keccak and secp256k1, a tenth of the library. VerifierJarIT runs them. -->
+                                    <artifact>org.bouncycastle:*</artifact>
+                                    <includes>
+                                        <include>org/bouncycastle/LICENSE.class</include>
+                                        <include>org/bouncycastle/asn1/*</include>
+                                        <include>org/bouncycastle/asn1/gm/*</include>
+                                        <include>org/bouncycastle/asn1/sec/*</include>
+                                        <include>org/bouncycastle/asn1/x9/*</include>
+                                        <include>org/bouncycastle/crypto/*</include>
+                                        <include>org/bouncycastle/crypto/digests/KeccakDigest*</include>
+                                        <include>org/bouncycastle/crypto/digests/Utils*</include>
+                                        <include>org/bouncycastle/crypto/ec/CustomNamedCurves*</include>
+                                        <include>org/bouncycastle/crypto/params/DH*</include>
+                                        <include>org/bouncycastle/crypto/params/DSA*</include>
+                                        <include>org/bouncycastle/internal/asn1/cryptlib/*</include>
+                                        <include>org/bouncycastle/math/ec/*</include>
+                                        <include>org/bouncycastle/math/ec/custom/**/*Curve*</include>
+                                        <include>org/bouncycastle/math/ec/custom/sec/SecP256K1*</include>
+                                        <include>org/bouncycastle/math/ec/endo/*</include>
+                                        <include>org/bouncycastle/math/field/*</include>
+                                        <include>org/bouncycastle/math/raw/*</include>
+                                        <include>org/bouncycastle/util/*</include>
+                                        <include>org/bouncycastle/util/encoders/*</include>
+                                    </includes>
+                                </filter>
+                                <filter>
                                     <artifact>*:*</artifact>
                                     <excludes>
                                         <exclude>**/module-info.class</exclude>

@@ -32,6 +32,7 @@ class SecurityTablesTest {
                         "tally/proofs",
                         "tally/chain",
                         "tally/verifier",
+                        "user-service",
                         "voting-service",
                         "backup")) {
             try (Stream<Path> files = Files.walk(ROOT.resolve(module + "/src/test/java"))) {
