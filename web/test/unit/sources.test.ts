@@ -80,10 +80,11 @@ it("finds every lazy component", () => {
   expect(parts.filter(({ part }) => part !== "")).toHaveLength(calls.length);
 });
 
-/** The messages that are loaded when a file runs, for each page or part that needs it. */
+/** The messages that are loaded when a file runs, for each page, dialog or part that needs it. */
 function messagesBefore(file) {
   const isUser = (one) => needed(one).has(file);
   return [
+    ...(isUser("shell/sign-in/sign-in-dialog.tsx") ? [["sign-in", ...ON_EVERY_PAGE]] : []),
     ...routes.filter((route) => isUser(route.file)).map(({ messages }) => [...messages, ...ON_EVERY_PAGE]),
     ...parts
       .filter(({ part }) => isUser(part))
