@@ -71,7 +71,10 @@ function presetOf({ preset }: Rules, scale: WeightScale): Rules {
     : rules;
 }
 
-function howToVote(system: string, { method }: Rules): string | null {
+function howToVote(system: string, { method, token }: Rules): string | null {
+  if (token && (system === "basic" || system === "optimistic")) {
+    return text(`token.${system}`);
+  }
   if (method && isElection(system, { method })) {
     const seats = Number(method.seats);
     return text("system.election.how", { seats, most: Number(method.mostApprovals ?? seats) });

@@ -140,7 +140,7 @@ it.each([
 
     await vote(page);
 
-    expect(await page.getByText(/as of block 19000000, Mar 2, 2026.*10:30:11/).textContent()).toContain(words);
+    expect(await page.getByText(/as of block 19000000, Mar 2, 2026.*10:30:11/).innerText()).toContain(words);
     expect(asked(wallet)).toEqual([CONNECT]);
   },
 );

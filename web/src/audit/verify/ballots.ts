@@ -78,6 +78,7 @@ export async function checkBallots(
     const weight = frozen - (takenBack.get(voterId) ?? 0n);
     const cast = BigInt(receipt.weight);
     findings.require(await matches(ballot, receipt, vote.id), "ballot", voterId);
+    findings.require(!!vote.rules.token || !("signatureHash" in receipt || "signature" in ballot), "ballot", voterId);
     findings.require(BigInt(ballot.weight) === weight && weight <= cast && cast <= frozen, "weight", voterId);
     sheet.add(receipt, context.numbers.get(receipt.ballotHash) ?? -1, weight);
     const isAllowed = receipt.rulesHash === rulesHash && keepsToRules(receipt, vote, sheet);
@@ -111,13 +112,12 @@ async function matches(ballot: StoredBallot, receipt: Schemas["Receipt"], propos
 }
 
 function keepsToRules(
-  { voterId, castAt, revision, choice, signatureHash }: Schemas["Receipt"],
+  { voterId, castAt, revision, choice }: Schemas["Receipt"],
   { rules, result, choices }: ShownVote,
   sheet: Sheet,
 ): boolean {
   const at = microsOf(castAt);
   return (
-    (signatureHash === undefined) === !rules.token &&
     microsOf(result.startsAt) <= at &&
     (at < microsOf(result.endsAt) || sheet.has(voterId)) &&
     (revision === 1 || (Number.isInteger(revision) && revision > 1 && rules.changeOfVote !== "NONE")) &&

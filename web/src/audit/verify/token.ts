@@ -25,6 +25,8 @@ export async function checkToken(
   );
   findings.require(records.scale.weightDecimals === Number(token.weightDecimals), "electorate");
 
+  findings.require(records.first("PUBLISHED").meetingId === undefined, "wording");
+
   const weights = await checkHolders(archive, token, findings);
   findings.require(proxies !== undefined || ![...weights.values()].includes(0n), "electorate");
   for (const {

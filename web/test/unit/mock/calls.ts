@@ -137,6 +137,10 @@ export const CALLS = {
   ],
   spaces: [
     ["GET /space-templates", 200],
+    ["GET /chains", 200],
+    [`PUT /chains/1/tokens/0x${"a".repeat(40)}`, 422],
+    [`PUT /chains/1/tokens/0x${"c".repeat(40)}`, 200],
+    [`GET /chains/1/tokens/0x${"c".repeat(40)}`, 200],
     ["POST /spaces", 201, { body: { slug: "pier", name: "Pier", template: "ASSOCIATION", timeZone: "UTC" } }],
     ["POST /spaces", 409, { body: { slug: "pier", name: "Pier" } }],
     ["GET /spaces", 200],
@@ -200,6 +204,9 @@ export const CALLS = {
   ],
   delegations: [
     [`GET ${HARBOUR}/delegates`, 200],
+    [`GET ${HARBOUR}/delegates/${MEI}`, 200],
+    [`GET ${HARBOUR}/holders/0x${"a".repeat(40)}`, 404],
+    [`GET /voters/${idOf("ada")}/ballots?spaceId=${HARBOUR_ID}`, 200],
     [`GET ${HARBOUR}/delegations`, 200],
     [
       `PUT ${HARBOUR}/delegations`,

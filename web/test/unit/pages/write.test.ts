@@ -205,7 +205,7 @@ describe("in a token space", () => {
 
   it("a copy leaves token and delegation to the space", () => {
     const rules = { token, delegation: { depth: "0" }, changeOfVote: "NONE" };
-    const source = { id: "2", actions: [], timelock: null, ...contentOf(emptyValues({}), {}), rules };
+    const source = { id: "2", actions: [], timelock: null, ...contentOf(emptyValues({}), {}), choices: [], rules };
 
     expect(contentOf(copyValues(source, {}, {}, false), {}).rules).toEqual({ changeOfVote: "NONE" });
   });

@@ -14,7 +14,7 @@ const noProgress = () => {};
 
 afterEach(() => vi.useRealTimers().restoreAllMocks());
 
-it.each(casesOf("auditor"))("%s", async (name) => {
+it.each([...casesOf("auditor"), ...casesOf("token")])("%s", async (name) => {
   const { page, answers } = await readCase(name);
   const zip = new Blob([answers[ARCHIVE]]);
   serve(answers);
@@ -25,6 +25,15 @@ it.each(casesOf("auditor"))("%s", async (name) => {
   );
 
   expect(found).toEqual(page ? expect.arrayContaining([page]) : []);
+});
+
+it.each(["token-honest-secret", "token-forged-ballot"])("says of %s that the chain is not checked", async (name) => {
+  const zip = new Blob([(await readCase(name)).answers[ARCHIVE]]);
+
+  const { findings } = await verifyArchive(zip, await readVote(zip), noProgress);
+
+  expect([...findings.limits]).toEqual(["token"]);
+  expect(findings.reliesOnFormat1, "or trustees would refuse to open it").toBe(false);
 });
 
 it.each(casesOf("voter"))("%s", async (name) => {

@@ -28,7 +28,7 @@ export function RuleFields({ system, own, settings, isSecret, onChange }: Props)
   };
   return (
     <div class="field-grid">
-      {fieldsOf(system)
+      {fieldsOf(system, !!settings.token)
         .filter(([name]) => !(isSecret && name === "visibility"))
         .map(([name, options]) => (
           <RuleSelect
@@ -95,13 +95,17 @@ const approval = (numerator: string, denominator: string) => ({
   numerator,
 });
 
-function fieldsOf(system: string): [Name, Options][] {
+function fieldsOf(system: string, hasToken: boolean): [Name, Options][] {
   const sharesOf = (base: string, label: "quorum.members" | "quorum.share"): Options =>
     [10, 20, 25, 33, 50].map((percent) => [
       quorum(base, percent),
       text(label, { share: formatShare(String(percent), "100") }),
     ]);
-  const shares = [...sharesOf("PRESENT_OR_REPRESENTED", "quorum.members"), ...sharesOf("CAST", "quorum.share")];
+  // A number of addresses says nothing about a number of people.
+  const shares = [
+    ...(hasToken ? [] : sharesOf("PRESENT_OR_REPRESENTED", "quorum.members")),
+    ...sharesOf("CAST", "quorum.share"),
+  ];
   const majorities: Options = [
     [approval("2", "3"), text("approval.two-thirds")],
     [approval("3", "4"), text("approval.three-quarters")],
