@@ -47,6 +47,7 @@ class FormerMemberIT {
                             "DELETE /api/v1/proposals/{id}/auditor-link",
                             "PUT /api/v1/proposals/{id}/withdrawals/{choice}",
                             "GET /api/v1/spaces/{spaceId}/trustees",
+                            "GET /api/v1/voters/{voterId}/ballots?spaceId={spaceId}",
                             "DELETE /api/v1/spaces/{spaceId}/trustees/{groupId}",
                             "GET /api/v1/proposals/{id}/ballot",
                             "GET /api/v1/proposals/{id}/ballot/status",
@@ -57,6 +58,7 @@ class FormerMemberIT {
                             "GET /api/v1/proposals/{id}/electorate/{userId}/received")
                     .hidesStream("GET /api/v1/proposals/{id}/stream")
                     .hidesWith(BALLOT, "POST /api/v1/proposals/{id}/ballot/preview")
+                    .hidesWith(BALLOT, "POST /api/v1/proposals/{id}/ballot/typed-data")
                     .hidesWith("{}", "POST /api/v1/proposals/{id}/close")
                     .hidesWith("{}", "POST /api/v1/proposals/{id}/extension")
                     .hidesWith(BALLOT, "PUT /api/v1/proposals/{id}/ballot")
@@ -87,6 +89,8 @@ class FormerMemberIT {
                             "GET /api/v1/users/me/pending-votes",
                             "GET /api/v1/users/me/vote-overview",
                             "GET /api/v1/users/me/votes",
+                            // Token spaces are always public.
+                            "GET /api/v1/proposals/{id}/holders/{address}",
                             // Leaves such votes out; VoteSummaryIT tries it.
                             "GET /api/v1/vote-summaries");
 
@@ -136,6 +140,8 @@ class FormerMemberIT {
                         "id",
                         proposal.id(),
                         "userId",
+                        member.userId(),
+                        "voterId",
                         member.userId(),
                         "spaceId",
                         space.id(),
