@@ -24,6 +24,10 @@
         </dependency>
         <dependency>
             <groupId>com.rechain.dao</groupId>
+            <artifactId>tally-chain</artifactId>
+        </dependency>
+        <dependency>
+            <groupId>com.rechain.dao</groupId>
             <artifactId>platform-service</artifactId>
         </dependency>
         <dependency>

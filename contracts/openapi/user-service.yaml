@@ -61,6 +61,13 @@ components:
           $ref: "#/components/schemas/Instant"
         updatedAt:
           $ref: "#/components/schemas/Instant"
+        wallet:
+          $ref: "#/components/schemas/Wallet"
+        notificationEmail:
+          type: string
+          examples:
+          - ada@example.org
+          description: Where a wallet's account gets mails. Its email is a placeholder
     AccountStatus:
       type: string
       enum:
@@ -377,6 +384,37 @@ components:
           examples:
           - https://login.example.org/authorize?response_type=code
           description: Open it in the same browser
+    Chain:
+      type: object
+      required:
+      - id
+      - name
+      - leadSeconds
+      properties:
+        id:
+          type: integer
+          format: int64
+          examples:
+          - 1
+        name:
+          type: string
+          examples:
+          - Ethereum
+        leadSeconds:
+          type: integer
+          format: int64
+          examples:
+          - 1800
+          description: How long before the start of a vote balances are read
+    ChainList:
+      type: object
+      required:
+      - items
+      properties:
+        items:
+          type: array
+          items:
+            $ref: "#/components/schemas/Chain"
     ChangeAddressRequest:
       type: object
       required:
@@ -628,6 +666,11 @@ components:
           - shares
           maxLength: 20
           description: What weights are called.
+        token:
+          $ref: "#/components/schemas/NewSpaceToken"
+          type: object
+          description: "Takes the weights from a token. Such a space is public and\
+            \ open, and has the template TOKEN_COMMUNITY."
     CreateTokenRequest:
       type: object
       required:
@@ -685,6 +728,9 @@ components:
           - "250"
           description: "The weight that they delegate directly: without weight that\
             \ is passed on, and before the limit of a proposal"
+        address:
+          type: string
+          description: "Only in a token space, for delegates and listed holders"
     DelegateList:
       type: object
       required:
@@ -883,7 +929,8 @@ components:
           format: int64
           examples:
           - 1
-          description: Members whose own weight is above 0
+          description: "Members whose own weight is above 0; in a token space, the\
+            \ listed holders"
         invitees:
           type: integer
           format: int64
@@ -2081,6 +2128,37 @@ components:
           description: The secret. It is shown only now
         details:
           $ref: "#/components/schemas/ProgramToken"
+    NewSpaceToken:
+      type: object
+      required:
+      - chainId
+      - contract
+      properties:
+        chainId:
+          type: integer
+          format: int64
+          examples:
+          - 1
+        contract:
+          type: string
+          examples:
+          - "0x5fbdb2315678afecb367f032d93f642f64180aa3"
+        minimum:
+          type: string
+          examples:
+          - "0"
+          pattern: "^(0|[1-9][0-9]{0,37})$"
+          description: "The least weight that votes, with the token's weightDecimals"
+        excluded:
+          type: array
+          maxItems: 100
+          items:
+            type: string
+          description: "Addresses without a vote, such as the treasury and pools"
+        delegation:
+          $ref: "#/components/schemas/TokenDelegation"
+          type: string
+          description: By default TOKEN if the contract knows delegation
     NoAmount:
       type: string
       enum:
@@ -2093,6 +2171,16 @@ components:
       enum:
       - NO_DELEGATION
       - ALL_AMOUNT_TO_ZERO
+    NotificationAddressRequest:
+      type: object
+      required:
+      - email
+      properties:
+        email:
+          type: string
+          examples:
+          - charles@example.org
+          maxLength: 254
     OfferedSpace:
       type: object
       required:
@@ -2582,6 +2670,8 @@ components:
           - $ref: "#/components/schemas/Suspension"
             type: object
           - type: "null"
+        wallet:
+          $ref: "#/components/schemas/Wallet"
     PlatformSpace:
       type: object
       required:
@@ -2828,6 +2918,7 @@ components:
       required:
       - offered
       - name
+      - wallets
       properties:
         offered:
           type: boolean
@@ -2838,6 +2929,9 @@ components:
           examples:
           - Example Cooperative
           description: For the label of the button
+        wallets:
+          type: boolean
+          description: "Whether wallets can sign in, on the chains of /chains"
     PublicAccount:
       type: object
       required:
@@ -2869,6 +2963,8 @@ components:
           $ref: "#/components/schemas/AccountStatus"
         createdAt:
           $ref: "#/components/schemas/Instant"
+        wallet:
+          $ref: "#/components/schemas/Wallet"
     PublicKeyCredentialCreationOptionsJSON:
       type: object
       required:
@@ -2994,6 +3090,22 @@ components:
           - "250"
           pattern: "^(0|[1-9][0-9]{0,37})$"
           description: A whole number of up to 38 digits
+    ReadingBlock:
+      type: object
+      required:
+      - number
+      - hash
+      - time
+      properties:
+        number:
+          type: integer
+          format: int64
+          examples:
+          - 21000000
+        hash:
+          type: string
+        time:
+          $ref: "#/components/schemas/Instant"
     ReasonRequest:
       type: object
       required:
@@ -3399,6 +3511,10 @@ components:
           examples:
           - shares
           description: What weights are called
+        token:
+          $ref: "#/components/schemas/SpaceToken"
+          type: object
+          description: Only in a space whose weights come from a token
         createdAt:
           $ref: "#/components/schemas/Instant"
         updatedAt:
@@ -3469,6 +3585,35 @@ components:
           - shares
           maxLength: 20
           description: What weights are called. An empty text removes it
+    SpaceHolder:
+      type: object
+      required:
+      - address
+      - userId
+      - weight
+      - delegate
+      - block
+      properties:
+        address:
+          type: string
+          examples:
+          - "0x5fbdb2315678afecb367f032d93f642f64180aa3"
+        userId:
+          $ref: "#/components/schemas/UUID"
+          type: string
+          description: "The id of its account, which need not exist"
+        weight:
+          type: string
+          examples:
+          - "250"
+          description: The own weight; 0 if the address is excluded or below the minimum
+        delegate:
+          type:
+          - string
+          - "null"
+          description: The address that this weight flows to
+        block:
+          $ref: "#/components/schemas/ReadingBlock"
     SpaceLimits:
       type: object
       required:
@@ -3544,6 +3689,11 @@ components:
           description: Whether only proposals can change these settings.
         voting:
           $ref: "#/components/schemas/VotingSettings"
+        token:
+          $ref: "#/components/schemas/TokenSettings"
+          type: object
+          description: "Only in a token space, where it stays as it is if it is left\
+            \ out."
     SpaceSettingsVersion:
       type: object
       required:
@@ -3616,6 +3766,7 @@ components:
       - durationSeconds
       - defaultRules
       - choices
+      - offered
       properties:
         id:
           $ref: "#/components/schemas/SpaceTemplate"
@@ -3645,6 +3796,9 @@ components:
           items:
             $ref: "#/components/schemas/SpaceTemplateChoice"
           description: Each choice in a sentence.
+        offered:
+          type: boolean
+          description: False for TOKEN_COMMUNITY if the operator has named no chain.
     SpaceTemplates:
       type: object
       required:
@@ -3654,6 +3808,21 @@ components:
           type: array
           items:
             $ref: "#/components/schemas/SpaceTemplateView"
+    SpaceToken:
+      type: object
+      required:
+      - chainId
+      - contract
+      properties:
+        chainId:
+          type: integer
+          format: int64
+          examples:
+          - 1
+        contract:
+          type: string
+          examples:
+          - "0x5fbdb2315678afecb367f032d93f642f64180aa3"
     Suspension:
       type: object
       required:
@@ -3701,12 +3870,174 @@ components:
           uniqueItems: true
           items:
             $ref: "#/components/schemas/Role"
+    Token:
+      type: object
+      required:
+      - chainId
+      - chainName
+      - contract
+      - name
+      - symbol
+      - decimals
+      - totalSupply
+      - weightDecimals
+      - delegates
+      - state
+      - progress
+      - holders
+      - block
+      - problem
+      properties:
+        chainId:
+          type: integer
+          format: int64
+          examples:
+          - 1
+        chainName:
+          type: string
+          examples:
+          - Ethereum
+        contract:
+          type: string
+          examples:
+          - "0x5fbdb2315678afecb367f032d93f642f64180aa3"
+        name:
+          type: string
+          description: "As the contract says, like the symbol. Both can be empty,\
+            \ and prove nothing"
+        symbol:
+          type: string
+        decimals:
+          type: integer
+          format: int32
+        totalSupply:
+          type: string
+          examples:
+          - "1000000000000000000000"
+          description: In the token's smallest unit
+        weightDecimals:
+          type: integer
+          format: int32
+          description: The decimals of weights in a space that is founded now
+        delegates:
+          type: boolean
+          description: Whether the contract knows delegation
+        state:
+          $ref: "#/components/schemas/TokenState"
+        progress:
+          $ref: "#/components/schemas/TokenProgress"
+        holders:
+          type: integer
+          format: int64
+          description: "The addresses with a balance; while scanning, those read so\
+            \ far"
+        block:
+          description: The block of the newest reading
+          anyOf:
+          - $ref: "#/components/schemas/ReadingBlock"
+            type: object
+          - type: "null"
+        problem:
+          anyOf:
+          - $ref: "#/components/schemas/TokenProblem"
+          - type: "null"
+    TokenDelegation:
+      type: string
+      enum:
+      - NONE
+      - TOKEN
+    TokenProblem:
+      type: object
+      required:
+      - code
+      - detail
+      properties:
+        code:
+          type: string
+          examples:
+          - does-not-add-up
+          description: "Refused: does-not-add-up, no-supply, supply-too-large, not-a-contract\
+            \ or not-a-token. Scanning: not-final or nodes-failing"
+        detail:
+          type: string
+    TokenProgress:
+      type: object
+      required:
+      - fromBlock
+      - scannedBlock
+      - finalBlock
+      description: All are 0 before the scan begins
+      properties:
+        fromBlock:
+          type: integer
+          format: int64
+        scannedBlock:
+          type: integer
+          format: int64
+        finalBlock:
+          type: integer
+          format: int64
     TokenScope:
       type: string
       enum:
       - READ
       - VOTE
       - MANAGE
+    TokenSettings:
+      type: object
+      required:
+      - chainId
+      - contract
+      - decimals
+      - weightDecimals
+      - minimum
+      - excluded
+      - delegation
+      - leadSeconds
+      description: "Only minimum, excluded and delegation can change."
+      properties:
+        chainId:
+          type: string
+          examples:
+          - "1"
+        contract:
+          type: string
+          examples:
+          - "0x5fbdb2315678afecb367f032d93f642f64180aa3"
+        decimals:
+          type: string
+          examples:
+          - "18"
+        weightDecimals:
+          type: string
+          examples:
+          - "2"
+          description: Balances are rounded down to so many decimals.
+        minimum:
+          type: string
+          examples:
+          - "0"
+          pattern: "^(0|[1-9][0-9]{0,37})$"
+          description: The least weight that votes.
+        excluded:
+          type: array
+          maxItems: 100
+          items:
+            type: string
+          description: "Addresses without a vote, such as the treasury and pools."
+        delegation:
+          $ref: "#/components/schemas/TokenDelegation"
+        leadSeconds:
+          type: string
+          examples:
+          - "1800"
+          description: How long before the start of a vote balances are read.
+    TokenState:
+      type: string
+      enum:
+      - SCANNING
+      - READY
+      - REFUSED
     Topic:
       type: string
       enum:
@@ -3772,6 +4103,67 @@ components:
           examples:
           - Europe/Zurich
           description: The time zone in which the ends of votes are chosen and shown.
+    Wallet:
+      type: object
+      required:
+      - chainId
+      - address
+      properties:
+        chainId:
+          type: integer
+          format: int64
+          examples:
+          - 1
+        address:
+          type: string
+          examples:
+          - "0xf39fd6e51aad88f6f4ce6ab8827279cfffb92266"
+          description: In lower case
+    WalletChallenge:
+      type: object
+      required:
+      - message
+      properties:
+        message:
+          type: string
+          description: As EIP-4361 defines it
+    WalletChallengeRequest:
+      type: object
+      required:
+      - chainId
+      - address
+      properties:
+        chainId:
+          type: integer
+          format: int64
+          examples:
+          - 31337
+          description: One of /chains
+        address:
+          type: string
+          examples:
+          - "0xf39fd6e51aad88f6f4ce6ab8827279cfffb92266"
+          description: Mixed case must have the checksum of EIP-55
+    WalletSignInRequest:
+      type: object
+      required:
+      - message
+      - signature
+      properties:
+        message:
+          type: string
+          maxLength: 2000
+          description: "The message of the challenge, unchanged"
+        signature:
+          type: string
+          examples:
+          - 0x
+          description: "The result of personal_sign: 0x and at most 8 KB in hex"
+        locale:
+          type: string
+          examples:
+          - en-GB
+          description: The language of a new account (BCP 47)
     WeightImport:
       type: object
       required:
@@ -3907,6 +4299,7 @@ components:
           - invalid-program-token
           - invalid-refresh-token
           - invalid-second-factor
+          - invalid-wallet-signature
           - invitation-closed
           - joining-by-invitation
           - joining-by-request
@@ -3921,6 +4314,7 @@ components:
           - no-second-factor
           - not-acceptable
           - not-found
+          - not-in-token-space
           - operator-by-configuration
           - passkey-taken
           - passkeys-unavailable
@@ -3939,7 +4333,9 @@ components:
           - space-closed
           - space-limit-reached
           - state-conflict
+          - token-refused
           - too-many-delegations
+          - too-many-holders
           - too-many-passkeys
           - too-many-program-tokens
           - too-many-requests
@@ -3949,6 +4345,7 @@ components:
           - uri-too-long
           - user-banned
           - user-is-operator
+          - wallet-only
           - weight-decimals-in-use
           - weights-do-not-fit
           - wrong-password
@@ -4073,6 +4470,15 @@ components:
           examples:
             invalid-refresh-token:
               $ref: "#/components/examples/InvalidRefreshToken"
+    InvalidWalletSignature:
+      description: invalid-wallet-signature
+      content:
+        application/problem+json:
+          schema:
+            $ref: "#/components/schemas/Problem"
+          examples:
+            invalid-wallet-signature:
+              $ref: "#/components/examples/InvalidWalletSignature"
     InvitationClosed:
       description: invitation-closed
       content:
@@ -4136,6 +4542,15 @@ components:
           examples:
             not-found:
               $ref: "#/components/examples/NotFound"
+    NotInTokenSpace:
+      description: not-in-token-space
+      content:
+        application/problem+json:
+          schema:
+            $ref: "#/components/schemas/Problem"
+          examples:
+            not-in-token-space:
+              $ref: "#/components/examples/NotInTokenSpace"
     OtherError:
       description: Any other error
       content:
@@ -4214,15 +4629,6 @@ components:
           examples:
             sign-in-closed:
               $ref: "#/components/examples/SignInClosed"
-    SlugTaken:
-      description: slug-taken
-      content:
-        application/problem+json:
-          schema:
-            $ref: "#/components/schemas/Problem"
-          examples:
-            slug-taken:
-              $ref: "#/components/examples/SlugTaken"
     SpaceClosed:
       description: space-closed
       content:
@@ -4241,15 +4647,15 @@ components:
           examples:
             state-conflict:
               $ref: "#/components/examples/StateConflict"
-    TooManyDelegations:
-      description: too-many-delegations
+    TokenRefused:
+      description: token-refused
       content:
         application/problem+json:
           schema:
             $ref: "#/components/schemas/Problem"
           examples:
-            too-many-delegations:
-              $ref: "#/components/examples/TooManyDelegations"
+            token-refused:
+              $ref: "#/components/examples/TokenRefused"
     TooManyProgramTokens:
       description: too-many-program-tokens
       content:
@@ -4304,15 +4710,6 @@ components:
           examples:
             user-is-operator:
               $ref: "#/components/examples/UserIsOperator"
-    WrongPassword:
-      description: wrong-password
-      content:
-        application/problem+json:
-          schema:
-            $ref: "#/components/schemas/Problem"
-          examples:
-            wrong-password:
-              $ref: "#/components/examples/WrongPassword"
   examples:
     AccountSuspended:
       value:
@@ -4450,6 +4847,14 @@ components:
         detail: Explains what is wrong with this request.
         code: invalid-second-factor
         traceId: 0af7651916cd43dd8448eb211c80319c
+    InvalidWalletSignature:
+      value:
+        type: urn:rechain-dao:problem:invalid-wallet-signature
+        title: The wallet has not signed this message
+        status: 401
+        detail: Explains what is wrong with this request.
+        code: invalid-wallet-signature
+        traceId: 0af7651916cd43dd8448eb211c80319c
     InvitationClosed:
       value:
         type: urn:rechain-dao:problem:invitation-closed
@@ -4546,6 +4951,14 @@ components:
         detail: Explains what is wrong with this request.
         code: not-found
         traceId: 0af7651916cd43dd8448eb211c80319c
+    NotInTokenSpace:
+      value:
+        type: urn:rechain-dao:problem:not-in-token-space
+        title: This is not possible in a space whose weights come from a token
+        status: 409
+        detail: Explains what is wrong with this request.
+        code: not-in-token-space
+        traceId: 0af7651916cd43dd8448eb211c80319c
     OperatorByConfiguration:
       value:
         type: urn:rechain-dao:problem:operator-by-configuration
@@ -4605,7 +5018,7 @@ components:
     RecentSignInRequired:
       value:
         type: urn:rechain-dao:problem:recent-sign-in-required
-        title: Confirm your password first
+        title: Confirm who you are first
         status: 403
         detail: Explains what is wrong with this request.
         code: recent-sign-in-required
@@ -4682,6 +5095,14 @@ components:
         detail: Explains what is wrong with this request.
         code: state-conflict
         traceId: 0af7651916cd43dd8448eb211c80319c
+    TokenRefused:
+      value:
+        type: urn:rechain-dao:problem:token-refused
+        title: The token cannot give weights
+        status: 422
+        detail: Explains what is wrong with this request.
+        code: token-refused
+        traceId: 0af7651916cd43dd8448eb211c80319c
     TooManyDelegations:
       value:
         type: urn:rechain-dao:problem:too-many-delegations
@@ -4754,6 +5175,14 @@ components:
         detail: Explains what is wrong with this request.
         code: user-is-operator
         traceId: 0af7651916cd43dd8448eb211c80319c
+    WalletOnly:
+      value:
+        type: urn:rechain-dao:problem:wallet-only
+        title: The wallet is the only way into this account
+        status: 403
+        detail: Explains what is wrong with this request.
+        code: wallet-only
+        traceId: 0af7651916cd43dd8448eb211c80319c
     WeightDecimalsInUse:
       value:
         type: urn:rechain-dao:problem:weight-decimals-in-use
@@ -4786,6 +5215,13 @@ components:
         type: boolean
       name: addressless
       in: query
+    ChainId:
+      name: chainId
+      in: path
+      required: true
+      schema:
+        type: integer
+        format: int64
     Column:
       description: "The number of a column and its ColumnMeaning, such as 3:WEIGHT.\
         \ 0:WEIGHT says that no column has weights. Can be repeated; a later one replaces\
@@ -4802,6 +5238,12 @@ components:
         type: boolean
       name: confirmRoles
       in: query
+    Contract:
+      name: contract
+      in: path
+      required: true
+      schema:
+        type: string
     Cursor:
       name: cursor
       in: query
@@ -5003,7 +5445,16 @@ paths:
         "401":
           $ref: "#/components/responses/Unauthenticated"
         "403":
-          $ref: "#/components/responses/WrongPassword"
+          description: wrong-password; wallet-only
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                wrong-password:
+                  $ref: "#/components/examples/WrongPassword"
+                wallet-only:
+                  $ref: "#/components/examples/WalletOnly"
         "413":
           $ref: "#/components/responses/PayloadTooLarge"
         "415":
@@ -5038,7 +5489,16 @@ paths:
         "401":
           $ref: "#/components/responses/Unauthenticated"
         "403":
-          $ref: "#/components/responses/WrongPassword"
+          description: wrong-password; wallet-only
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                wrong-password:
+                  $ref: "#/components/examples/WrongPassword"
+                wallet-only:
+                  $ref: "#/components/examples/WalletOnly"
         "413":
           $ref: "#/components/responses/PayloadTooLarge"
         "415":
@@ -5447,7 +5907,7 @@ paths:
       - accessToken: []
   /api/v1/auth/oidc:
     get:
-      summary: "Whether I can sign in with a provider, and its name"
+      summary: Whether I can sign in with a provider or a wallet
       operationId: getProviderOffer
       tags:
       - auth
@@ -5557,7 +6017,16 @@ paths:
         "401":
           $ref: "#/components/responses/Unauthenticated"
         "403":
-          $ref: "#/components/responses/RecentSignInRequired"
+          description: recent-sign-in-required; wallet-only
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                recent-sign-in-required:
+                  $ref: "#/components/examples/RecentSignInRequired"
+                wallet-only:
+                  $ref: "#/components/examples/WalletOnly"
         "409":
           $ref: "#/components/responses/PasskeysUnavailable"
         default:
@@ -5694,7 +6163,16 @@ paths:
         "401":
           $ref: "#/components/responses/Unauthenticated"
         "403":
-          $ref: "#/components/responses/RecentSignInRequired"
+          description: recent-sign-in-required; wallet-only
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                recent-sign-in-required:
+                  $ref: "#/components/examples/RecentSignInRequired"
+                wallet-only:
+                  $ref: "#/components/examples/WalletOnly"
         "404":
           $ref: "#/components/responses/NotFound"
           description: "not-found: no passkey of mine"
@@ -5749,7 +6227,16 @@ paths:
         "401":
           $ref: "#/components/responses/Unauthenticated"
         "403":
-          $ref: "#/components/responses/RecentSignInRequired"
+          description: recent-sign-in-required; wallet-only
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                recent-sign-in-required:
+                  $ref: "#/components/examples/RecentSignInRequired"
+                wallet-only:
+                  $ref: "#/components/examples/WalletOnly"
         "409":
           $ref: "#/components/responses/PasswordExists"
         "413":
@@ -5883,7 +6370,16 @@ paths:
         "401":
           $ref: "#/components/responses/Unauthenticated"
         "403":
-          $ref: "#/components/responses/RecentSignInRequired"
+          description: recent-sign-in-required; wallet-only
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                recent-sign-in-required:
+                  $ref: "#/components/examples/RecentSignInRequired"
+                wallet-only:
+                  $ref: "#/components/examples/WalletOnly"
         "404":
           $ref: "#/components/responses/NotFound"
           description: "not-found: I have none"
@@ -5910,7 +6406,16 @@ paths:
         "401":
           $ref: "#/components/responses/Unauthenticated"
         "403":
-          $ref: "#/components/responses/RecentSignInRequired"
+          description: recent-sign-in-required; wallet-only
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                recent-sign-in-required:
+                  $ref: "#/components/examples/RecentSignInRequired"
+                wallet-only:
+                  $ref: "#/components/examples/WalletOnly"
         default:
           $ref: "#/components/responses/OtherError"
       security:
@@ -5977,7 +6482,16 @@ paths:
         "401":
           $ref: "#/components/responses/Unauthenticated"
         "403":
-          $ref: "#/components/responses/RecentSignInRequired"
+          description: recent-sign-in-required; wallet-only
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                recent-sign-in-required:
+                  $ref: "#/components/examples/RecentSignInRequired"
+                wallet-only:
+                  $ref: "#/components/examples/WalletOnly"
         "409":
           $ref: "#/components/responses/NoSecondFactor"
         "429":
@@ -6086,6 +6600,82 @@ paths:
           $ref: "#/components/responses/UnsupportedMediaType"
         default:
           $ref: "#/components/responses/OtherError"
+  /api/v1/auth/wallet:
+    post:
+      summary: Sign in with a wallet
+      description: "The response is that of /auth/login. The first sign-in creates\
+        \ the account of this address on this chain. A contract signs by ERC-1271\
+        \ or ERC-6492, and its session ends after a day."
+      operationId: signInWithWallet
+      tags:
+      - auth
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/WalletSignInRequest"
+        required: true
+      responses:
+        "200":
+          description: OK
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/SignedIn"
+        "400":
+          $ref: "#/components/responses/MalformedRequest"
+        "401":
+          $ref: "#/components/responses/InvalidWalletSignature"
+        "403":
+          $ref: "#/components/responses/AccountSuspended"
+        "410":
+          $ref: "#/components/responses/SignInClosed"
+          description: "sign-in-closed: the message was changed or used, has expired,\
+            \ or lacks its cookie"
+        "413":
+          $ref: "#/components/responses/PayloadTooLarge"
+        "415":
+          $ref: "#/components/responses/UnsupportedMediaType"
+        "429":
+          $ref: "#/components/responses/TooManyRequests"
+          description: "too-many-requests: too many signatures that are wrong or of\
+            \ contracts"
+        "503":
+          $ref: "#/components/responses/Unavailable"
+          description: "unavailable: no node can check the signature of a contract"
+        default:
+          $ref: "#/components/responses/OtherError"
+  /api/v1/auth/wallet/challenge:
+    post:
+      summary: Begin to sign in with a wallet
+      description: "Sign the message by personal_sign. It works once, for a day, and\
+        \ only with the cookie of this response."
+      operationId: beginWalletSignIn
+      tags:
+      - auth
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/WalletChallengeRequest"
+        required: true
+      responses:
+        "200":
+          description: OK
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/WalletChallenge"
+        "400":
+          $ref: "#/components/responses/MalformedRequest"
+          description: "malformed-request: the address is wrong, or this platform\
+            \ does not read the chain"
+        "413":
+          $ref: "#/components/responses/PayloadTooLarge"
+        "415":
+          $ref: "#/components/responses/UnsupportedMediaType"
+        default:
+          $ref: "#/components/responses/OtherError"
   /api/v1/ballot-links:
     post:
       summary: Get an access token for one ballot
@@ -6123,6 +6713,85 @@ paths:
           $ref: "#/components/responses/PayloadTooLarge"
         "415":
           $ref: "#/components/responses/UnsupportedMediaType"
+        default:
+          $ref: "#/components/responses/OtherError"
+  /api/v1/chains:
+    get:
+      summary: The chains that the operator has named
+      operationId: listChains
+      tags:
+      - spaces
+      responses:
+        "200":
+          description: OK
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/ChainList"
+        "400":
+          $ref: "#/components/responses/MalformedRequest"
+        default:
+          $ref: "#/components/responses/OtherError"
+  /api/v1/chains/{chainId}/tokens/{contract}:
+    put:
+      summary: Look up a token and find its holders
+      description: "Holders are found in the background. A known token is read again,\
+        \ at most once in the chain's leadSeconds."
+      operationId: trackToken
+      tags:
+      - spaces
+      parameters:
+      - $ref: "#/components/parameters/ChainId"
+      - $ref: "#/components/parameters/Contract"
+      responses:
+        "200":
+          description: OK
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/Token"
+        "400":
+          $ref: "#/components/responses/MalformedRequest"
+        "401":
+          $ref: "#/components/responses/Unauthenticated"
+        "403":
+          $ref: "#/components/responses/Forbidden"
+        "404":
+          $ref: "#/components/responses/NotFound"
+          description: "not-found: no such chain"
+        "422":
+          $ref: "#/components/responses/TokenRefused"
+          description: "token-refused: no contract, no ERC-20 token or no usable supply"
+        "429":
+          $ref: "#/components/responses/TooManyRequests"
+          description: "too-many-requests: too many new tokens"
+        "503":
+          $ref: "#/components/responses/Unavailable"
+          description: "unavailable: the nodes fail, or lack what reading needs"
+        default:
+          $ref: "#/components/responses/OtherError"
+      security:
+      - accessToken: []
+    get:
+      summary: "A token, and the progress of finding its holders"
+      operationId: getToken
+      tags:
+      - spaces
+      parameters:
+      - $ref: "#/components/parameters/ChainId"
+      - $ref: "#/components/parameters/Contract"
+      responses:
+        "200":
+          description: OK
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/Token"
+        "400":
+          $ref: "#/components/responses/MalformedRequest"
+        "404":
+          $ref: "#/components/responses/NotFound"
+          description: "not-found: no such chain, or the token was not looked up"
         default:
           $ref: "#/components/responses/OtherError"
   /api/v1/invitation-links/{token}:
@@ -6366,6 +7035,11 @@ paths:
           $ref: "#/components/schemas/AccountStatus"
         name: status
         in: query
+      - description: "The whole address of a wallet, on any chain"
+        name: wallet
+        in: query
+        schema:
+          type: string
       responses:
         "200":
           description: One page
@@ -6918,13 +7592,31 @@ paths:
         "403":
           $ref: "#/components/responses/Forbidden"
         "409":
-          $ref: "#/components/responses/SlugTaken"
+          description: slug-taken; not-in-token-space
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                slug-taken:
+                  $ref: "#/components/examples/SlugTaken"
+                not-in-token-space:
+                  $ref: "#/components/examples/NotInTokenSpace"
         "413":
           $ref: "#/components/responses/PayloadTooLarge"
         "415":
           $ref: "#/components/responses/UnsupportedMediaType"
         "422":
-          $ref: "#/components/responses/IdempotencyKeyReused"
+          description: idempotency-key-reused; token-refused
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                idempotency-key-reused:
+                  $ref: "#/components/examples/IdempotencyKeyReused"
+                token-refused:
+                  $ref: "#/components/examples/TokenRefused"
         default:
           $ref: "#/components/responses/OtherError"
       security:
@@ -6963,13 +7655,16 @@ paths:
           $ref: "#/components/responses/NotFound"
           description: "not-found: no space that I may see"
         "409":
-          description: "weights-do-not-fit: the decimals cannot hold a weight; weight-decimals-in-use:\
-            \ a published proposal depends on the present ones"
+          description: "not-in-token-space; weights-do-not-fit: the decimals cannot\
+            \ hold a weight; weight-decimals-in-use: a published proposal depends\
+            \ on the present ones"
           content:
             application/problem+json:
               schema:
                 $ref: "#/components/schemas/Problem"
               examples:
+                not-in-token-space:
+                  $ref: "#/components/examples/NotInTokenSpace"
                 weights-do-not-fit:
                   $ref: "#/components/examples/WeightsDoNotFit"
                 weight-decimals-in-use:
@@ -7053,7 +7748,7 @@ paths:
           description: "not-found: no space that I may see, or no such member without\
             \ an address"
         "409":
-          description: space-closed; space-limit-reached
+          description: space-closed; space-limit-reached; not-in-token-space
           content:
             application/problem+json:
               schema:
@@ -7063,6 +7758,8 @@ paths:
                   $ref: "#/components/examples/SpaceClosed"
                 space-limit-reached:
                   $ref: "#/components/examples/SpaceLimitReached"
+                not-in-token-space:
+                  $ref: "#/components/examples/NotInTokenSpace"
         "413":
           $ref: "#/components/responses/PayloadTooLarge"
         "415":
@@ -7356,6 +8053,31 @@ paths:
           description: "not-found: no space that I may see"
         default:
           $ref: "#/components/responses/OtherError"
+  /api/v1/spaces/{idOrSlug}/delegates/{userId}:
+    get:
+      summary: The weight that one delegate receives
+      description: "Counts the delegations for the whole space. Without any, the numbers\
+        \ are 0."
+      operationId: getDelegate
+      tags:
+      - delegations
+      parameters:
+      - $ref: "#/components/parameters/IdOrSlug"
+      - $ref: "#/components/parameters/UserId"
+      responses:
+        "200":
+          description: OK
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/Delegate"
+        "400":
+          $ref: "#/components/responses/MalformedRequest"
+        "404":
+          $ref: "#/components/responses/NotFound"
+          description: "not-found: no space that I may see"
+        default:
+          $ref: "#/components/responses/OtherError"
   /api/v1/spaces/{idOrSlug}/delegations:
     put:
       summary: Delegate my weight
@@ -7394,7 +8116,16 @@ paths:
           $ref: "#/components/responses/NotFound"
           description: "not-found: no space that I may see"
         "409":
-          $ref: "#/components/responses/TooManyDelegations"
+          description: too-many-delegations; not-in-token-space
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                too-many-delegations:
+                  $ref: "#/components/examples/TooManyDelegations"
+                not-in-token-space:
+                  $ref: "#/components/examples/NotInTokenSpace"
         "413":
           $ref: "#/components/responses/PayloadTooLarge"
         "415":
@@ -7493,6 +8224,37 @@ paths:
           $ref: "#/components/responses/OtherError"
       security:
       - accessToken: []
+  /api/v1/spaces/{idOrSlug}/holders/{address}:
+    get:
+      summary: The weight and the delegate of an address in a token space
+      description: "From the newest reading, which is renewed daily and for each vote."
+      operationId: getSpaceHolder
+      tags:
+      - spaces
+      parameters:
+      - name: address
+        in: path
+        required: true
+        schema:
+          type: string
+      - $ref: "#/components/parameters/IdOrSlug"
+      responses:
+        "200":
+          description: OK
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/SpaceHolder"
+        "400":
+          $ref: "#/components/responses/MalformedRequest"
+        "404":
+          $ref: "#/components/responses/NotFound"
+          description: "not-found: no such token space"
+        "409":
+          $ref: "#/components/responses/StateConflict"
+          description: "state-conflict: the holders are not found yet"
+        default:
+          $ref: "#/components/responses/OtherError"
   /api/v1/spaces/{idOrSlug}/invitation-lists:
     post:
       summary: Invite many people at once
@@ -7557,7 +8319,7 @@ paths:
           $ref: "#/components/responses/NotFound"
           description: "not-found: no space that I may see"
         "409":
-          description: space-closed; space-limit-reached; state-conflict
+          description: space-closed; space-limit-reached; state-conflict; not-in-token-space
           content:
             application/problem+json:
               schema:
@@ -7569,6 +8331,8 @@ paths:
                   $ref: "#/components/examples/SpaceLimitReached"
                 state-conflict:
                   $ref: "#/components/examples/StateConflict"
+                not-in-token-space:
+                  $ref: "#/components/examples/NotInTokenSpace"
         "413":
           $ref: "#/components/responses/PayloadTooLarge"
           description: "payload-too-large: the list is over a limit"
@@ -7642,6 +8406,8 @@ paths:
         "404":
           $ref: "#/components/responses/NotFound"
           description: "not-found: no space that I may see"
+        "409":
+          $ref: "#/components/responses/NotInTokenSpace"
         "413":
           $ref: "#/components/responses/PayloadTooLarge"
           description: "payload-too-large: the list is over a limit"
@@ -7740,7 +8506,8 @@ paths:
           $ref: "#/components/responses/NotFound"
           description: "not-found: no such space that I may see, or no such user"
         "409":
-          description: already-member; user-banned; space-closed; space-limit-reached
+          description: already-member; user-banned; space-closed; space-limit-reached;
+            not-in-token-space
           content:
             application/problem+json:
               schema:
@@ -7754,6 +8521,8 @@ paths:
                   $ref: "#/components/examples/SpaceClosed"
                 space-limit-reached:
                   $ref: "#/components/examples/SpaceLimitReached"
+                not-in-token-space:
+                  $ref: "#/components/examples/NotInTokenSpace"
         "413":
           $ref: "#/components/responses/PayloadTooLarge"
         "415":
@@ -8183,7 +8952,7 @@ paths:
           $ref: "#/components/responses/NotFound"
           description: "not-found: no such space that I may see, or no such request"
         "409":
-          description: space-closed; space-limit-reached
+          description: space-closed; space-limit-reached; not-in-token-space
           content:
             application/problem+json:
               schema:
@@ -8193,6 +8962,8 @@ paths:
                   $ref: "#/components/examples/SpaceClosed"
                 space-limit-reached:
                   $ref: "#/components/examples/SpaceLimitReached"
+                not-in-token-space:
+                  $ref: "#/components/examples/NotInTokenSpace"
         "413":
           $ref: "#/components/responses/PayloadTooLarge"
         "415":
@@ -8580,7 +9351,8 @@ paths:
           description: "not-found: no such space that I may see, or no such user"
         "409":
           description: "member-without-address; last-owner: name another owner first;\
-            \ user-banned: lift the ban first; space-closed; space-limit-reached"
+            \ user-banned: lift the ban first; space-closed; space-limit-reached;\
+            \ not-in-token-space"
           content:
             application/problem+json:
               schema:
@@ -8596,6 +9368,8 @@ paths:
                   $ref: "#/components/examples/SpaceClosed"
                 space-limit-reached:
                   $ref: "#/components/examples/SpaceLimitReached"
+                not-in-token-space:
+                  $ref: "#/components/examples/NotInTokenSpace"
         "413":
           $ref: "#/components/responses/PayloadTooLarge"
         "415":
@@ -8675,6 +9449,8 @@ paths:
   /api/v1/spaces/{idOrSlug}/power/{userId}:
     get:
       summary: "The weight of a member in a space, and its reasons"
+      description: "In a token space it is the weight in the newest reading, without\
+        \ reasons."
       operationId: getVotingPower
       tags:
       - spaces
@@ -8722,6 +9498,9 @@ paths:
         "404":
           $ref: "#/components/responses/NotFound"
           description: "not-found: no space that I may see"
+        "409":
+          $ref: "#/components/responses/NotInTokenSpace"
+          description: "not-in-token-space: a time is given"
         default:
           $ref: "#/components/responses/OtherError"
   /api/v1/spaces/{idOrSlug}/settings:
@@ -8882,8 +9661,17 @@ paths:
           $ref: "#/components/responses/NotFound"
           description: "not-found: no space that I may see"
         "409":
-          $ref: "#/components/responses/StateConflict"
-          description: "state-conflict: the decimals of the space have just changed"
+          description: "state-conflict: the decimals of the space have just changed;\
+            \ not-in-token-space"
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                state-conflict:
+                  $ref: "#/components/examples/StateConflict"
+                not-in-token-space:
+                  $ref: "#/components/examples/NotInTokenSpace"
         "413":
           $ref: "#/components/responses/PayloadTooLarge"
           description: "payload-too-large: the list is over a limit"
@@ -8955,6 +9743,8 @@ paths:
         "404":
           $ref: "#/components/responses/NotFound"
           description: "not-found: no space that I may see"
+        "409":
+          $ref: "#/components/responses/NotInTokenSpace"
         "413":
           $ref: "#/components/responses/PayloadTooLarge"
           description: "payload-too-large: the list is over a limit"
@@ -9071,7 +9861,8 @@ paths:
       summary: Close my account
       description: "This cannot be undone. Handle, name and address are replaced,\
         \ all sessions end, and the weight in every space becomes 0 from now on. Ballots\
-        \ that were cast before still count."
+        \ that were cast before still count. A wallet that signs in again gets an\
+        \ account with the same id."
       operationId: closeMyAccount
       tags:
       - users
@@ -9155,7 +9946,16 @@ paths:
         "401":
           $ref: "#/components/responses/Unauthenticated"
         "403":
-          $ref: "#/components/responses/WrongPassword"
+          description: wrong-password; wallet-only
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                wrong-password:
+                  $ref: "#/components/examples/WrongPassword"
+                wallet-only:
+                  $ref: "#/components/examples/WalletOnly"
         "413":
           $ref: "#/components/responses/PayloadTooLarge"
         "415":
@@ -9190,6 +9990,66 @@ paths:
         "429":
           $ref: "#/components/responses/TooManyRequests"
           description: "too-many-requests: the address has got too many mails lately"
+        default:
+          $ref: "#/components/responses/OtherError"
+      security:
+      - accessToken: []
+  /api/v1/users/me/email/notifications:
+    put:
+      summary: Get the notifications of my wallet's account by mail
+      description: "Needs a sign-in in the last ten minutes. The address gets a link,\
+        \ and notifications once you have used it. No one can sign in or vote by it.\
+        \ Other accounts may have the same address."
+      operationId: setNotificationEmail
+      tags:
+      - users
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/NotificationAddressRequest"
+        required: true
+      responses:
+        "202":
+          description: The link will be sent
+        "400":
+          $ref: "#/components/responses/MalformedRequest"
+        "401":
+          $ref: "#/components/responses/Unauthenticated"
+        "403":
+          $ref: "#/components/responses/RecentSignInRequired"
+        "409":
+          $ref: "#/components/responses/StateConflict"
+          description: "state-conflict: the account has no wallet"
+        "413":
+          $ref: "#/components/responses/PayloadTooLarge"
+        "415":
+          $ref: "#/components/responses/UnsupportedMediaType"
+        "429":
+          $ref: "#/components/responses/TooManyRequests"
+          description: "too-many-requests: the address has got too many mails lately"
+        default:
+          $ref: "#/components/responses/OtherError"
+      security:
+      - accessToken: []
+    delete:
+      summary: Remove the e-mail address of my wallet's account
+      description: Needs a sign-in in the last ten minutes. Can be repeated.
+      operationId: removeNotificationEmail
+      tags:
+      - users
+      responses:
+        "204":
+          description: Removed
+        "400":
+          $ref: "#/components/responses/MalformedRequest"
+        "401":
+          $ref: "#/components/responses/Unauthenticated"
+        "403":
+          $ref: "#/components/responses/RecentSignInRequired"
+        "409":
+          $ref: "#/components/responses/StateConflict"
+          description: "state-conflict: the account has no wallet"
         default:
           $ref: "#/components/responses/OtherError"
       security:
@@ -9256,7 +10116,16 @@ paths:
                 identity-not-proved:
                   $ref: "#/components/examples/IdentityNotProved"
         "403":
-          $ref: "#/components/responses/WrongPassword"
+          description: wrong-password; wallet-only
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                wrong-password:
+                  $ref: "#/components/examples/WrongPassword"
+                wallet-only:
+                  $ref: "#/components/examples/WalletOnly"
         "404":
           $ref: "#/components/responses/NotFound"
           description: "not-found: there is no provider"
@@ -9500,7 +10369,16 @@ paths:
         "401":
           $ref: "#/components/responses/Unauthenticated"
         "403":
-          $ref: "#/components/responses/WrongPassword"
+          description: wrong-password; wallet-only
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                wrong-password:
+                  $ref: "#/components/examples/WrongPassword"
+                wallet-only:
+                  $ref: "#/components/examples/WalletOnly"
         "409":
           $ref: "#/components/responses/TooManyProgramTokens"
         "413":

@@ -56,3 +56,6 @@
 - statement: "FROM box FORCE INDEX (ix_box_state_space_ends_at)"
   finding: filesort at box
   because: Sorts the open votes of one person's spaces. An index in their order would have the votes of all spaces.
+- statement: GROUP BY delegate_id ORDER BY received DESC, delegate_id LIMIT
+  finding: filesort at token_holding
+  because: The sums of delegates are sorted once for each reading and rule, and then kept in memory.

@@ -1,14 +1,15 @@
 /**
- * Accounts, sign-in, spaces, members and their voting weights, in four parts.
+ * Accounts, sign-in, spaces, members and their voting weights, in five parts.
  *
  * <p>{@link com.rechain.dao.user.identity} knows who a person is. {@link
  * com.rechain.dao.user.spaces} knows where they are a member, and with which weight. {@link
  * com.rechain.dao.user.operator} lets the operators of the platform suspend accounts and close
- * spaces. {@link com.rechain.dao.user.shared} has what all three need.
+ * spaces. {@link com.rechain.dao.user.chain} reads the holders of tokens. {@link
+ * com.rechain.dao.user.shared} has what all of them need.
  *
- * <p>{@code operator} uses {@code spaces}, {@code spaces} uses {@code identity}, and never the
- * other way round. A lower part calls a higher one only through an interface of its own, such as
- * {@link com.rechain.dao.user.identity.account.AccountClosingStep}.
+ * <p>{@code operator} uses {@code spaces}, {@code spaces} uses {@code identity}, both use {@code
+ * chain}, and never the other way round. A lower part calls a higher one only through an interface
+ * of its own, such as {@link com.rechain.dao.user.identity.account.AccountClosingStep}.
  *
  * <p>Every change commits together with its event.
  */

@@ -1,8 +1,8 @@
 package com.rechain.dao.user;
 
-import static com.tngtech.archunit.library.Architectures.layeredArchitecture;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 
+import com.rechain.dao.test.architecture.PackageRules;
 import com.rechain.dao.test.architecture.ServiceArchitecture;
 import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.junit.AnalyzeClasses;
@@ -18,23 +18,8 @@ class ArchitectureTest {
 
     @ArchTest
     static final ArchRule EACH_PART_USES_ONLY_THOSE_BELOW_IT =
-            layeredArchitecture()
-                    .consideringOnlyDependenciesInLayers()
-                    .layer("operator")
-                    .definedBy("com.rechain.dao.user.operator..")
-                    .layer("spaces")
-                    .definedBy("com.rechain.dao.user.spaces..")
-                    .layer("identity")
-                    .definedBy("com.rechain.dao.user.identity..")
-                    .layer("shared")
-                    .definedBy("com.rechain.dao.user.shared..")
-                    .whereLayer("operator")
-                    .mayNotBeAccessedByAnyLayer()
-                    .whereLayer("spaces")
-                    .mayOnlyBeAccessedByLayers("operator")
-                    .whereLayer("identity")
-                    .mayOnlyBeAccessedByLayers("operator", "spaces")
-                    .ensureAllClassesAreContainedInArchitectureIgnoring("com.rechain.dao.user");
+            PackageRules.subjects(
+                    "com.rechain.dao.user", "shared", "chain", "identity", "spaces", "operator");
 
     @ArchTest
     static final ArchRule FEATURES_HAVE_NO_CYCLES =

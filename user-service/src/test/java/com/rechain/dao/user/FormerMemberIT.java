@@ -89,6 +89,7 @@ class FormerMemberIT {
                         "GET " + SPACE + "/electorate",
                         "GET " + SPACE + "/changes",
                         "GET " + SPACE + "/delegates",
+                        "GET " + SPACE + "/delegates/{userId}",
                         "GET " + SPACE + "/delegations",
                         "POST " + SPACE + "/join")
                 .hidesWith("{\"about\":\"Ours\"}", "PATCH " + SPACE)
@@ -130,6 +131,12 @@ class FormerMemberIT {
                 .hidesWith("{\"file\":\"\"}", "POST " + SPACE + "/invitation-lists")
                 .hidesWith("{\"file\":\"\"}", "POST " + SPACE + "/invitation-lists/preview")
                 .hides("DELETE " + SPACE + "/delegations/{delegateId}", "POST " + SPACE + "/leave")
+                // Token spaces are public.
+                .doesNotConcern(
+                        "GET " + SPACE + "/holders/{address}",
+                        "GET /api/v1/chains",
+                        "GET /api/v1/chains/{chainId}/tokens/{contract}",
+                        "PUT /api/v1/chains/{chainId}/tokens/{contract}")
                 // It takes a table, not JSON; see below.
                 .doesNotConcern("POST " + SPACE + "/weights/preview")
                 .doesNotConcern(

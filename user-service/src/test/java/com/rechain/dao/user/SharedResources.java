@@ -4,6 +4,7 @@ import static io.quarkus.test.common.TestResourceScope.GLOBAL;
 
 import com.rechain.dao.test.backing.BackingServicesResource;
 import com.rechain.dao.test.fake.FakeServices;
+import com.rechain.dao.user.support.SharedChainResource;
 import io.quarkus.test.common.ResourceArg;
 import io.quarkus.test.common.WithTestResource;
 
@@ -16,4 +17,5 @@ import io.quarkus.test.common.WithTestResource;
         value = FakeServices.class,
         initArgs = @ResourceArg(name = "users", value = "real"),
         scope = GLOBAL)
+@WithTestResource(value = SharedChainResource.class, scope = GLOBAL)
 final class SharedResources {}

@@ -62,6 +62,7 @@ public class AddresslessMemberResource {
             description = "The new member",
             content = @Content(schema = @Schema(implementation = MemberView.class)))
     @Problems({"space-closed", "space-limit-reached", "idempotency-key-reused"})
+    @Problems("not-in-token-space")
     public Response add(
             @PathParam("idOrSlug") String idOrSlug,
             @HeaderParam(IdempotentRequest.HEADER) @Nullable String key,

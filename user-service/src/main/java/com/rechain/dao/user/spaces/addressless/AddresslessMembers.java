@@ -16,7 +16,9 @@ import com.rechain.dao.user.spaces.roster.MemberView;
 import com.rechain.dao.user.spaces.roster.MembershipState;
 import com.rechain.dao.user.spaces.roster.Roster;
 import com.rechain.dao.user.spaces.roster.RosterChanges;
+import com.rechain.dao.user.spaces.space.lookup.NotInTokenSpace;
 import com.rechain.dao.user.spaces.space.lookup.SpaceKey;
+import com.rechain.dao.user.spaces.space.lookup.SpaceView;
 import com.rechain.dao.user.spaces.weight.WeightLedger;
 import com.rechain.dao.user.spaces.weight.WeightSource;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -95,7 +97,9 @@ public class AddresslessMembers {
 
     @Transactional
     MemberView add(SpaceKey key, UUID editorId, NewMember person) {
-        UUID spaceId = access.require(key, editorId).space().id();
+        SpaceView space = access.require(key, editorId).space();
+        NotInTokenSpace.ADDRESSLESS.refuseIn(space);
+        UUID spaceId = space.id();
         Instant now = ledger.lockExisting(spaceId);
         requireShareable(spaceId, person.sharedAddress(), now);
         return admit(spaceId, person, Step.ADDED, editorId, now);

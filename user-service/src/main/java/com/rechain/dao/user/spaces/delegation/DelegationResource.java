@@ -90,6 +90,7 @@ public class DelegationResource {
     @Problems("malformed-request: for example more than my whole weight, or a delegate named twice")
     @Problems("forbidden: I am not a member")
     @Problems({"too-many-delegations", "delegate-not-a-member"})
+    @Problems("not-in-token-space")
     public Response put(
             @PathParam("idOrSlug") String idOrSlug, @NotNull @Valid PutDelegationsRequest wanted) {
         String until = wanted.expiresAt();

@@ -11,6 +11,7 @@ import com.rechain.dao.user.spaces.delegation.PutDelegationsOutcome.UnknownSpace
 import com.rechain.dao.user.spaces.delegation.PutDelegationsRequest.Share;
 import com.rechain.dao.user.spaces.membership.MembershipService;
 import com.rechain.dao.user.spaces.space.SpaceService;
+import com.rechain.dao.user.spaces.space.lookup.NotInTokenSpace;
 import com.rechain.dao.user.spaces.space.lookup.SpaceKey;
 import com.rechain.dao.user.spaces.space.lookup.SpaceView;
 import com.rechain.dao.user.spaces.weight.WeightLedger;
@@ -53,6 +54,7 @@ public class DelegationService {
         if (space == null) {
             return new UnknownSpace();
         }
+        NotInTokenSpace.DELEGATIONS.refuseIn(space);
         Delegator delegator = new Delegator(space.id(), me, ledger.lockExisting(space.id()));
         if (wanted.delegates().stream().anyMatch(share -> share.delegateId().equals(me))) {
             return new ToOneself();

@@ -10,8 +10,12 @@ import com.rechain.dao.user.shared.web.Instants;
 import com.rechain.dao.user.shared.web.NotFound;
 import com.rechain.dao.user.spaces.delegation.ScopeView;
 import com.rechain.dao.user.spaces.electorate.PowerReads.Query;
+import com.rechain.dao.user.spaces.holder.SpaceHolders;
+import com.rechain.dao.user.spaces.space.lookup.NotInTokenSpace;
 import com.rechain.dao.user.spaces.space.lookup.SpaceKey;
 import com.rechain.dao.user.spaces.space.lookup.SpaceReads;
+import com.rechain.dao.user.spaces.space.lookup.SpaceView;
+import com.rechain.dao.user.spaces.weight.Weight;
 import io.smallrye.common.annotation.RunOnVirtualThread;
 import jakarta.validation.constraints.Size;
 import jakarta.ws.rs.GET;
@@ -41,21 +45,31 @@ public class PowerResource {
     private final SpaceReads spaces;
     private final CurrentCaller caller;
     private final Clock clock;
+    private final SpaceHolders holders;
 
-    PowerResource(PowerReads power, SpaceReads spaces, CurrentCaller caller, Clock clock) {
+    PowerResource(
+            PowerReads power,
+            SpaceReads spaces,
+            CurrentCaller caller,
+            Clock clock,
+            SpaceHolders holders) {
         this.power = power;
         this.spaces = spaces;
         this.caller = caller;
         this.clock = clock;
+        this.holders = holders;
     }
 
     @GET
     @Path("/{idOrSlug}/power/{userId}")
     @Operation(
             operationId = "getVotingPower",
-            summary = "The weight of a member in a space, and its reasons")
+            summary = "The weight of a member in a space, and its reasons",
+            description =
+                    "In a token space it is the weight in the newest reading, without reasons.")
     @APIResponseSchema(PowerView.class)
     @Problems("malformed-request: the time cannot be read or has not passed")
+    @Problems("not-in-token-space: a time is given")
     @Problems("not-found: no space that I may see")
     public Response power(
             @PathParam("idOrSlug") String idOrSlug,
@@ -89,12 +103,31 @@ public class PowerResource {
         }
         Occasion occasion =
                 new Occasion(proposalId, topics.stream().map(ScopeView::label).toList());
-        return spaces.visible(SpaceKey.parse(idOrSlug), caller.userId())
-                .map(space -> new Query(space.id(), userId, occasion, when))
-                .map(query ->
+        SpaceView space = spaces.visible(SpaceKey.parse(idOrSlug), caller.userId()).orElse(null);
+        if (space == null) {
+            return ProblemResponses.of(NotFound.space());
+        }
+        if (space.token() != null) {
+            NotInTokenSpace.PAST_WEIGHTS.refuseIf(at != null);
+            return Response.ok(ofHolder(space, userId, now)).build();
+        }
+        Query query = new Query(space.id(), userId, occasion, when);
+        return Response.ok(
                         Boolean.TRUE.equals(explain) ? power.explained(query) : power.power(query))
-                .map(view -> Response.ok(view).build())
-                .orElseGet(() -> ProblemResponses.of(NotFound.space()));
+                .build();
+    }
+
+    private PowerView ofHolder(SpaceView space, UUID userId, Instant now) {
+        Integer decimals = space.weightDecimals() == 0 ? null : space.weightDecimals();
+        return new PowerView(
+                space.id(),
+                userId,
+                now,
+                new Weight(holders.weight(space, userId)),
+                decimals,
+                null,
+                null,
+                null);
     }
 
     private static Problem future() {

@@ -22,6 +22,7 @@ import com.rechain.dao.user.spaces.roster.MembershipState;
 import com.rechain.dao.user.spaces.roster.Roster;
 import com.rechain.dao.user.spaces.roster.RosterChanges.Reason;
 import com.rechain.dao.user.spaces.space.SpaceService;
+import com.rechain.dao.user.spaces.space.lookup.NotInTokenSpace;
 import com.rechain.dao.user.spaces.space.lookup.SpaceKey;
 import com.rechain.dao.user.spaces.space.lookup.SpaceView;
 import com.rechain.dao.user.spaces.template.Joining;
@@ -126,6 +127,7 @@ class JoinRequestService {
         if (mayNotGive(spaceId, editorId, how.givenRole())) {
             return new NotAllowed();
         }
+        NotInTokenSpace.refuseWeight(space, how.givenWeight());
         // Being banned or a member already ends a request too: there is nothing to decide.
         if (pending(spaceId, accountId).isEmpty()
                 || roster.find(spaceId, accountId).filter(Membership::isBanned).isPresent()) {

@@ -174,6 +174,7 @@ public class MembershipResource {
     @Problems("last-owner: name another owner first")
     @Problems("user-banned: lift the ban first")
     @Problems({"space-closed", "space-limit-reached"})
+    @Problems("not-in-token-space")
     public Response put(
             @PathParam("idOrSlug") String idOrSlug,
             @PathParam("userId") UUID userId,

@@ -18,6 +18,7 @@ import com.rechain.dao.user.spaces.roster.Roster;
 import com.rechain.dao.user.spaces.roster.RosterChanges;
 import com.rechain.dao.user.spaces.roster.RosterChanges.Reason;
 import com.rechain.dao.user.spaces.space.SpaceService;
+import com.rechain.dao.user.spaces.space.lookup.NotInTokenSpace;
 import com.rechain.dao.user.spaces.space.lookup.SpaceKey;
 import com.rechain.dao.user.spaces.space.lookup.SpaceView;
 import com.rechain.dao.user.spaces.weight.Weight;
@@ -145,6 +146,7 @@ public class MembershipService {
         if (!mayPut(space, editorId, accountId, present, next)) {
             return new NotAllowed();
         }
+        NotInTokenSpace.refuseWeight(space, change.weight());
         if (accounts.findActive(accountId).isEmpty()) {
             return new UnknownAccount();
         }

@@ -1,7 +1,9 @@
 package com.rechain.dao.user.spaces.publishing;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import com.rechain.dao.platform.domain.space.SpaceRole;
 import com.rechain.dao.user.spaces.settings.SettingsView;
+import com.rechain.dao.user.spaces.settings.content.TokenSettings;
 import com.rechain.dao.user.spaces.weight.Weight;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -15,6 +17,8 @@ import org.jspecify.annotations.Nullable;
  * @param closedReason why operators have closed the space; null if it is open
  * @param mostOpenProposals how many proposals of the space can be undecided at the same time
  * @param leastTotalWeight what all members weigh at least; null unless the vote is secret
+ * @param token the rule that every vote of a token space gets
+ * @param tokenProblem why the token allows no vote now, for people
  */
 public record PublishingFacts(
         @Nullable SpaceRole role,
@@ -25,7 +29,9 @@ public record PublishingFacts(
         int mostOpenProposals,
         int weightDecimals,
         @Nullable String weightUnit,
-        @Nullable String leastTotalWeight) {
+        @Nullable String leastTotalWeight,
+        @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable TokenSettings token,
+        @Nullable String tokenProblem) {
 
     /**
      * A change that would be refused.

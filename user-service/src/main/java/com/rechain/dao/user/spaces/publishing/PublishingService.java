@@ -12,9 +12,11 @@ import com.rechain.dao.user.spaces.settings.ScaledSettings;
 import com.rechain.dao.user.spaces.settings.SettingsOutcome;
 import com.rechain.dao.user.spaces.settings.SettingsService;
 import com.rechain.dao.user.spaces.settings.SettingsView;
+import com.rechain.dao.user.spaces.settings.content.TokenSettings;
 import com.rechain.dao.user.spaces.weight.Weight;
 import com.rechain.dao.user.spaces.weight.WeightScaleRows;
 import jakarta.enterprise.context.ApplicationScoped;
+import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -31,18 +33,21 @@ public class PublishingService {
     private final ElectorateService electorates;
     private final SpaceLimits limits;
     private final Primary primary;
+    private final TokenPublishing tokens;
 
     PublishingService(
             SettingsService settings,
             MembershipService memberships,
             ElectorateService electorates,
             SpaceLimits limits,
-            Primary primary) {
+            Primary primary,
+            TokenPublishing tokens) {
         this.settings = settings;
         this.memberships = memberships;
         this.electorates = electorates;
         this.limits = limits;
         this.primary = primary;
+        this.tokens = tokens;
     }
 
     /** The facts for {@code question}; empty if there is no such space. */
@@ -74,6 +79,8 @@ public class PublishingService {
             WeightScale scale,
             PublishingQuestion question) {
         UUID spaceId = present.spaceId();
+        boolean isSecret = Boolean.TRUE.equals(question.secret());
+        TokenSettings token = present.settings().token();
         return new PublishingFacts(
                 memberships.role(spaceId, question.userId()).orElse(null),
                 weight(present, question),
@@ -83,14 +90,22 @@ public class PublishingService {
                 terms.limits().openProposals(),
                 scale.decimals(),
                 scale.unit(),
-                Boolean.TRUE.equals(question.secret())
-                        ? electorates.leastTotal(spaceId).toString()
-                        : null);
+                isSecret ? leastTotal(spaceId, token).toString() : null,
+                token,
+                token == null ? null : tokens.problem(token.rule(), question.before(), isSecret));
+    }
+
+    private BigInteger leastTotal(UUID spaceId, @Nullable TokenSettings token) {
+        return token == null ? electorates.leastTotal(spaceId) : tokens.total(token.rule());
     }
 
     private @Nullable Weight weight(SettingsView present, PublishingQuestion question) {
-        return present.settings().proposing().threshold().equals(NO_THRESHOLD)
-                ? null
+        if (present.settings().proposing().threshold().equals(NO_THRESHOLD)) {
+            return null;
+        }
+        TokenSettings token = present.settings().token();
+        return token != null
+                ? tokens.weight(token.rule(), question.userId())
                 : electorates.weightBefore(present.spaceId(), question.userId(), question.before());
     }
 

@@ -1,9 +1,9 @@
 package com.rechain.dao.user.spaces.roster;
 
 import com.rechain.dao.platform.domain.space.SpaceRole;
-import com.rechain.dao.platform.domain.weight.WeightScale;
 import com.rechain.dao.user.spaces.roster.RosterChanges.Reason;
 import com.rechain.dao.user.spaces.space.SpaceMembers;
+import com.rechain.dao.user.spaces.space.lookup.SpaceView;
 import com.rechain.dao.user.spaces.weight.Weight;
 import com.rechain.dao.user.spaces.weight.WeightLedger;
 import com.rechain.dao.user.spaces.weight.WeightSource;
@@ -32,13 +32,13 @@ class StoredSpaceMembers implements SpaceMembers {
 
     @Override
     @Transactional(TxType.MANDATORY)
-    public void addFounder(UUID spaceId, UUID founder, WeightScale scale, Instant now) {
-        ledger.open(spaceId, now);
-        Membership owner = Membership.active(spaceId, founder, SpaceRole.OWNER, now);
+    public void addFounder(SpaceView space, UUID founder, Instant now) {
+        ledger.open(space.id(), now);
+        Membership owner = Membership.active(space.id(), founder, SpaceRole.OWNER, now);
         changes.add(
                 null,
                 owner,
-                new Weight(scale.one()),
+                space.token() == null ? new Weight(space.scale().one()) : Weight.ZERO,
                 new Reason(founder, now, WeightSource.FOUNDED));
     }
 

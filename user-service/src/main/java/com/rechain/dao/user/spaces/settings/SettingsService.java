@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.rechain.dao.platform.cache.response.EntityTag;
 import com.rechain.dao.platform.domain.space.SpaceRole;
+import com.rechain.dao.platform.problem.Problem;
 import com.rechain.dao.platform.storage.sql.Primary;
 import com.rechain.dao.user.spaces.changelog.Change;
 import com.rechain.dao.user.spaces.changelog.ChangeKind;
@@ -14,6 +15,8 @@ import com.rechain.dao.user.spaces.membership.MembershipService;
 import com.rechain.dao.user.spaces.settings.content.CanonicalSettings;
 import com.rechain.dao.user.spaces.settings.content.Settings;
 import com.rechain.dao.user.spaces.settings.content.SettingsCheck;
+import com.rechain.dao.user.spaces.settings.content.TokenSettings;
+import com.rechain.dao.user.spaces.settings.content.TokenSettingsCheck;
 import com.rechain.dao.user.spaces.space.SpaceService;
 import com.rechain.dao.user.spaces.space.lookup.SpaceKey;
 import com.rechain.dao.user.spaces.space.lookup.SpaceView;
@@ -44,6 +47,7 @@ public class SettingsService {
     private final Validator validator;
     private final SettingsCheck check;
     private final ChangeLog log;
+    private final TokenSettingsCheck tokens;
 
     SettingsService(
             SpaceService spaces,
@@ -53,7 +57,8 @@ public class SettingsService {
             SettingsVersions versions,
             Validator validator,
             SettingsCheck check,
-            ChangeLog log) {
+            ChangeLog log,
+            TokenSettingsCheck tokens) {
         this.spaces = spaces;
         this.memberships = memberships;
         this.ledger = ledger;
@@ -62,6 +67,7 @@ public class SettingsService {
         this.validator = validator;
         this.check = check;
         this.log = log;
+        this.tokens = tokens;
     }
 
     /** The current settings of a space that exists. */
@@ -94,7 +100,10 @@ public class SettingsService {
         if (!new EntityTag(present.version()).isNamedBy(ifMatch)) {
             return new SettingsOutcome.Stale();
         }
-        return checked(present, wanted, _ -> store(present, wanted, Author.person(editor, now)));
+        // Programs that know nothing of tokens send the settings without one.
+        Settings whole =
+                wanted.token() == null ? wanted.withToken(present.settings().token()) : wanted;
+        return checked(present, whole, valid -> store(present, valid, Author.person(editor, now)));
     }
 
     /** Checks the merge patch {@code changes} without setting anything. */
@@ -150,9 +159,17 @@ public class SettingsService {
 
     private SettingsOutcome checked(
             SettingsView present, Settings wanted, Function<Settings, SettingsOutcome> use) {
-        return check.refuse(present.spaceId(), wanted)
+        Optional<Problem> refusal = tokens.refuse(present.settings().token(), wanted.token());
+        if (refusal.isPresent()) {
+            return new SettingsOutcome.Refused(refusal.get());
+        }
+        Settings canonical =
+                wanted.token() == null
+                        ? wanted
+                        : wanted.withToken(TokenSettings.of(wanted.token().rule()));
+        return check.refuse(present.spaceId(), canonical)
                 .<SettingsOutcome>map(SettingsOutcome.Refused::new)
-                .orElseGet(() -> use.apply(wanted));
+                .orElseGet(() -> use.apply(canonical));
     }
 
     private String faults(Settings wanted) {

@@ -3,15 +3,18 @@ package com.rechain.dao.user.spaces.settings;
 import com.rechain.dao.user.identity.account.AccountService;
 import com.rechain.dao.user.identity.account.lookup.AccountView;
 import com.rechain.dao.user.spaces.settings.content.Settings;
+import com.rechain.dao.user.spaces.settings.content.TokenSettings;
 import com.rechain.dao.user.spaces.space.founding.FoundingSettings;
+import com.rechain.dao.user.spaces.space.founding.NewSpace;
 import com.rechain.dao.user.spaces.template.SpaceTemplate;
 import com.rechain.dao.user.spaces.template.TemplateTerms;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.transaction.Transactional;
 import jakarta.transaction.Transactional.TxType;
 import java.time.Instant;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.UUID;
-import org.jspecify.annotations.Nullable;
 
 /** Turns a template into the first settings of a space. */
 @ApplicationScoped
@@ -29,27 +32,27 @@ class TemplateSettings implements FoundingSettings {
     @Override
     @Transactional(TxType.MANDATORY)
     public void set(
-            UUID spaceId,
-            SpaceTemplate template,
-            @Nullable String timeZone,
-            boolean countRepresented,
-            UUID founder,
-            Instant now) {
-        String zone = timeZone == null ? timeZoneOf(founder) : timeZone;
+            UUID spaceId, SpaceTemplate template, NewSpace values, UUID founder, Instant now) {
+        String zone = values.timeZone() == null ? timeZoneOf(founder) : values.timeZone();
         SettingsView defaults = SettingsView.defaults(spaceId);
-        versions.add(
-                defaults, settings(template.terms(), zone, countRepresented), founder, null, now);
+        versions.add(defaults, settings(template.terms(), zone, values), founder, null, now);
     }
 
-    static Settings settings(TemplateTerms terms, String timeZone, boolean countRepresented) {
+    private static Settings settings(TemplateTerms terms, String timeZone, NewSpace values) {
+        Map<String, Object> rules = new HashMap<>(terms.rules(values.countRepresented()));
+        if (values.token() != null) {
+            // The token's own setting decides.
+            rules.remove("delegation");
+        }
         Settings usual = Settings.DEFAULT;
         return new Settings(
                 usual.proposing(),
                 usual.signOffs(),
                 usual.timelock(),
-                terms.rules(countRepresented),
+                rules,
                 usual.onlyByProposal(),
-                new Settings.Voting(terms.duration().toSeconds(), timeZone));
+                new Settings.Voting(terms.duration().toSeconds(), timeZone),
+                values.token() == null ? null : TokenSettings.of(values.token()));
     }
 
     private String timeZoneOf(UUID founder) {

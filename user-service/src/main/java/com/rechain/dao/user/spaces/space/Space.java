@@ -4,6 +4,7 @@ import com.rechain.dao.platform.domain.weight.WeightScale;
 import com.rechain.dao.user.shared.picture.PictureChange;
 import com.rechain.dao.user.spaces.space.founding.NewSpace;
 import com.rechain.dao.user.spaces.space.lookup.SpaceStatus;
+import com.rechain.dao.user.spaces.space.lookup.SpaceToken;
 import com.rechain.dao.user.spaces.space.lookup.SpaceView;
 import com.rechain.dao.user.spaces.space.lookup.Visibility;
 import com.rechain.dao.user.spaces.template.Joining;
@@ -68,6 +69,12 @@ public class Space {
     @Column(name = "weight_unit")
     private @Nullable String weightUnit;
 
+    @Column(name = "token_chain_id")
+    private @Nullable Long tokenChainId;
+
+    @Column(name = "token_contract")
+    private @Nullable String tokenContract;
+
     @Column(name = "closed_reason")
     private @Nullable String closedReason;
 
@@ -98,12 +105,16 @@ public class Space {
         space.about = values.about();
         space.visibility = values.visibility();
         space.joining = values.joining();
-        space.ballotLinks = true;
+        space.ballotLinks = values.token() == null;
         space.template = values.template();
         space.status = SpaceStatus.ACTIVE;
         space.joinWithoutWeight = values.joinWithoutWeight();
         space.weightDecimals = values.scale().decimals();
         space.weightUnit = values.scale().unit();
+        if (values.token() != null) {
+            space.tokenChainId = values.token().chainId();
+            space.tokenContract = values.token().contract();
+        }
         space.createdBy = founder;
         space.createdAt = now;
         space.updatedAt = now;
@@ -168,6 +179,9 @@ public class Space {
                 joinWithoutWeight,
                 weightDecimals,
                 weightUnit,
+                tokenChainId == null || tokenContract == null
+                        ? null
+                        : new SpaceToken(tokenChainId, tokenContract),
                 createdAt,
                 updatedAt,
                 version);

@@ -6,6 +6,8 @@ import com.rechain.dao.platform.text.WrittenText;
 import com.rechain.dao.user.shared.picture.PictureChange;
 import com.rechain.dao.user.shared.picture.PictureKey;
 import com.rechain.dao.user.shared.text.PlainText;
+import com.rechain.dao.user.spaces.space.lookup.NotInTokenSpace;
+import com.rechain.dao.user.spaces.space.lookup.SpaceView;
 import com.rechain.dao.user.spaces.space.lookup.Visibility;
 import com.rechain.dao.user.spaces.template.Joining;
 import jakarta.validation.constraints.Max;
@@ -70,6 +72,19 @@ public record SpaceChange(
         name = name == null ? null : WrittenText.cleanLine(name);
         about = about == null ? null : WrittenText.clean(about);
         weightUnit = weightUnit == null ? null : WrittenText.cleanLine(weightUnit);
+    }
+
+    /** Throws {@code not-in-token-space} for a change that a token space does not allow. */
+    void requireAllowedIn(SpaceView space) {
+        if (space.token() != null) {
+            NotInTokenSpace.ACCESS.refuseIf(
+                    (visibility != null && visibility != Visibility.PUBLIC)
+                            || (joining != null && joining != Joining.OPEN));
+            NotInTokenSpace.WEIGHTS.refuseIf(Boolean.FALSE.equals(joinWithoutWeight));
+            NotInTokenSpace.BALLOT_LINKS.refuseIf(Boolean.TRUE.equals(ballotLinks));
+            NotInTokenSpace.DECIMALS.refuseIf(
+                    weightDecimals != null && weightDecimals != space.weightDecimals());
+        }
     }
 
     /** The scale after this change. */

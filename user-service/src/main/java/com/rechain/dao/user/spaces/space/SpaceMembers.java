@@ -1,6 +1,6 @@
 package com.rechain.dao.user.spaces.space;
 
-import com.rechain.dao.platform.domain.weight.WeightScale;
+import com.rechain.dao.user.spaces.space.lookup.SpaceView;
 import java.time.Instant;
 import java.util.UUID;
 
@@ -11,7 +11,7 @@ import java.util.UUID;
  */
 public interface SpaceMembers {
     /** Makes the founder of a new space its first owner. */
-    void addFounder(UUID spaceId, UUID founder, WeightScale scale, Instant now);
+    void addFounder(SpaceView space, UUID founder, Instant now);
 
     /** The standing of an account in a space. */
     Standing standing(UUID spaceId, UUID accountId);

@@ -20,6 +20,8 @@ import com.rechain.dao.user.spaces.space.SpaceUpdateOutcome.Stale;
 import com.rechain.dao.user.spaces.space.SpaceUpdateOutcome.UnknownSpace;
 import com.rechain.dao.user.spaces.space.SpaceUpdateOutcome.Updated;
 import com.rechain.dao.user.spaces.space.founding.CreateSpaceRequest;
+import com.rechain.dao.user.spaces.space.founding.Founding;
+import com.rechain.dao.user.spaces.space.founding.NewSpace;
 import com.rechain.dao.user.spaces.space.founding.SpaceCreateOutcome;
 import com.rechain.dao.user.spaces.space.lookup.PublicSpaceCache;
 import com.rechain.dao.user.spaces.space.lookup.SpaceKey;
@@ -43,6 +45,7 @@ import jakarta.ws.rs.core.Response;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.function.Supplier;
 import org.eclipse.microprofile.openapi.annotations.Operation;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.eclipse.microprofile.openapi.annotations.parameters.Parameter;
@@ -63,6 +66,7 @@ public class SpaceResource {
     private final ConditionalResponses responses;
     private final IdempotencyKeys keys;
     private final CurrentCaller caller;
+    private final Founding founding;
 
     SpaceResource(
             SpaceService spaces,
@@ -70,13 +74,15 @@ public class SpaceResource {
             PublicSpaceCache cache,
             ConditionalResponses responses,
             IdempotencyKeys keys,
-            CurrentCaller caller) {
+            CurrentCaller caller,
+            Founding founding) {
         this.spaces = spaces;
         this.reads = reads;
         this.cache = cache;
         this.responses = responses;
         this.keys = keys;
         this.caller = caller;
+        this.founding = founding;
     }
 
     /** The form of a page of spaces, for the OpenAPI document. */
@@ -124,14 +130,15 @@ public class SpaceResource {
             value = SpaceView.class,
             responseCode = "201",
             responseDescription = "The space")
-    @Problems({"slug-taken", "idempotency-key-reused"})
+    @Problems({"slug-taken", "idempotency-key-reused", "token-refused", "not-in-token-space"})
     public Response create(
             @HeaderParam(IdempotentRequest.HEADER) @Nullable String key,
             @NotNull @Valid CreateSpaceRequest request) {
         UUID founder = caller.require().userId();
         IdempotentRequest once =
                 IdempotentRequest.of(founder, founder, key, "POST /spaces", request);
-        return keys.once(once, () -> created(spaces.create(request.space(), founder)));
+        Supplier<NewSpace> values = founding.prepare(request, founder);
+        return keys.once(once, () -> created(spaces.create(values.get(), founder)));
     }
 
     @GET
@@ -170,6 +177,7 @@ public class SpaceResource {
     @APIResponseSchema(SpaceView.class)
     @Problems("forbidden: only owners and admins may")
     @Problems("not-found: no space that I may see")
+    @Problems("not-in-token-space")
     @Problems("weights-do-not-fit: the decimals cannot hold a weight")
     @Problems("weight-decimals-in-use: a published proposal depends on the present ones")
     @Problems("precondition-failed: the space has changed since it was read")

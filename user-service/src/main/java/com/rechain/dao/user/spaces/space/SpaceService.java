@@ -104,6 +104,7 @@ public class SpaceService {
         if (!new EntityTag(space.version()).isNamedBy(ifMatch)) {
             return new Stale();
         }
+        change.requireAllowedIn(space.view());
         WeightScale before = space.view().scale();
         WeightScale after = change.applyTo(before);
         if (!after.equals(before)) {
@@ -164,16 +165,10 @@ public class SpaceService {
                 view,
                 new SpaceEvent.Created(
                         view.id(), view.slug(), view.name(), view.visibility(), founder, now));
-        members.addFounder(view.id(), founder, view.scale(), now);
+        members.addFounder(view, founder, now);
         weights.open(view.id(), view.scale(), now);
         if (values.template() != null) {
-            settings.set(
-                    view.id(),
-                    values.template(),
-                    values.timeZone(),
-                    values.countRepresented(),
-                    founder,
-                    now);
+            settings.set(view.id(), values.template(), values, founder, now);
         }
         return view;
     }

@@ -1,6 +1,7 @@
 package com.rechain.dao.user.spaces.template;
 
 import com.rechain.dao.platform.http.Caching;
+import com.rechain.dao.user.chain.Chains;
 import io.smallrye.common.annotation.RunOnVirtualThread;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.Path;
@@ -25,8 +26,15 @@ public class TemplateResource {
     @Schema(name = "SpaceTemplates")
     record Templates(List<TemplateView> items) {}
 
-    private static final Templates ALL =
-            new Templates(Arrays.stream(SpaceTemplate.values()).map(TemplateView::of).toList());
+    private final Templates all;
+
+    TemplateResource(Chains chains) {
+        all =
+                new Templates(
+                        Arrays.stream(SpaceTemplate.values())
+                                .map(template -> TemplateView.of(template, !chains.isEmpty()))
+                                .toList());
+    }
 
     @GET
     @Operation(
@@ -35,6 +43,6 @@ public class TemplateResource {
             description = "Each choice of a template is explained in a sentence.")
     @APIResponseSchema(Templates.class)
     public Response templates() {
-        return Response.ok(ALL).header(HttpHeaders.CACHE_CONTROL, Caching.FOR_EVERYONE).build();
+        return Response.ok(all).header(HttpHeaders.CACHE_CONTROL, Caching.FOR_EVERYONE).build();
     }
 }

@@ -14,7 +14,9 @@ record TemplateView(
         @Schema(examples = "604800") long durationSeconds,
         @Schema(description = "The defaultRules of the space's settings.")
                 Map<String, Object> defaultRules,
-        @Schema(description = "Each choice in a sentence.") List<Choice> choices) {
+        @Schema(description = "Each choice in a sentence.") List<Choice> choices,
+        @Schema(description = "False for TOKEN_COMMUNITY if the operator has named no chain.")
+                boolean offered) {
 
     /** What a choice is about. */
     enum Topic {
@@ -33,7 +35,7 @@ record TemplateView(
             @Schema(examples = "People ask to join, and an owner or admin admits them.")
                     String sentence) {}
 
-    static TemplateView of(SpaceTemplate template) {
+    static TemplateView of(SpaceTemplate template, boolean hasChain) {
         TemplateTerms terms = template.terms();
         return new TemplateView(
                 template,
@@ -55,7 +57,8 @@ record TemplateView(
                         new Choice(Topic.DELEGATION, delegating(terms.delegating())),
                         new Choice(
                                 Topic.TIME_ZONE,
-                                "Votes end by the clock of your own time zone, unless you name another.")));
+                                "Votes end by the clock of your own time zone, unless you name another.")),
+                hasChain || template != SpaceTemplate.TOKEN_COMMUNITY);
     }
 
     private static String joining(Joining joining) {

@@ -14,6 +14,7 @@ import com.rechain.dao.user.spaces.list.ListPurpose;
 import com.rechain.dao.user.spaces.list.ListQuery;
 import com.rechain.dao.user.spaces.list.ListReader;
 import com.rechain.dao.user.spaces.list.PeopleList;
+import com.rechain.dao.user.spaces.space.lookup.NotInTokenSpace;
 import com.rechain.dao.user.spaces.space.lookup.SpaceKey;
 import io.quarkus.security.Authenticated;
 import io.smallrye.common.annotation.RunOnVirtualThread;
@@ -122,6 +123,7 @@ public class WeightImportResource {
     @Problems("malformed-request: each error names its line, or the parameter that is needed")
     @Problems("state-conflict: the decimals of the space have just changed")
     @Problems("idempotency-key-reused")
+    @Problems("not-in-token-space")
     public Response csv(
             @PathParam("idOrSlug") String idOrSlug,
             @HeaderParam(IdempotentRequest.HEADER) @Nullable String key,
@@ -177,6 +179,7 @@ public class WeightImportResource {
             })
     @APIResponse(responseCode = "200")
     @Problems("malformed-request: the file cannot be read")
+    @Problems("not-in-token-space")
     public ListPreview preview(
             @PathParam("idOrSlug") String idOrSlug,
             @BeanParam ListQuery query,
@@ -211,7 +214,9 @@ public class WeightImportResource {
     }
 
     private Editor editor(String idOrSlug) {
-        return spaces.require(SpaceKey.parse(idOrSlug), caller.require().userId());
+        Editor editor = spaces.require(SpaceKey.parse(idOrSlug), caller.require().userId());
+        NotInTokenSpace.WEIGHTS.refuseIn(editor.space());
+        return editor;
     }
 
     private PeopleList read(Editor editor, ListOptions options, byte[] file) throws IOException {

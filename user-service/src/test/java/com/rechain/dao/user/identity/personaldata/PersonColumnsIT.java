@@ -32,6 +32,13 @@ class PersonColumnsIT {
                     "space_settings.set_by",
                     "weight_checkpoint.set_by");
 
+    /** Copies of a public chain, which do not depend on an account. */
+    private static final Set<String> FROM_A_CHAIN =
+            Set.of(
+                    "token_address.holder_id",
+                    "token_holding.delegate_id",
+                    "token_holding.holder_id");
+
     private static final Set<String> NOT_IN_THE_ARCHIVE =
             Set.of(
                     // Suspended people cannot download anything. The audit log keeps the reason.
@@ -69,7 +76,7 @@ class PersonColumnsIT {
                 .statusCode(200);
 
         primary.call(PersonColumns::of)
-                .assertArchived(backing, ada.id(), DECIDERS, NOT_IN_THE_ARCHIVE);
+                .assertArchived(backing, ada.id(), DECIDERS, FROM_A_CHAIN, NOT_IN_THE_ARCHIVE);
     }
 
     @Test
@@ -81,6 +88,7 @@ class PersonColumnsIT {
                         ada.id(),
                         () -> ada.asks().delete("/api/v1/users/me").then().statusCode(204),
                         DECIDERS,
+                        FROM_A_CHAIN,
                         KEPT_AFTER_CLOSING);
     }
 }

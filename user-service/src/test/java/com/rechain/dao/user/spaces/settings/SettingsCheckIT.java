@@ -47,6 +47,7 @@ class SettingsCheckIT {
                 Settings.DEFAULT.timelock(),
                 null,
                 false,
+                null,
                 null);
     }
 

@@ -38,7 +38,7 @@ class SpaceTemplateTest {
     @Test
     void eachChoiceIsExplainedInASentence() {
         for (SpaceTemplate template : SpaceTemplate.values()) {
-            TemplateView view = TemplateView.of(template);
+            TemplateView view = TemplateView.of(template, true);
 
             assertThat(view.choices())
                     .extracting(TemplateView.Choice::about)
@@ -47,6 +47,14 @@ class SpaceTemplateTest {
                     .extracting(TemplateView.Choice::sentence)
                     .allMatch(sentence -> sentence.matches("[A-Z].+\\."));
         }
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void onlyTheTokenCommunityNeedsAChain(SpaceTemplate template) {
+        assertThat(TemplateView.of(template, true).offered()).isTrue();
+        assertThat(TemplateView.of(template, false).offered())
+                .isEqualTo(template != SpaceTemplate.TOKEN_COMMUNITY);
     }
 
     private static Rules rules(SpaceTemplate template, SystemName system) {

@@ -91,7 +91,8 @@ final class DelegateRankingRows {
                 new DelegateView(
                         Columns.id(row, "delegate_id"),
                         row.getLong("delegators"),
-                        row.getBigDecimal("received").toBigIntegerExact().toString()),
+                        row.getBigDecimal("received").toBigIntegerExact().toString(),
+                        null),
                 Columns.instantOrNull(row, "first_expiry"));
     }
 }

@@ -31,12 +31,12 @@ import org.jspecify.annotations.Nullable;
 @Produces(MediaType.APPLICATION_JSON)
 @RunOnVirtualThread
 public class DelegateResource {
-    private final DelegateRankingCache rankings;
+    private final DelegateReads delegates;
     private final SpaceReads spaces;
     private final CurrentCaller caller;
 
-    DelegateResource(DelegateRankingCache rankings, SpaceReads spaces, CurrentCaller caller) {
-        this.rankings = rankings;
+    DelegateResource(DelegateReads delegates, SpaceReads spaces, CurrentCaller caller) {
+        this.delegates = delegates;
         this.spaces = spaces;
         this.caller = caller;
     }
@@ -59,8 +59,24 @@ public class DelegateResource {
                     int limit) {
         String label = topic == null ? null : ScopeView.label(topic);
         return spaces.visible(SpaceKey.parse(idOrSlug), caller.userId())
-                .map(space -> rankings.top(space.id(), proposalId, label, limit))
+                .map(space -> delegates.top(space, proposalId, label, limit))
                 .map(items -> Response.ok(new DelegateList(items)).build())
+                .orElseGet(() -> ProblemResponses.of(NotFound.space()));
+    }
+
+    @GET
+    @Path("/{idOrSlug}/delegates/{userId}")
+    @Operation(
+            operationId = "getDelegate",
+            summary = "The weight that one delegate receives",
+            description =
+                    "Counts the delegations for the whole space. Without any, the numbers are 0.")
+    @APIResponseSchema(DelegateView.class)
+    @Problems("not-found: no space that I may see")
+    public Response delegate(
+            @PathParam("idOrSlug") String idOrSlug, @PathParam("userId") UUID userId) {
+        return spaces.visible(SpaceKey.parse(idOrSlug), caller.userId())
+                .map(space -> Response.ok(delegates.one(space, userId)).build())
                 .orElseGet(() -> ProblemResponses.of(NotFound.space()));
     }
 }

@@ -1,7 +1,9 @@
 package com.rechain.dao.user.spaces.delegation.ranking;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import java.util.UUID;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
+import org.jspecify.annotations.Nullable;
 
 /** A member who may vote with the weight of others. */
 @Schema(name = "Delegate")
@@ -14,4 +16,7 @@ public record DelegateView(
                         description =
                                 "The weight that they delegate directly: without weight that is passed on, and before"
                                         + " the limit of a proposal")
-                String received) {}
+                String received,
+        @Schema(description = "Only in a token space, for delegates and listed holders")
+                @JsonInclude(JsonInclude.Include.NON_NULL)
+                @Nullable String address) {}

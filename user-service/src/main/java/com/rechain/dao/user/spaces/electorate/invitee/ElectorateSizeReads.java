@@ -3,6 +3,9 @@ package com.rechain.dao.user.spaces.electorate.invitee;
 import com.rechain.dao.platform.storage.replica.ReplicaReads;
 import com.rechain.dao.platform.storage.sql.Columns;
 import com.rechain.dao.platform.storage.sql.Sql;
+import com.rechain.dao.user.chain.listing.Listing;
+import com.rechain.dao.user.spaces.holder.SpaceHolders;
+import com.rechain.dao.user.spaces.space.lookup.SpaceView;
 import com.rechain.dao.user.spaces.weight.WeightLedger;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.math.BigInteger;
@@ -21,13 +24,29 @@ public class ElectorateSizeReads {
 
     private final ReplicaReads reads;
     private final Clock clock;
+    private final SpaceHolders holders;
 
-    ElectorateSizeReads(ReplicaReads reads, Clock clock) {
+    ElectorateSizeReads(ReplicaReads reads, Clock clock, SpaceHolders holders) {
         this.reads = reads;
         this.clock = clock;
+        this.holders = holders;
     }
 
-    ElectorateSizeView of(UUID spaceId) {
+    ElectorateSizeView of(SpaceView space) {
+        ElectorateSizeView members = ofMembers(space.id());
+        if (space.token() == null) {
+            return members;
+        }
+        Listing.Totals listed = holders.totals(space);
+        return new ElectorateSizeView(
+                members.members(),
+                listed.holders(),
+                members.invitees(),
+                0,
+                !listed.least().equals(listed.most()));
+    }
+
+    private ElectorateSizeView ofMembers(UUID spaceId) {
         return reads.read(c -> {
             List<EligibleInvitee> invitees = OpenInvitations.at(c, spaceId, clock.instant());
             long withWeight = invitees.stream().filter(one -> !one.weight().isZero()).count();

@@ -65,7 +65,7 @@ public class ElectorateSizeResource {
                     PlatformProblem.FORBIDDEN.with(
                             "Only members may see how many people can vote."));
         }
-        return Response.ok(sizes.of(space.id()))
+        return Response.ok(sizes.of(space))
                 .header(HttpHeaders.CACHE_CONTROL, Caching.FOR_THE_CALLER)
                 .build();
     }

@@ -14,7 +14,11 @@ import org.eclipse.microprofile.openapi.annotations.media.Schema;
         })
 public record ElectorateSizeView(
         @Schema(examples = "2") long members,
-        @Schema(examples = "1", description = "Members whose own weight is above 0") long voters,
+        @Schema(
+                        examples = "1",
+                        description =
+                                "Members whose own weight is above 0; in a token space, the listed holders")
+                long voters,
         @Schema(
                         examples = "5",
                         description = "People with an open invitation to their account or address")

@@ -143,6 +143,7 @@ public class InvitationResource {
     @Problems({"already-member", "user-banned", "space-closed", "space-limit-reached"})
     @Problems("idempotency-key-reused")
     @Problems("too-many-requests: too many mails today")
+    @Problems("not-in-token-space")
     public Response invite(
             @PathParam("idOrSlug") String idOrSlug,
             @HeaderParam(IdempotentRequest.HEADER) @Nullable String key,

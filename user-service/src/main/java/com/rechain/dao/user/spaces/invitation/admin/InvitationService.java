@@ -30,6 +30,7 @@ import com.rechain.dao.user.spaces.invitation.validity.InvitationReview;
 import com.rechain.dao.user.spaces.list.cell.PersonReference;
 import com.rechain.dao.user.spaces.roster.Roster;
 import com.rechain.dao.user.spaces.space.SpaceService;
+import com.rechain.dao.user.spaces.space.lookup.NotInTokenSpace;
 import com.rechain.dao.user.spaces.space.lookup.SpaceKey;
 import com.rechain.dao.user.spaces.space.lookup.SpaceView;
 import com.rechain.dao.user.spaces.weight.WeightLedger;
@@ -95,6 +96,7 @@ class InvitationService {
         if (!mayOffer(space.id(), editorId, offer.role())) {
             return new NotAllowed();
         }
+        NotInTokenSpace.refuseWeight(space, offer.weight());
         PersonReference person = person(request);
         InviteeAccount known = person == null ? null : find(space.id(), person);
         if (known != null && known.isMember()) {

@@ -109,6 +109,7 @@ public class InviteeListResource {
     @Problems("malformed-request: each error names its line, or the parameter that is needed")
     @Problems({"space-closed", "space-limit-reached", "state-conflict", "idempotency-key-reused"})
     @Problems("too-many-requests: too many mails today")
+    @Problems("not-in-token-space")
     public Response invite(
             @PathParam("idOrSlug") String idOrSlug,
             @HeaderParam(IdempotentRequest.HEADER) @Nullable String key,
@@ -160,6 +161,7 @@ public class InviteeListResource {
             })
     @APIResponse(responseCode = "200")
     @Problems("malformed-request: the file cannot be read")
+    @Problems("not-in-token-space")
     public ListPreview preview(
             @PathParam("idOrSlug") String idOrSlug,
             @BeanParam ListQuery query,

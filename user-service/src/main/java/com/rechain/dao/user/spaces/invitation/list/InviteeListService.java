@@ -17,6 +17,7 @@ import com.rechain.dao.user.spaces.list.ListPreview.RowView;
 import com.rechain.dao.user.spaces.list.PeopleList;
 import com.rechain.dao.user.spaces.list.cell.Cells;
 import com.rechain.dao.user.spaces.list.cell.PersonReference;
+import com.rechain.dao.user.spaces.space.lookup.NotInTokenSpace;
 import com.rechain.dao.user.spaces.space.lookup.SpaceKey;
 import com.rechain.dao.user.spaces.space.lookup.SpaceView;
 import com.rechain.dao.user.spaces.weight.Weight;
@@ -189,6 +190,7 @@ class InviteeListService {
         List<Named> named = new ArrayList<>();
         for (int i = 0; i < lines.size(); i++) {
             InviteeLine line = lines.get(i);
+            NotInTokenSpace.refuseWeight(editor.space(), line.offer().weight());
             InviteeAccount known = knownAccounts.get(line.person());
             Invitee invitee =
                     known == null

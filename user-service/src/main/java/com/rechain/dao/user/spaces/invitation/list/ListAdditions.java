@@ -10,6 +10,7 @@ import com.rechain.dao.user.spaces.list.ListAccess.Editor;
 import com.rechain.dao.user.spaces.list.ListLine;
 import com.rechain.dao.user.spaces.list.ListPreview.RowView;
 import com.rechain.dao.user.spaces.list.PeopleList;
+import com.rechain.dao.user.spaces.space.lookup.NotInTokenSpace;
 import com.rechain.dao.user.spaces.space.lookup.SpaceView;
 import com.rechain.dao.user.spaces.weight.WeightLedger;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -70,18 +71,25 @@ class ListAdditions {
     Plan plan(SpaceView space, PeopleList list, Offer usual) {
         int decimals = space.weightDecimals();
         int more = list.decimals(decimals) - decimals;
-        return lookup.newcomers(space.id(), list)
-                .map(found ->
-                        new Plan(
-                                found.lines().stream()
-                                        .map(line ->
-                                                addition(
-                                                        line,
-                                                        InviteeLine.of(line, usual, decimals, more)
-                                                                .offer()))
-                                        .toList(),
-                                found::mayBeMember))
-                .orElseGet(() -> new Plan(List.of(), _ -> false));
+        Plan plan =
+                lookup.newcomers(space.id(), list)
+                        .map(found ->
+                                new Plan(
+                                        found.lines().stream()
+                                                .map(line ->
+                                                        addition(
+                                                                line,
+                                                                InviteeLine.of(
+                                                                                line, usual,
+                                                                                decimals, more)
+                                                                        .offer()))
+                                                .toList(),
+                                        found::mayBeMember))
+                        .orElseGet(() -> new Plan(List.of(), _ -> false));
+        if (!plan.additions().isEmpty()) {
+            NotInTokenSpace.ADDRESSLESS.refuseIn(space);
+        }
+        return plan;
     }
 
     void add(Editor editor, Plan plan) {

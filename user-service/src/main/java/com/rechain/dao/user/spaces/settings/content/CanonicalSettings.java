@@ -71,6 +71,7 @@ public final class CanonicalSettings {
                         roles),
                 settings.defaultRules(),
                 settings.onlyByProposal(),
-                settings.voting());
+                settings.voting(),
+                settings.token());
     }
 }

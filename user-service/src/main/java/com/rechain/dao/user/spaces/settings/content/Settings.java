@@ -24,6 +24,7 @@ import org.jspecify.annotations.Nullable;
  * @param onlyByProposal whether only proposals can change these settings
  * @param voting null for spaces that leave this to the authors of proposals. Settings without it
  *     keep their hash
+ * @param token null unless a token gives the weights
  */
 @Schema(name = "SpaceSettings")
 @JsonInclude(JsonInclude.Include.NON_NULL)
@@ -39,7 +40,10 @@ public record Settings(
                 @Nullable Map<String, Object> defaultRules,
         @Schema(required = true, description = "Whether only proposals can change these settings.")
                 boolean onlyByProposal,
-        @Valid @Nullable Voting voting) {
+        @Valid @Nullable Voting voting,
+        @Schema(description = "Only in a token space, where it stays as it is if it is left out.")
+                @Valid
+                @Nullable TokenSettings token) {
     private static final long TWO_WEEKS = 14L * 24 * 60 * 60;
 
     /**
@@ -53,7 +57,13 @@ public record Settings(
                     new Timelock(0, 0, TWO_WEEKS, Set.of(SpaceRole.GUARDIAN)),
                     null,
                     false,
+                    null,
                     null);
+
+    public Settings withToken(@Nullable TokenSettings other) {
+        return new Settings(
+                proposing, signOffs, timelock, defaultRules, onlyByProposal, voting, other);
+    }
 
     /** Who may publish proposals, and how many. */
     @Schema(name = "ProposingSettings")

@@ -1,6 +1,7 @@
 package com.rechain.dao.user.spaces.settings.content;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.rechain.dao.platform.domain.space.SpaceRole;
 import com.rechain.dao.platform.problem.FieldError;
 import com.rechain.dao.platform.problem.PlatformProblem;
@@ -50,9 +51,11 @@ public class SettingsCheck {
             """;
 
     private final Primary primary;
+    private final TokenSettingsCheck tokens;
 
-    SettingsCheck(Primary primary) {
+    SettingsCheck(Primary primary, TokenSettingsCheck tokens) {
         this.primary = primary;
+        this.tokens = tokens;
     }
 
     /** The reason why a space cannot have the settings {@code wanted}; empty if it can. */
@@ -64,6 +67,19 @@ public class SettingsCheck {
         JsonNode rules = CanonicalSettings.tree(wanted).path("defaultRules");
         if (rules.isMissingNode()) {
             return Optional.empty();
+        }
+        if (rules.has("token")) {
+            return Optional.of(
+                    unfit(
+                            List.of(
+                                    error(
+                                            new Fault(
+                                                    "token",
+                                                    "unknown-field",
+                                                    "Leave it out. Votes get the token of their space.")))));
+        }
+        if (wanted.token() != null) {
+            ((ObjectNode) rules).set("token", wanted.token().rule().toJson());
         }
         Parsed<Rules> parsed =
                 rules.has("system")
@@ -110,6 +126,12 @@ public class SettingsCheck {
      * If only proposals can change the settings, a member must be able to publish one with actions.
      */
     private Optional<Problem> usable(UUID spaceId, Settings wanted) {
+        Optional<String> lockout =
+                Optional.ofNullable(wanted.token())
+                        .flatMap(token -> tokens.lockout(token.rule(), wanted.onlyByProposal()));
+        if (lockout.isPresent()) {
+            return unusable("token", lockout.get());
+        }
         if (!hasAuthor(spaceId, wanted, _ -> true)) {
             return unusable(
                     "proposing",
@@ -142,11 +164,15 @@ public class SettingsCheck {
         Settings.Proposing proposing = wanted.proposing();
         return roles(which).stream()
                 .filter(role -> proposing.admits(role, wanted.onlyByProposal()))
-                .anyMatch(role -> hasAuthor(spaceId, role, proposing.threshold()));
+                .anyMatch(role -> hasAuthor(spaceId, role, wanted));
     }
 
-    private boolean hasAuthor(UUID spaceId, SpaceRole role, String threshold) {
-        Sql author = Sql.of(AUTHOR).with(spaceId).with(role).with(new BigInteger(threshold));
+    private boolean hasAuthor(UUID spaceId, SpaceRole role, Settings wanted) {
+        BigInteger threshold = new BigInteger(wanted.proposing().threshold());
+        if (wanted.token() != null && threshold.signum() > 0) {
+            return tokens.hasAuthor(spaceId, wanted.token().rule(), role, threshold);
+        }
+        Sql author = Sql.of(AUTHOR).with(spaceId).with(role).with(threshold);
         return primary.call(c -> author.first(c, _ -> role)).isPresent();
     }
 

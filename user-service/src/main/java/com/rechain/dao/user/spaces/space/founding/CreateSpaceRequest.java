@@ -10,6 +10,7 @@ import com.rechain.dao.user.shared.text.TimeZoneName;
 import com.rechain.dao.user.spaces.space.lookup.Visibility;
 import com.rechain.dao.user.spaces.template.Joining;
 import com.rechain.dao.user.spaces.template.SpaceTemplate;
+import jakarta.validation.Valid;
 import jakarta.validation.constraints.Max;
 import jakarta.validation.constraints.Min;
 import jakarta.validation.constraints.NotNull;
@@ -81,7 +82,13 @@ public record CreateSpaceRequest(
         @Schema(examples = "shares", maxLength = 20, description = "What weights are called.")
                 @PlainText(max = 20)
                 @JsonInclude(JsonInclude.Include.NON_NULL)
-                @Nullable String weightUnit) {
+                @Nullable String weightUnit,
+        @Schema(
+                        description =
+                                "Takes the weights from a token. Such a space is public and open, and has the template TOKEN_COMMUNITY.")
+                @Valid
+                @JsonInclude(JsonInclude.Include.NON_NULL)
+                @Nullable TokenRequest token) {
     /** Normalizes the texts. */
     public CreateSpaceRequest {
         // Validation comes later, and refuses null with the name of the field.
@@ -92,7 +99,7 @@ public record CreateSpaceRequest(
         weightUnit = weightUnit == null ? null : WrittenText.cleanLine(weightUnit);
     }
 
-    public NewSpace space() {
+    NewSpace space() {
         return new NewSpace(
                 Slug.parse(slug).orElseThrow(),
                 name,
@@ -105,7 +112,8 @@ public record CreateSpaceRequest(
                 Boolean.TRUE.equals(countRepresented),
                 new WeightScale(
                         weightDecimals == null ? 0 : weightDecimals,
-                        weightUnit == null || weightUnit.isEmpty() ? null : weightUnit));
+                        weightUnit == null || weightUnit.isEmpty() ? null : weightUnit),
+                null);
     }
 
     private Joining usualJoining() {

@@ -1,6 +1,7 @@
 package com.rechain.dao.user.spaces.space.founding;
 
 import com.rechain.dao.platform.domain.weight.WeightScale;
+import com.rechain.dao.tally.rules.TokenRule;
 import com.rechain.dao.user.shared.text.Slug;
 import com.rechain.dao.user.spaces.space.lookup.Visibility;
 import com.rechain.dao.user.spaces.template.Joining;
@@ -12,6 +13,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param template what chooses its first settings; null for the default settings
  * @param timeZone the time zone of its votes, if a template is used; null for that of the founder
+ * @param token null unless a token gives its weights
  */
 public record NewSpace(
         Slug slug,
@@ -23,4 +25,25 @@ public record NewSpace(
         @Nullable SpaceTemplate template,
         @Nullable String timeZone,
         boolean countRepresented,
-        WeightScale scale) {}
+        WeightScale scale,
+        @Nullable TokenRule token) {
+
+    /**
+     * This space with weights from a token, which are named by its symbol unless they have a unit.
+     */
+    NewSpace with(TokenRule rule, String symbol) {
+        String unit = scale.unit() != null || symbol.isEmpty() ? scale.unit() : symbol;
+        return new NewSpace(
+                slug,
+                name,
+                about,
+                visibility,
+                joining,
+                true,
+                SpaceTemplate.TOKEN_COMMUNITY,
+                timeZone,
+                countRepresented,
+                new WeightScale(rule.weightDecimals(), unit),
+                rule);
+    }
+}

@@ -114,6 +114,7 @@ public class SpaceReads {
                 row.getBoolean("join_without_weight"),
                 row.getInt("weight_decimals"),
                 row.getString("weight_unit"),
+                SpaceToken.read(row),
                 Columns.instant(row, "created_at"),
                 Columns.instant(row, "updated_at"),
                 row.getLong("version"));

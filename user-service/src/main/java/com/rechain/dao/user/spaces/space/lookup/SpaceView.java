@@ -1,6 +1,7 @@
 package com.rechain.dao.user.spaces.space.lookup;
 
 import com.fasterxml.jackson.annotation.JsonIgnore;
+import com.fasterxml.jackson.annotation.JsonInclude;
 import com.rechain.dao.platform.domain.weight.WeightScale;
 import com.rechain.dao.user.shared.picture.PictureKey;
 import com.rechain.dao.user.spaces.template.Joining;
@@ -52,6 +53,9 @@ public record SpaceView(
                 int weightDecimals,
         @Schema(examples = "shares", description = "What weights are called")
                 @Nullable String weightUnit,
+        @Schema(description = "Only in a space whose weights come from a token")
+                @JsonInclude(JsonInclude.Include.NON_NULL)
+                @Nullable SpaceToken token,
         Instant createdAt,
         Instant updatedAt,
         @JsonIgnore long version) {

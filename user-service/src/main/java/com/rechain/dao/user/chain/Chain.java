@@ -1,0 +1,80 @@
+package com.rechain.dao.user.chain;
+
+import com.rechain.dao.platform.limit.TokenBucket;
+import com.rechain.dao.tally.chain.node.Nodes;
+import io.micrometer.core.instrument.MeterRegistry;
+import java.net.URI;
+import java.time.Duration;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+
+/** A chain with the clients of its nodes. */
+public final class Chain {
+    private static final Duration TIMEOUT = Duration.ofSeconds(3);
+
+    private final long id;
+    private final ChainConfig config;
+    private final MeterRegistry metrics;
+    private final Nodes nodes;
+    private final Map<NodeBudget.Purpose, NodeBudget> budgets =
+            new EnumMap<>(NodeBudget.Purpose.class);
+
+    Chain(ChainConfig config, MeterRegistry metrics) {
+        id = config.id();
+        this.config = config;
+        this.metrics = metrics;
+        List<URI> urls = config.rpcUrls();
+        nodes = new Nodes(id, urls, TIMEOUT, (_, node, ok, took) -> measure(node, ok, took));
+        for (NodeBudget.Purpose purpose : NodeBudget.Purpose.values()) {
+            TokenBucket calls = purpose.shareOf(config.callsPerDay());
+            Nodes.Observer counting =
+                    (_, node, ok, took) -> {
+                        calls.debit(1, System.nanoTime());
+                        measure(node, ok, took);
+                    };
+            budgets.put(
+                    purpose,
+                    new NodeBudget(new Nodes(id, urls, purpose.timeout(), counting), calls));
+        }
+    }
+
+    public long id() {
+        return id;
+    }
+
+    public String name() {
+        return config.name();
+    }
+
+    public long leadSeconds() {
+        return config.leadSeconds();
+    }
+
+    /** The client for single calls within a request. Its callers limit their rate themselves. */
+    public Nodes nodes() {
+        return nodes;
+    }
+
+    public NodeBudget budget(NodeBudget.Purpose purpose) {
+        return Objects.requireNonNull(budgets.get(purpose));
+    }
+
+    void close() {
+        nodes.close();
+        budgets.values().forEach(budget -> budget.nodes().close());
+    }
+
+    private void measure(int node, boolean ok, Duration took) {
+        metrics.timer(
+                        "dao.chain.calls",
+                        "chain",
+                        Long.toString(id),
+                        "node",
+                        Integer.toString(node + 1),
+                        "outcome",
+                        ok ? "ok" : "failed")
+                .record(took);
+    }
+}

@@ -1,0 +1,41 @@
+package com.rechain.dao.user.chain;
+
+import com.rechain.dao.platform.limit.TokenBucket;
+import com.rechain.dao.tally.chain.node.Nodes;
+import java.time.Duration;
+
+/**
+ * A client of nodes whose calls count against a share of the operator's daily quota. Each purpose
+ * has its own share, so scans cannot use up the calls of votes.
+ */
+public record NodeBudget(Nodes nodes, TokenBucket calls) {
+
+    /** The reason for calling nodes. */
+    public enum Purpose {
+        LOOKUP(10, Duration.ofSeconds(5)),
+        DAILY(40, Duration.ofSeconds(30)),
+        VOTE(50, Duration.ofSeconds(30));
+
+        private final int percent;
+        private final Duration timeout;
+
+        Purpose(int percent, Duration timeout) {
+            this.percent = percent;
+            this.timeout = timeout;
+        }
+
+        Duration timeout() {
+            return timeout;
+        }
+
+        TokenBucket shareOf(long callsPerDay) {
+            return new TokenBucket(
+                    callsPerDay / 100 * percent, Duration.ofDays(1), System.nanoTime());
+        }
+    }
+
+    /** The time to wait before further calls; zero while the share is not used up. */
+    public Duration delay() {
+        return Duration.ofNanos(calls.delay(System.nanoTime()));
+    }
+}

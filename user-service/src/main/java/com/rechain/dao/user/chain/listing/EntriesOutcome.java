@@ -1,0 +1,20 @@
+package com.rechain.dao.user.chain.listing;
+
+import com.rechain.dao.user.chain.BlockView;
+import com.rechain.dao.user.chain.reading.WaitingFor;
+import java.util.List;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+
+/** The result of asking for a page of a vote's holders. */
+sealed interface EntriesOutcome {
+    /** A page, which may be empty although {@code next} names a further one. */
+    record Listed(BlockView block, List<Listing.Entry> entries, @Nullable UUID next)
+            implements EntriesOutcome {}
+
+    /** The reading is not complete. */
+    record Waiting(WaitingFor waitingFor) implements EntriesOutcome {}
+
+    /** The rule lists more holders than a vote can have. */
+    record TooMany() implements EntriesOutcome {}
+}

@@ -1,0 +1,108 @@
+package com.rechain.dao.user.chain.listing;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.rechain.dao.platform.http.internal.InternalOnly;
+import com.rechain.dao.platform.http.problem.ProblemResponses;
+import com.rechain.dao.platform.id.Ids;
+import com.rechain.dao.platform.problem.PlatformProblem;
+import com.rechain.dao.platform.problem.ProblemException;
+import com.rechain.dao.tally.json.Fault;
+import com.rechain.dao.tally.json.Parsed;
+import com.rechain.dao.tally.rules.TokenRule;
+import com.rechain.dao.user.chain.Addresses;
+import com.rechain.dao.user.chain.reading.WaitingFor;
+import com.rechain.dao.user.shared.web.UserProblem;
+import io.smallrye.common.annotation.RunOnVirtualThread;
+import jakarta.validation.Valid;
+import jakarta.validation.constraints.Max;
+import jakarta.validation.constraints.Min;
+import jakarta.validation.constraints.NotNull;
+import jakarta.ws.rs.Consumes;
+import jakarta.ws.rs.POST;
+import jakarta.ws.rs.Path;
+import jakarta.ws.rs.Produces;
+import jakarta.ws.rs.core.MediaType;
+import jakarta.ws.rs.core.Response;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.UUID;
+import org.eclipse.microprofile.openapi.annotations.Operation;
+import org.jspecify.annotations.Nullable;
+
+/** Exports the holders at the block of a vote to voting-service. */
+@Path("/internal/v1/token-readings")
+@InternalOnly
+@Consumes(MediaType.APPLICATION_JSON)
+@Produces(MediaType.APPLICATION_JSON)
+@RunOnVirtualThread
+public class InternalReadingResource {
+    private static final int MAX_PAGE_SIZE = 5_000;
+    private static final Duration LONGEST_VOTE = Duration.ofDays(366);
+
+    private final VoteListingService votes;
+
+    InternalReadingResource(VoteListingService votes) {
+        this.votes = votes;
+    }
+
+    /** A page of the vote that starts {@code at} and ends at {@code until}. */
+    public record EntriesRequest(
+            @NotNull JsonNode token,
+            @NotNull Instant at,
+            @Nullable Instant until,
+            @Nullable UUID after,
+            @Min(1) @Max(MAX_PAGE_SIZE) int limit) {}
+
+    /** An address in the vote that starts {@code at}. */
+    public record BalanceRequest(
+            @NotNull JsonNode token, @NotNull Instant at, @NotNull String address) {}
+
+    @POST
+    @Path("/entries")
+    @Operation(hidden = true)
+    public Response entries(@NotNull @Valid EntriesRequest request) {
+        Instant until =
+                Objects.requireNonNullElse(request.until(), request.at().plus(LONGEST_VOTE));
+        UUID after = Objects.requireNonNullElse(request.after(), Ids.BEFORE_ALL);
+        return switch (votes.entries(
+                rule(request.token()), request.at(), until, after, request.limit())) {
+            case EntriesOutcome.Listed page -> Response.ok(page).build();
+            case EntriesOutcome.Waiting(WaitingFor waitingFor) ->
+                    ProblemResponses.of(
+                            PlatformProblem.UNAVAILABLE
+                                    .with("The holders are not read yet.")
+                                    .and("waitingFor", waitingFor)
+                                    .retryAfter(Duration.ofSeconds(1)));
+            case EntriesOutcome.TooMany() ->
+                    ProblemResponses.of(
+                            UserProblem.TOO_MANY_HOLDERS.with(
+                                    "Raise the minimum in the settings of the space."));
+        };
+    }
+
+    @POST
+    @Path("/balance")
+    @Operation(hidden = true)
+    public Response balance(@NotNull @Valid BalanceRequest request) {
+        return votes.balance(
+                        rule(request.token()),
+                        request.at(),
+                        Addresses.require("address", request.address()))
+                .map(balance -> Response.ok(Map.of("balance", balance.toString())).build())
+                .orElseGet(() ->
+                        ProblemResponses.of(
+                                PlatformProblem.NOT_FOUND.with(
+                                        "The balances of this vote are not stored.")));
+    }
+
+    private static TokenRule rule(JsonNode json) {
+        Parsed<TokenRule> rule = TokenRule.parse(json);
+        if (rule instanceof Parsed.Refused<TokenRule>(List<Fault> faults)) {
+            throw new ProblemException(PlatformProblem.MALFORMED_REQUEST.with("token: " + faults));
+        }
+        return rule.orElseThrow();
+    }
+}

@@ -1,0 +1,109 @@
+package com.rechain.dao.user.chain.listing;
+
+import com.rechain.dao.platform.storage.sql.Columns;
+import com.rechain.dao.platform.storage.sql.Sql;
+import com.rechain.dao.tally.chain.Address;
+import com.rechain.dao.tally.chain.WalletId;
+import com.rechain.dao.tally.rules.TokenRule;
+import java.math.BigInteger;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.List;
+import java.util.UUID;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/**
+ * Adds up a listing in the database, by the arithmetic of {@link TokenRule}. Electorates use the
+ * rule itself.
+ */
+final class ListingSums {
+    private static final String TOTALS =
+            "SELECT COUNT(*), SUM(balance - MOD(balance, ?)), MIN(balance), MAX(balance) FROM token_holding FORCE INDEX (PRIMARY)";
+    private static final String DELEGATES =
+            """
+            SELECT delegate_id, MIN(delegate), COUNT(*), SUM(balance - MOD(balance, ?)) AS received
+            FROM token_holding FORCE INDEX (ix_token_holding_delegate_id)\
+            """;
+
+    // Above every stored balance, and still a DECIMAL.
+    private static final BigInteger CEILING = BigInteger.TEN.pow(61);
+
+    private ListingSums() {}
+
+    /** The first and the last id of a part of all ids. */
+    record Range(UUID first, UUID last) {
+
+        /** Ids are hashes, so equal ranges have about equally many rows. */
+        static List<Range> split(int parts) {
+            long size = Long.divideUnsigned(-1, parts);
+            return IntStream.range(0, parts)
+                    .mapToObj(i ->
+                            new Range(
+                                    new UUID(i * size, 0),
+                                    new UUID(i == parts - 1 ? -1 : (i + 1) * size - 1, -1)))
+                    .toList();
+        }
+    }
+
+    static Listing.Totals totals(Connection connection, Listing listing, Range holders)
+            throws SQLException {
+        TokenRule rule = listing.rule();
+        return listed(TOTALS, listing)
+                .where("holder_id >= ? AND holder_id <= ?", holders.first(), holders.last())
+                .first(
+                        connection,
+                        row ->
+                                row.getLong(1) == 0
+                                        ? Listing.Totals.NONE
+                                        : new Listing.Totals(
+                                                row.getLong(1),
+                                                rule.weightOf(Columns.number(row, 2)),
+                                                rule.weightOf(Columns.number(row, 3)),
+                                                rule.weightOf(Columns.number(row, 4))))
+                .orElseThrow();
+    }
+
+    /** The delegates in a range who receive the most weight. */
+    static List<Listing.DelegateSum> delegates(
+            Connection connection, Listing listing, Range delegates, int limit)
+            throws SQLException {
+        if (listing.rule().delegation() == TokenRule.Delegation.NONE) {
+            return List.of();
+        }
+        return listed(DELEGATES, listing)
+                .where("delegate_id >= ? AND delegate_id <= ?", delegates.first(), delegates.last())
+                .where("delegate_id NOT IN ")
+                .add(excluded(listing.rule()))
+                .add(" GROUP BY delegate_id ORDER BY received DESC, delegate_id LIMIT ?", limit)
+                .list(
+                        connection,
+                        row ->
+                                new Listing.DelegateSum(
+                                        Columns.id(row, 1),
+                                        Address.of(row.getBytes(2)).hex(),
+                                        row.getLong(3),
+                                        listing.rule().weightOf(Columns.number(row, 4))));
+    }
+
+    private static Sql listed(String select, Listing listing) {
+        TokenRule rule = listing.rule();
+        BigInteger unit = BigInteger.TEN.pow(rule.decimals() - rule.weightDecimals()).min(CEILING);
+        BigInteger least = rule.minimum().max(BigInteger.ONE).multiply(unit).min(CEILING);
+        return Sql.of(select)
+                .with(unit)
+                .where(
+                        "reading_id = ? AND balance >= ? AND holder_id NOT IN ",
+                        listing.readingId(),
+                        least)
+                .add(excluded(rule));
+    }
+
+    private static Sql excluded(TokenRule rule) {
+        Object[] ids =
+                Stream.concat(Stream.of(Address.ZERO), rule.excluded().stream().map(Address::of))
+                        .map(address -> WalletId.of(rule.chainId(), address))
+                        .toArray();
+        return Sql.of(Sql.marks(ids.length)).with(ids);
+    }
+}

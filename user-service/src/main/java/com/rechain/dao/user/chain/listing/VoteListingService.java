@@ -1,0 +1,121 @@
+package com.rechain.dao.user.chain.listing;
+
+import com.rechain.dao.platform.problem.PlatformProblem;
+import com.rechain.dao.platform.problem.ProblemException;
+import com.rechain.dao.platform.storage.sql.Primary;
+import com.rechain.dao.tally.chain.Address;
+import com.rechain.dao.tally.chain.WalletId;
+import com.rechain.dao.tally.chain.token.Holding;
+import com.rechain.dao.tally.rules.TokenRule;
+import com.rechain.dao.user.chain.BlockView;
+import com.rechain.dao.user.chain.Chains;
+import com.rechain.dao.user.chain.reader.ReadingScheduler;
+import com.rechain.dao.user.chain.reading.HoldingRows;
+import com.rechain.dao.user.chain.reading.Reading;
+import com.rechain.dao.user.chain.reading.ReadingRows;
+import com.rechain.dao.user.chain.reading.WaitingFor;
+import com.rechain.dao.user.chain.token.TokenRows;
+import jakarta.enterprise.context.ApplicationScoped;
+import java.math.BigInteger;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+
+/** Orders the reading of a vote, and serves it from the primary once it is complete. */
+@ApplicationScoped
+class VoteListingService {
+    private static final Duration KEPT_UNASKED = Duration.ofHours(2);
+    private static final Duration KEPT_AFTER_VOTE = Duration.ofDays(30);
+
+    private final Chains chains;
+    private final Listings listings;
+    private final ReadingScheduler scheduler;
+    private final Primary primary;
+    private final Clock clock;
+
+    VoteListingService(
+            Chains chains,
+            Listings listings,
+            ReadingScheduler scheduler,
+            Primary primary,
+            Clock clock) {
+        this.chains = chains;
+        this.listings = listings;
+        this.scheduler = scheduler;
+        this.primary = primary;
+        this.clock = clock;
+    }
+
+    /** The listed holders among the next {@code limit} addresses with a balance. */
+    EntriesOutcome entries(
+            TokenRule rule, Instant startsAt, Instant endsAt, UUID after, int limit) {
+        Reading reading = find(rule, startsAt).orElse(null);
+        Instant soon = Collections.max(List.of(clock.instant(), startsAt)).plus(KEPT_UNASKED);
+        if (reading == null || !reading.isComplete()) {
+            return new EntriesOutcome.Waiting(order(rule, startsAt, reading, soon));
+        }
+        Listing listing = Listing.of(reading, rule);
+        if (listings.isTooLong(listing)) {
+            return new EntriesOutcome.TooMany();
+        }
+        Instant kept = Collections.max(List.of(soon, endsAt.plus(KEPT_AFTER_VOTE)));
+        if (!primary.call(c -> ReadingRows.keep(c, reading.id(), kept))) {
+            return new EntriesOutcome.Waiting(WaitingFor.HOLDERS);
+        }
+        List<Holding> page = primary.call(c -> HoldingRows.page(c, reading.id(), after, limit));
+        return new EntriesOutcome.Listed(
+                BlockView.of(listing.block()),
+                listing.entries(page),
+                page.size() < limit ? null : WalletId.of(rule.chainId(), page.getLast().address()));
+    }
+
+    /** The balance at the vote's block; empty if there is no complete reading. */
+    Optional<BigInteger> balance(TokenRule rule, Instant startsAt, Address address) {
+        List<UUID> holder = List.of(WalletId.of(rule.chainId(), address));
+        return find(rule, startsAt)
+                .filter(Reading::isComplete)
+                .map(reading -> primary.call(c -> HoldingRows.find(c, reading.id(), holder)))
+                .map(found -> found.isEmpty() ? BigInteger.ZERO : found.getFirst().balance());
+    }
+
+    private WaitingFor order(
+            TokenRule rule, Instant startsAt, @Nullable Reading pending, Instant expiresAt) {
+        if (chains.find(rule.chainId()).isEmpty()) {
+            return WaitingFor.NODES;
+        }
+        if (pending == null) {
+            UUID tokenId = tokenId(rule);
+            primary.call(c ->
+                    ReadingRows.addForVote(
+                            c, tokenId, readAt(rule, startsAt), clock.instant(), expiresAt));
+        } else {
+            primary.call(c -> ReadingRows.keep(c, pending.id(), expiresAt));
+        }
+        scheduler.wake(Reading.Kind.VOTE);
+        return pending == null ? WaitingFor.FINALITY : pending.waitingFor();
+    }
+
+    private Optional<Reading> find(TokenRule rule, Instant startsAt) {
+        UUID tokenId = tokenId(rule);
+        return primary.call(c -> ReadingRows.forVote(c, tokenId, readAt(rule, startsAt)));
+    }
+
+    private UUID tokenId(TokenRule rule) {
+        return primary.call(c -> TokenRows.find(c, rule))
+                .orElseThrow(() ->
+                        new ProblemException(
+                                PlatformProblem.NOT_FOUND.with("No space has this token.")))
+                .id();
+    }
+
+    /** Blocks have whole seconds, so votes of one second share a reading. */
+    private static Instant readAt(TokenRule rule, Instant startsAt) {
+        return rule.readAt(startsAt).truncatedTo(ChronoUnit.SECONDS);
+    }
+}

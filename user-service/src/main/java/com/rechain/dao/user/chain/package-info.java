@@ -1,0 +1,14 @@
+/**
+ * Reads the holders of tokens from the {@link com.rechain.dao.user.chain.Chains} that the operator
+ * has named.
+ *
+ * <p>A founder names a contract, and {@link com.rechain.dao.user.chain.tracking} stores it as a
+ * {@link com.rechain.dao.user.chain.token token}. In the background, a {@link
+ * com.rechain.dao.user.chain.reading reading} copies all its balances at one final block: once a
+ * day, and for each vote. A {@link com.rechain.dao.user.chain.listing listing} turns these balances
+ * into weights by the rule of a space.
+ */
+@NullMarked
+package com.rechain.dao.user.chain;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,125 @@
+package com.rechain.dao.user.chain.reader;
+
+import com.rechain.dao.platform.background.schedule.DueWork;
+import com.rechain.dao.platform.runtime.failure.RetryLog;
+import com.rechain.dao.platform.storage.sql.Primary;
+import com.rechain.dao.user.chain.Chains;
+import com.rechain.dao.user.chain.reading.Reading;
+import com.rechain.dao.user.chain.reading.ReadingLease;
+import com.rechain.dao.user.chain.reading.ReadingQueue;
+import io.quarkus.scheduler.Scheduled;
+import jakarta.inject.Singleton;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.atomic.AtomicReference;
+import org.jboss.logging.Logger;
+
+/**
+ * Leases due readings to a few workers. Votes have workers of their own, so no scan delays them. An
+ * idle instance asks the database once a minute, and never without a chain.
+ */
+@Singleton
+public class ReadingScheduler {
+    private static final Logger LOG = Logger.getLogger(ReadingScheduler.class);
+    private static final Duration POLL = Duration.ofMinutes(1);
+    private static final Duration RETRY = Duration.ofSeconds(5);
+
+    private final Lane votes = new Lane(Reading.Kind.VOTE, 3);
+    private final Lane daily = new Lane(Reading.Kind.DAILY, 2);
+    private final Set<ReadingLease> held = ConcurrentHashMap.newKeySet();
+    private final Chains chains;
+    private final ReadingWorker worker;
+    private final Primary primary;
+    private final DueWork work;
+    private final Clock clock;
+    private Instant renewAt = Instant.MIN;
+
+    ReadingScheduler(
+            Chains chains, ReadingWorker worker, Primary primary, DueWork work, Clock clock) {
+        this.chains = chains;
+        this.worker = worker;
+        this.primary = primary;
+        this.work = work;
+        this.clock = clock;
+    }
+
+    private record Lane(Reading.Kind kind, Semaphore workers, AtomicReference<Instant> nextLook) {
+        Lane(Reading.Kind kind, int workers) {
+            this(kind, new Semaphore(workers), new AtomicReference<>(Instant.MIN));
+        }
+
+        void lookBy(Instant at) {
+            nextLook.updateAndGet(planned -> at.isBefore(planned) ? at : planned);
+        }
+    }
+
+    /** Looks for due readings at once. Call it after committing one. */
+    public void wake(Reading.Kind kind) {
+        Lane lane = kind == Reading.Kind.VOTE ? votes : daily;
+        lane.lookBy(Instant.MIN);
+        startIfDue(lane);
+    }
+
+    @Scheduled(every = "1s", concurrentExecution = Scheduled.ConcurrentExecution.SKIP)
+    void tick() {
+        if (chains.isEmpty()) {
+            return;
+        }
+        startIfDue(votes);
+        startIfDue(daily);
+        // One step can outlast a lease while nodes time out.
+        Instant now = clock.instant();
+        if (now.isAfter(renewAt)) {
+            renewAt = now.plus(ReadingLease.DURATION.dividedBy(3));
+            held.forEach(lease -> primary.call(c -> lease.renew(c, now)));
+        }
+    }
+
+    private void startIfDue(Lane lane) {
+        Instant now = clock.instant();
+        if (!now.isBefore(lane.nextLook().get()) && lane.workers().tryAcquire()) {
+            lane.nextLook().set(now.plus(POLL));
+            Thread.ofVirtual().name("token-reader").start(() -> drain(lane));
+        }
+    }
+
+    private void drain(Lane lane) {
+        try {
+            work.drain(() -> takeTurn(lane));
+        } catch (RuntimeException e) {
+            lane.lookBy(clock.instant().plus(RETRY));
+            if (!work.isStopping()) {
+                RetryLog.failedTo("read the holders of a token", LOG, e);
+            }
+        } finally {
+            lane.workers().release();
+        }
+    }
+
+    private boolean takeTurn(Lane lane) {
+        Reading next = primary.call(c -> ReadingQueue.next(c, lane.kind())).orElse(null);
+        if (next == null) {
+            return false;
+        }
+        Instant now = clock.instant();
+        lane.lookBy(next.dueAt());
+        if (next.dueAt().isAfter(now)) {
+            return false;
+        }
+        primary.call(c -> ReadingQueue.claim(c, next, now)).ifPresent(this::run);
+        return true;
+    }
+
+    private void run(ReadingLease lease) {
+        held.add(lease);
+        try {
+            worker.run(lease);
+        } finally {
+            held.remove(lease);
+        }
+    }
+}

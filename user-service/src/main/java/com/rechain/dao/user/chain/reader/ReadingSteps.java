@@ -1,0 +1,235 @@
+package com.rechain.dao.user.chain.reader;
+
+import com.rechain.dao.platform.domain.weight.WeightScale;
+import com.rechain.dao.platform.storage.sql.Primary;
+import com.rechain.dao.platform.storage.sql.SqlFunction;
+import com.rechain.dao.tally.chain.Address;
+import com.rechain.dao.tally.chain.WalletId;
+import com.rechain.dao.tally.chain.node.Block;
+import com.rechain.dao.tally.chain.node.Blocks;
+import com.rechain.dao.tally.chain.node.Nodes;
+import com.rechain.dao.tally.chain.token.Erc20;
+import com.rechain.dao.tally.chain.token.HolderScanner;
+import com.rechain.dao.tally.chain.token.Holding;
+import com.rechain.dao.user.chain.reading.HoldingRows;
+import com.rechain.dao.user.chain.reading.Progress;
+import com.rechain.dao.user.chain.reading.Reading;
+import com.rechain.dao.user.chain.reading.ReadingLease;
+import com.rechain.dao.user.chain.reading.ReadingRows;
+import com.rechain.dao.user.chain.reading.WaitingFor;
+import com.rechain.dao.user.chain.token.AddressRows;
+import com.rechain.dao.user.chain.token.Token;
+import com.rechain.dao.user.chain.token.TokenProblem;
+import com.rechain.dao.user.chain.token.TokenRows;
+import java.math.BigInteger;
+import java.sql.Connection;
+import java.time.Instant;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.function.IntFunction;
+import java.util.stream.Gatherers;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Advances one leased reading during one turn. Nodes are never called within a transaction, and
+ * their failures are thrown.
+ */
+final class ReadingSteps {
+    /** After so many further scans, missing logs no longer explain a wrong sum. */
+    static final int MAX_RESCANS = 3;
+
+    private static final int PARALLEL_CALLS = 4;
+
+    private final Primary primary;
+    private final ReadingLease lease;
+    private final Reading reading;
+    private final Token token;
+    private final Nodes nodes;
+    private final Erc20 contract;
+    private final IntFunction<HolderScanner> scanners;
+    private Token.@Nullable Deployment deployment;
+    private @Nullable Progress progress;
+    private @Nullable BigInteger supply;
+    private int failures;
+
+    /** Takes the scanner for a number of rescans from {@code scanners}. */
+    ReadingSteps(
+            Primary primary,
+            ReadingLease lease,
+            Reading reading,
+            Token token,
+            Nodes nodes,
+            IntFunction<HolderScanner> scanners) {
+        this.primary = primary;
+        this.lease = lease;
+        this.reading = reading;
+        this.token = token;
+        this.nodes = nodes;
+        this.scanners = scanners;
+        contract = new Erc20(nodes, token.contract());
+        deployment = token.deployment();
+        progress = reading.progress();
+        failures = reading.failures();
+    }
+
+    /** The turns that have failed since the last progress. */
+    int failures() {
+        return failures;
+    }
+
+    WaitingFor waitingFor() {
+        return progress != null && progress.rescans() > MAX_RESCANS
+                ? WaitingFor.NODES
+                : WaitingFor.HOLDERS;
+    }
+
+    StepOutcome next() {
+        Progress at = progress;
+        if (at == null || (failures > 0 && isReplaced(at.block()))) {
+            return begin();
+        }
+        return at.scannedBlock() < at.block().number() ? scan(at) : read(at);
+    }
+
+    /** A node on a wrong fork can have called a block final that the others never serve. */
+    private boolean isReplaced(Block block) {
+        return !Blocks.byNumber(nodes, block.number()).hash().equals(block.hash());
+    }
+
+    private StepOutcome begin() {
+        Instant readAt = reading.readAt();
+        Block block =
+                readAt == null
+                        ? Blocks.finalized(nodes)
+                        : Blocks.lastFinalAt(nodes, readAt).orElse(null);
+        if (block == null) {
+            return new StepOutcome.NotFinal();
+        }
+        supply = contract.totalSupply(block);
+        boolean isEmpty = supply.signum() == 0;
+        if (readAt == null
+                && block.number() < token.seenBlock()
+                && (isEmpty || reading.waitingFor() == WaitingFor.FINALITY)) {
+            return new StepOutcome.NotFinal();
+        }
+        if (isEmpty && (readAt == null || deployment == null)) {
+            return new StepOutcome.Unfit(TokenProblem.NO_SUPPLY);
+        }
+        if (deployment == null) {
+            Block first = Blocks.byNumber(nodes, contract.deploymentBlock(block));
+            primary.call(c -> TokenRows.deployed(c, token.id(), first));
+            deployment = new Token.Deployment(first.number(), first.time());
+        }
+        return save(
+                Progress.begin(block, Math.max(token.scannedBlock(), firstBlock() - 1), 0), _ -> 0);
+    }
+
+    private StepOutcome scan(Progress at) {
+        HolderScanner.Step step =
+                scanners.apply(Math.min(at.rescans(), MAX_RESCANS))
+                        .next(at.scannedBlock() + 1, at.block().number());
+        primary.call(c -> AddressRows.add(c, token, step.addresses()));
+        return save(
+                Progress.begin(at.block(), step.lastBlock(), at.rescans()),
+                c -> TokenRows.scanned(c, token.id(), step.lastBlock()));
+    }
+
+    private StepOutcome read(Progress at) {
+        if (supply == null) {
+            supply = contract.totalSupply(at.block());
+        }
+        BigInteger total = supply;
+        Optional<TokenProblem> tooLarge = TokenProblem.tooLarge(total, token.facts().decimals());
+        if (tooLarge.isPresent()) {
+            return new StepOutcome.Unfit(tooLarge.get());
+        }
+        // After a failure, calls go one by one: the provider may limit their rate.
+        int size = Erc20.HOLDERS_PER_CALL * (reading.failures() == 0 ? PARALLEL_CALLS : 1);
+        List<Address> page =
+                at.block().number() < firstBlock()
+                        ? List.of()
+                        : primary.call(c -> AddressRows.page(c, token.id(), at.readUntil(), size));
+        if (page.isEmpty()) {
+            return at.sum().equals(total)
+                    ? new StepOutcome.Complete(at)
+                    : rescan(at, at.sum(), total);
+        }
+        List<Holding> holdings = holdings(at.block(), page);
+        BigInteger sum = holdings.stream().map(Holding::balance).reduce(at.sum(), BigInteger::add);
+        if (sum.compareTo(total) > 0) {
+            return rescan(at, sum, total);
+        }
+        UUID last = WalletId.of(token.chainId(), page.getLast());
+        return save(
+                at.read(last, holdings.size(), sum),
+                c -> {
+                    HoldingRows.clear(c, reading.id(), at.readUntil(), last);
+                    return HoldingRows.add(c, reading.id(), token.chainId(), holdings);
+                });
+    }
+
+    private List<Holding> holdings(Block block, List<Address> addresses) {
+        return addresses.stream()
+                .gather(Gatherers.windowFixed(Erc20.HOLDERS_PER_CALL))
+                .gather(
+                        Gatherers.mapConcurrent(
+                                PARALLEL_CALLS,
+                                part -> contract.holdings(block, part, token.facts().delegates())))
+                .flatMap(List::stream)
+                .filter(holding -> holding.balance().signum() > 0)
+                .toList();
+    }
+
+    /**
+     * A missing holder has received tokens since the last reading that added up, so the scan goes
+     * back only that far.
+     */
+    private StepOutcome rescan(Progress at, BigInteger sum, BigInteger total) {
+        nodes.preferNext();
+        supply = null;
+        long block = at.block().number();
+        boolean lacksHolders = sum.compareTo(total) < 0;
+        long proven =
+                lacksHolders
+                        ? primary.call(c -> ReadingRows.newestUpTo(c, token.id(), block))
+                                .map(earlier -> earlier.result().block().number())
+                                .orElse(-1L)
+                        : block;
+        StepOutcome saved =
+                save(
+                        Progress.begin(
+                                at.block(), Math.max(proven, firstBlock() - 1), at.rescans() + 1),
+                        _ -> 0);
+        String detail =
+                "At block %d the balances add up to %s%s, but the supply is %s. The token changes balances without Transfer logs, or the nodes leave logs out."
+                        .formatted(
+                                block, lacksHolders ? "" : "at least ", amount(sum), amount(total));
+        return saved instanceof StepOutcome.LeaseLost
+                ? saved
+                : new StepOutcome.Mismatch(
+                        at.rescans() + 1, new TokenProblem("does-not-add-up", detail));
+    }
+
+    private String amount(BigInteger balance) {
+        return new WeightScale(token.facts().decimals(), null).text(balance);
+    }
+
+    private long firstBlock() {
+        return Objects.requireNonNull(deployment).block();
+    }
+
+    /** Commits the progress together with its rows, if the lease still holds. */
+    private StepOutcome save(Progress next, SqlFunction<Connection, Integer> rows) {
+        progress = next;
+        failures = 0;
+        return primary.transact(c -> {
+            if (!lease.save(c, next, waitingFor())) {
+                return new StepOutcome.LeaseLost();
+            }
+            rows.apply(c);
+            return new StepOutcome.Advanced();
+        });
+    }
+}

@@ -1,0 +1,249 @@
+package com.rechain.dao.user.chain.reader;
+
+import com.github.benmanes.caffeine.cache.Cache;
+import com.github.benmanes.caffeine.cache.Caffeine;
+import com.rechain.dao.platform.background.schedule.DueWork;
+import com.rechain.dao.platform.storage.sql.Primary;
+import com.rechain.dao.platform.time.ExponentialBackoff;
+import com.rechain.dao.tally.chain.Address;
+import com.rechain.dao.tally.chain.node.NodeException;
+import com.rechain.dao.tally.chain.node.Nodes;
+import com.rechain.dao.tally.chain.token.HolderScanner;
+import com.rechain.dao.tally.chain.token.TokenException;
+import com.rechain.dao.user.chain.Chain;
+import com.rechain.dao.user.chain.Chains;
+import com.rechain.dao.user.chain.NodeBudget;
+import com.rechain.dao.user.chain.reading.Progress;
+import com.rechain.dao.user.chain.reading.Reading;
+import com.rechain.dao.user.chain.reading.ReadingLease;
+import com.rechain.dao.user.chain.reading.ReadingRows;
+import com.rechain.dao.user.chain.reading.WaitingFor;
+import com.rechain.dao.user.chain.token.Token;
+import com.rechain.dao.user.chain.token.TokenProblem;
+import com.rechain.dao.user.chain.token.TokenRows;
+import com.rechain.dao.user.chain.token.TokenUse;
+import jakarta.enterprise.context.ApplicationScoped;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.UUID;
+import org.jboss.logging.Logger;
+import org.jspecify.annotations.Nullable;
+
+/** Gives a leased reading one turn, and decides when its next one is due. */
+@ApplicationScoped
+class ReadingWorker {
+    private static final Logger LOG = Logger.getLogger(ReadingWorker.class);
+    private static final Duration TURN = Duration.ofSeconds(5);
+    private static final Duration HOUR = Duration.ofHours(1);
+    private static final Duration DAY = Duration.ofDays(1);
+    private static final ExponentialBackoff AFTER_FAILURE =
+            new ExponentialBackoff(Duration.ofSeconds(1), Duration.ofMinutes(1));
+    private static final ExponentialBackoff AFTER_MISMATCH =
+            new ExponentialBackoff(Duration.ofSeconds(1), HOUR);
+
+    // A scanner learns the range that the nodes allow, so it outlives a turn.
+    private final Cache<String, HolderScanner> scanners =
+            Caffeine.newBuilder().maximumSize(1_000).expireAfterAccess(HOUR).build();
+    private final Chains chains;
+    private final TokenUse use;
+    private final Primary primary;
+    private final DueWork work;
+    private final ReadingMetrics metrics;
+    private final Clock clock;
+
+    ReadingWorker(
+            Chains chains,
+            TokenUse use,
+            Primary primary,
+            DueWork work,
+            ReadingMetrics metrics,
+            Clock clock) {
+        this.chains = chains;
+        this.use = use;
+        this.primary = primary;
+        this.work = work;
+        this.metrics = metrics;
+        this.clock = clock;
+    }
+
+    private record Turn(ReadingLease lease, Reading reading, Token token) {
+        boolean isDaily() {
+            return reading.kind() == Reading.Kind.DAILY;
+        }
+    }
+
+    void run(ReadingLease lease) {
+        // Read again, because the last owner may have saved a step just before the claim.
+        Reading reading = primary.call(c -> ReadingRows.find(c, lease.readingId())).orElse(null);
+        Token token =
+                reading == null
+                        ? null
+                        : primary.call(c -> TokenRows.find(c, reading.tokenId())).orElse(null);
+        if (reading == null || token == null) {
+            primary.call(lease::discard);
+            return;
+        }
+        Turn turn = new Turn(lease, reading, token);
+        Chain chain = chains.find(token.chainId()).orElse(null);
+        if (chain == null) {
+            pause(turn, AFTER_FAILURE.longest(), WaitingFor.NODES);
+        } else if (turn.isDaily()
+                && token.askedAt().plus(HOUR).isBefore(clock.instant())
+                && !use.hasOpenSpace(token)) {
+            pause(turn, DAY, WaitingFor.HOLDERS);
+        } else {
+            run(turn, chain);
+        }
+    }
+
+    private void run(Turn turn, Chain chain) {
+        NodeBudget budget =
+                chain.budget(turn.isDaily() ? NodeBudget.Purpose.DAILY : NodeBudget.Purpose.VOTE);
+        if (budget.delay().isPositive()) {
+            count(turn, ReadingMetrics.Outcome.THROTTLED);
+            release(
+                    turn,
+                    budget.delay(),
+                    WaitingFor.NODES,
+                    turn.reading().failures(),
+                    "The daily quota of calls to the nodes is used up, so reading is slow.");
+            return;
+        }
+        ReadingSteps steps =
+                new ReadingSteps(
+                        primary,
+                        turn.lease(),
+                        turn.reading(),
+                        turn.token(),
+                        budget.nodes(),
+                        rescans -> scanner(turn, budget.nodes(), rescans));
+        try {
+            switch (advance(steps, budget)) {
+                case StepOutcome.Advanced() -> pause(turn, Duration.ZERO, steps.waitingFor());
+                // The lead tells how slowly the chain's blocks become final.
+                case StepOutcome.NotFinal() ->
+                        pause(
+                                turn,
+                                Duration.ofSeconds(Math.clamp(chain.leadSeconds() / 120, 1, 15)),
+                                WaitingFor.FINALITY);
+                case StepOutcome.Complete(Progress result) -> complete(turn, result);
+                case StepOutcome.Mismatch(int rescans, TokenProblem problem) ->
+                        mismatch(turn, rescans, problem);
+                case StepOutcome.Unfit(TokenProblem problem) ->
+                        refuse(turn, problem, steps.failures() + 1);
+                case StepOutcome.LeaseLost() ->
+                        LOG.debugf("Lost the lease of reading %s", turn.reading().id());
+            }
+        } catch (TokenException e) {
+            refuse(
+                    turn,
+                    new TokenProblem("not-a-token", String.valueOf(e.getMessage())),
+                    steps.failures() + 1);
+        } catch (NodeException e) {
+            fail(
+                    turn,
+                    TokenProblem.nodesFailing(String.valueOf(e.getMessage())),
+                    steps.failures() + 1,
+                    AFTER_FAILURE);
+        }
+    }
+
+    private StepOutcome advance(ReadingSteps steps, NodeBudget budget) {
+        Instant end = clock.instant().plus(TURN);
+        StepOutcome outcome = steps.next();
+        while (outcome instanceof StepOutcome.Advanced
+                && clock.instant().isBefore(end)
+                && budget.delay().isZero()
+                && !work.isStopping()) {
+            outcome = steps.next();
+        }
+        return outcome;
+    }
+
+    private HolderScanner scanner(Turn turn, Nodes nodes, int rescans) {
+        Address contract = turn.token().contract();
+        return scanners.get(
+                turn.reading().id() + " " + rescans,
+                _ ->
+                        rescans == 0
+                                ? new HolderScanner(nodes, contract)
+                                : HolderScanner.again(nodes, contract, rescans));
+    }
+
+    private void complete(Turn turn, Progress result) {
+        UUID tokenId = turn.token().id();
+        Instant now = clock.instant();
+        primary.transact(c -> {
+            if (!turn.lease().complete(c) || !turn.isDaily()) {
+                return 0;
+            }
+            TokenRows.ready(c, tokenId, result.sum());
+            // Requests that have just found the older reading can still finish.
+            ReadingRows.supersede(c, tokenId, turn.reading().id(), now.plus(HOUR));
+            return ReadingRows.addDaily(c, tokenId, now.plus(DAY), now);
+        });
+        count(turn, ReadingMetrics.Outcome.COMPLETE);
+    }
+
+    private void mismatch(Turn turn, int rescans, TokenProblem problem) {
+        count(turn, ReadingMetrics.Outcome.MISMATCH);
+        if (rescans <= ReadingSteps.MAX_RESCANS) {
+            pause(turn, Duration.ZERO, WaitingFor.HOLDERS);
+        } else {
+            refuse(turn, problem, rescans - ReadingSteps.MAX_RESCANS);
+        }
+    }
+
+    /**
+     * A daily reading refuses the token until one succeeds. A vote's reading is retried while the
+     * vote asks for it.
+     */
+    private void refuse(Turn turn, TokenProblem problem, int failures) {
+        if (!turn.isDaily()) {
+            fail(turn, problem, failures, AFTER_MISMATCH);
+            return;
+        }
+        Token token = turn.token();
+        Instant now = clock.instant();
+        primary.transact(c -> {
+            if (!turn.lease().discard(c)) {
+                return 0;
+            }
+            TokenRows.refused(c, token, problem);
+            boolean hasAddedUp = ReadingRows.newest(c, token.id()).isPresent();
+            return ReadingRows.addDaily(c, token.id(), now.plus(hasAddedUp ? HOUR : DAY), now);
+        });
+        count(turn, ReadingMetrics.Outcome.REFUSED);
+        LOG.infof(
+                "Refused token %s of chain %d: %s",
+                token.contract(), token.chainId(), problem.detail());
+    }
+
+    private void fail(Turn turn, TokenProblem problem, int failures, ExponentialBackoff backoff) {
+        count(turn, ReadingMetrics.Outcome.FAILED);
+        LOG.warnf(
+                "Failed to read token %s of chain %d; will retry: %s",
+                turn.token().contract(), turn.token().chainId(), problem.detail());
+        release(turn, backoff.after(failures), WaitingFor.NODES, failures, problem.detail());
+    }
+
+    private void pause(Turn turn, Duration pause, WaitingFor waitingFor) {
+        release(turn, pause, waitingFor, 0, null);
+    }
+
+    private void release(
+            Turn turn,
+            Duration pause,
+            WaitingFor waitingFor,
+            int failures,
+            @Nullable String failure) {
+        primary.call(c ->
+                turn.lease()
+                        .release(c, clock.instant().plus(pause), waitingFor, failures, failure));
+    }
+
+    private void count(Turn turn, ReadingMetrics.Outcome outcome) {
+        metrics.counter(turn.token().chainId(), turn.reading().kind(), outcome).increment();
+    }
+}

@@ -1,0 +1,25 @@
+package com.rechain.dao.user.chain.reading;
+
+import com.rechain.dao.platform.id.Ids;
+import com.rechain.dao.tally.chain.node.Block;
+import java.math.BigInteger;
+import java.util.UUID;
+
+/**
+ * The point from which any instance can continue a reading.
+ *
+ * @param rescans how often the balances did not add up
+ * @param readUntil the id of the last address whose balance is stored
+ * @param holders the balances above 0 so far
+ */
+public record Progress(
+        Block block, long scannedBlock, int rescans, UUID readUntil, long holders, BigInteger sum) {
+
+    public static Progress begin(Block block, long scannedBlock, int rescans) {
+        return new Progress(block, scannedBlock, rescans, Ids.BEFORE_ALL, 0, BigInteger.ZERO);
+    }
+
+    public Progress read(UUID until, int moreHolders, BigInteger newSum) {
+        return new Progress(block, scannedBlock, rescans, until, holders + moreHolders, newSum);
+    }
+}

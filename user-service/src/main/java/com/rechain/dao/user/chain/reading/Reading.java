@@ -1,0 +1,41 @@
+package com.rechain.dao.user.chain.reading;
+
+import java.time.Instant;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The balances of a token at one block, or the job of reading them.
+ *
+ * @param readAt the instant that fixes the block of a vote; null for a daily reading
+ * @param progress null until the block is known
+ * @param failures the turns that have failed in a row
+ * @param failure the cause of the last one, for people
+ */
+public record Reading(
+        UUID id,
+        UUID tokenId,
+        Kind kind,
+        @Nullable Instant readAt,
+        boolean isComplete,
+        @Nullable Progress progress,
+        WaitingFor waitingFor,
+        int failures,
+        @Nullable String failure,
+        Instant dueAt,
+        Instant createdAt) {
+
+    /** The occasion of a reading. Each kind has its own workers and its own share of the quota. */
+    public enum Kind {
+        VOTE,
+        DAILY
+    }
+
+    /** The block and the sums of a complete reading. */
+    public Progress result() {
+        if (!isComplete || progress == null) {
+            throw new IllegalStateException("Reading " + id + " is not complete");
+        }
+        return progress;
+    }
+}

@@ -1,0 +1,77 @@
+package com.rechain.dao.user.chain.reading;
+
+import com.rechain.dao.platform.storage.sql.Sql;
+import com.rechain.dao.tally.chain.node.Block;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The right of one worker to change a pending reading. Each method returns false if another worker
+ * has taken over.
+ */
+public record ReadingLease(UUID readingId, UUID owner) {
+    public static final Duration DURATION = Duration.ofSeconds(30);
+
+    private static final String SAVE =
+            """
+            UPDATE token_reading SET block_number = ?, block_hash = ?, block_time = ?, scanned_block = ?, rescans = ?,
+              read_until = ?, holders = ?, balance_sum = ?, waiting_for = ?, failures = 0, failure = NULL\
+            """;
+
+    public boolean renew(Connection connection, Instant now) throws SQLException {
+        return update(
+                connection, Sql.of("UPDATE token_reading SET due_at = ?").with(now.plus(DURATION)));
+    }
+
+    public boolean save(Connection connection, Progress progress, WaitingFor waitingFor)
+            throws SQLException {
+        Block block = progress.block();
+        return update(
+                connection,
+                Sql.of(SAVE)
+                        .with(block.number(), block.hash(), block.time())
+                        .with(progress.scannedBlock(), progress.rescans(), progress.readUntil())
+                        .with(progress.holders(), progress.sum(), waitingFor));
+    }
+
+    /**
+     * Ends the lease until the next turn.
+     *
+     * @param failure the cause if this turn has failed
+     */
+    public boolean release(
+            Connection connection,
+            Instant dueAt,
+            WaitingFor waitingFor,
+            int failures,
+            @Nullable String failure)
+            throws SQLException {
+        return update(
+                connection,
+                Sql.of(
+                                "UPDATE token_reading SET lease_owner = NULL, due_at = ?, waiting_for = ?, failures = ?, failure = ?")
+                        .with(dueAt, waitingFor, failures, failure));
+    }
+
+    public boolean complete(Connection connection) throws SQLException {
+        return update(
+                connection,
+                Sql.of("UPDATE token_reading SET lease_owner = NULL, state = 'COMPLETE'"));
+    }
+
+    public boolean discard(Connection connection) throws SQLException {
+        return update(
+                connection,
+                Sql.of(
+                        "UPDATE token_reading SET lease_owner = NULL, state = 'EXPIRED', read_at = NULL"));
+    }
+
+    private boolean update(Connection connection, Sql change) throws SQLException {
+        return change.add(" WHERE id = ? AND lease_owner = ?", readingId, owner).update(connection)
+                == 1;
+    }
+}

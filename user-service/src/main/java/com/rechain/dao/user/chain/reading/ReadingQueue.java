@@ -1,0 +1,66 @@
+package com.rechain.dao.user.chain.reading;
+
+import com.rechain.dao.platform.id.Ids;
+import com.rechain.dao.platform.storage.sql.Sql;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+
+/** Hands pending readings to workers in the order in which they are due. */
+public final class ReadingQueue {
+    private static final String CLAIM =
+            "UPDATE token_reading SET lease_owner = ?, due_at = ? WHERE id = ? AND state = 'PENDING' AND due_at = ?";
+    private static final String WAITING =
+            "SELECT id FROM token_reading WHERE token_id = ? AND state = 'PENDING' AND kind = ? AND due_at < ?";
+
+    private ReadingQueue() {}
+
+    /** The reading that is due first, which may be in the future. */
+    public static Optional<Reading> next(Connection connection, Reading.Kind kind)
+            throws SQLException {
+        return Sql.of(
+                        "SELECT * FROM token_reading WHERE state = 'PENDING' AND kind = ? ORDER BY due_at LIMIT 1")
+                .with(kind)
+                .first(connection, ReadingRows::read);
+    }
+
+    /**
+     * Leases a due reading; empty if another worker was first. The token's other readings go to the
+     * end of the queue, so a token with many votes gets no more turns than one with few.
+     */
+    public static Optional<ReadingLease> claim(Connection connection, Reading reading, Instant now)
+            throws SQLException {
+        ReadingLease lease = new ReadingLease(reading.id(), Ids.next());
+        if (Sql.of(CLAIM)
+                        .with(
+                                lease.owner(),
+                                now.plus(ReadingLease.DURATION),
+                                reading.id(),
+                                reading.dueAt())
+                        .update(connection)
+                == 0) {
+            return Optional.empty();
+        }
+        // Updates go by id, because a search would lock the readings of other workers.
+        List<UUID> others =
+                Sql.of(WAITING).with(reading.tokenId(), reading.kind(), now).ids(connection);
+        if (!others.isEmpty()) {
+            Sql.of("UPDATE token_reading SET due_at = ? WHERE due_at < ? AND id IN ")
+                    .with(now, now)
+                    .add(Sql.marks(others.size()), others.toArray())
+                    .update(connection);
+        }
+        return Optional.of(lease);
+    }
+
+    /** Makes a waiting reading due at {@code at}, unless it is due earlier. */
+    public static int hasten(Connection connection, UUID id, Instant at) throws SQLException {
+        return Sql.of(
+                        "UPDATE token_reading SET due_at = ? WHERE id = ? AND due_at > ? AND lease_owner IS NULL")
+                .with(at, id, at)
+                .update(connection);
+    }
+}

@@ -1,0 +1,11 @@
+package com.rechain.dao.user.chain.reading;
+
+/** The reason why a reading is not complete. */
+public enum WaitingFor {
+    /** Its block is not final. */
+    FINALITY,
+    /** Logs or balances are being read. */
+    HOLDERS,
+    /** The nodes fail, their answers do not add up, or their quota is used up. */
+    NODES
+}

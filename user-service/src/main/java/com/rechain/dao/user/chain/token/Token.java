@@ -1,0 +1,46 @@
+package com.rechain.dao.user.chain.token;
+
+import com.rechain.dao.tally.chain.Address;
+import com.rechain.dao.tally.chain.token.TokenFacts;
+import com.rechain.dao.tally.rules.TokenRule;
+import java.time.Instant;
+import java.util.UUID;
+import org.eclipse.microprofile.openapi.annotations.media.Schema;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * An ERC-20 token as it is stored.
+ *
+ * @param seenBlock the newest block when the token was looked up
+ * @param deployment null until a final block has the contract
+ * @param scannedBlock the last block whose logs were scanned
+ * @param refusal null unless the state is {@code REFUSED}
+ */
+public record Token(
+        UUID id,
+        long chainId,
+        Address contract,
+        TokenFacts facts,
+        long seenBlock,
+        @Nullable Deployment deployment,
+        long scannedBlock,
+        State state,
+        @Nullable TokenProblem refusal,
+        Instant askedAt) {
+
+    /** The result of the last daily reading. */
+    @Schema(name = "TokenState")
+    public enum State {
+        SCANNING,
+        READY,
+        REFUSED
+    }
+
+    /** The first block that has the contract. */
+    public record Deployment(long block, Instant time) {}
+
+    /** The decimals of weights in a space that is founded now. */
+    public int weightDecimals() {
+        return TokenRule.weightDecimalsFor(facts.totalSupply(), facts.decimals());
+    }
+}

@@ -1,0 +1,115 @@
+package com.rechain.dao.user.chain.tracking;
+
+import com.github.benmanes.caffeine.cache.Cache;
+import com.github.benmanes.caffeine.cache.Caffeine;
+import com.rechain.dao.platform.id.Ids;
+import com.rechain.dao.platform.limit.TokenBucket;
+import com.rechain.dao.platform.problem.PlatformProblem;
+import com.rechain.dao.platform.problem.ProblemException;
+import com.rechain.dao.tally.chain.Address;
+import com.rechain.dao.tally.chain.node.Block;
+import com.rechain.dao.tally.chain.node.Blocks;
+import com.rechain.dao.tally.chain.node.ChainProbe;
+import com.rechain.dao.tally.chain.node.NodeException;
+import com.rechain.dao.tally.chain.token.Erc20;
+import com.rechain.dao.tally.chain.token.TokenFacts;
+import com.rechain.dao.tally.json.Fault;
+import com.rechain.dao.tally.json.Parsed;
+import com.rechain.dao.user.chain.Chain;
+import com.rechain.dao.user.chain.NodeBudget;
+import com.rechain.dao.user.chain.token.Token;
+import com.rechain.dao.user.chain.token.TokenProblem;
+import jakarta.enterprise.context.ApplicationScoped;
+import java.time.Clock;
+import java.time.Duration;
+import java.util.List;
+import java.util.UUID;
+
+/** Asks the nodes what a new contract is, within the limits of the account and of the platform. */
+@ApplicationScoped
+class TokenLookup {
+    static final int PER_ACCOUNT = 30;
+    private static final Duration WINDOW = Duration.ofHours(1);
+
+    private final Cache<UUID, TokenBucket> accounts =
+            Caffeine.newBuilder().maximumSize(100_000).expireAfterAccess(WINDOW).build();
+    private final Clock clock;
+
+    TokenLookup(Clock clock) {
+        this.clock = clock;
+    }
+
+    /**
+     * The token at the newest block, which need not be final.
+     *
+     * @throws ProblemException {@code token-refused} for {@code field}, {@code too-many-requests}
+     *     or {@code unavailable}
+     */
+    Token find(Chain chain, Address contract, UUID accountId, String field) {
+        NodeBudget budget = chain.budget(NodeBudget.Purpose.LOOKUP);
+        requireAllowance(budget, accountId);
+        try {
+            Block latest = Blocks.latest(budget.nodes());
+            TokenFacts facts = requireFit(new Erc20(budget.nodes(), contract).facts(latest), field);
+            ChainProbe.problem(budget.nodes())
+                    .ifPresent(problem -> {
+                        throw unavailable(chain, problem);
+                    });
+            return new Token(
+                    Ids.next(),
+                    chain.id(),
+                    contract,
+                    facts,
+                    latest.number(),
+                    null,
+                    -1,
+                    Token.State.SCANNING,
+                    null,
+                    clock.instant());
+        } catch (NodeException e) {
+            throw unavailable(chain, String.valueOf(e.getMessage()));
+        }
+    }
+
+    private void requireAllowance(NodeBudget budget, UUID accountId) {
+        if (budget.delay().isPositive()) {
+            throw tooMany("The platform has looked up too many new tokens today.", budget.delay());
+        }
+        long now = System.nanoTime();
+        TokenBucket own = accounts.get(accountId, _ -> new TokenBucket(PER_ACCOUNT, WINDOW, now));
+        if (!own.tryAcquire(now)) {
+            throw tooMany(
+                    "You can look up %d new tokens an hour.".formatted(PER_ACCOUNT),
+                    Duration.ofNanos(own.delay(now)));
+        }
+    }
+
+    private static TokenFacts requireFit(Parsed<TokenFacts> found, String field) {
+        if (found instanceof Parsed.Refused<TokenFacts>(List<Fault> faults)) {
+            throw new TokenProblem(faults.getFirst().rule(), faults.getFirst().message())
+                    .refusing(field);
+        }
+        TokenFacts facts = found.orElseThrow();
+        if (facts.totalSupply().signum() == 0) {
+            throw TokenProblem.NO_SUPPLY.refusing(field);
+        }
+        TokenProblem.tooLarge(facts.totalSupply(), facts.decimals())
+                .ifPresent(problem -> {
+                    throw problem.refusing(field);
+                });
+        return facts;
+    }
+
+    private static ProblemException tooMany(String detail, Duration delay) {
+        return new ProblemException(
+                PlatformProblem.TOO_MANY_REQUESTS.with(detail).retryAfter(delay));
+    }
+
+    private static ProblemException unavailable(Chain chain, String cause) {
+        return new ProblemException(
+                PlatformProblem.UNAVAILABLE
+                        .with("%s cannot be read: %s".formatted(chain.name(), cause))
+                        .and("reason", "nodes-failing")
+                        .retryAfter(Duration.ofSeconds(30)));
+    }
+}

@@ -1,0 +1,61 @@
+package com.rechain.dao.user.spaces.holder;
+
+import com.rechain.dao.tally.chain.Address;
+import com.rechain.dao.tally.chain.WalletId;
+import com.rechain.dao.user.chain.BlockView;
+import com.rechain.dao.user.chain.listing.Listing;
+import com.rechain.dao.user.chain.listing.Listings;
+import com.rechain.dao.user.spaces.settings.SettingsReads;
+import com.rechain.dao.user.spaces.space.lookup.SpaceView;
+import jakarta.enterprise.context.ApplicationScoped;
+import java.math.BigInteger;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+
+/** Finds the holders of a token space under its present settings, on the replica. */
+@ApplicationScoped
+public class SpaceHolders {
+    private final SettingsReads settings;
+    private final Listings listings;
+
+    SpaceHolders(SettingsReads settings, Listings listings) {
+        this.settings = settings;
+        this.listings = listings;
+    }
+
+    /** The newest listing; empty before the first reading. */
+    public Optional<Listing> listing(SpaceView space) {
+        return Optional.ofNullable(settings.latest(space.id()).settings().token())
+                .flatMap(token -> listings.newest(token.rule()));
+    }
+
+    public Listing.Totals totals(SpaceView space) {
+        return listing(space).map(listings::totals).orElse(Listing.Totals.NONE);
+    }
+
+    public BigInteger weight(SpaceView space, UUID accountId) {
+        return listing(space)
+                .map(listing -> listings.weight(listing, accountId))
+                .orElse(BigInteger.ZERO);
+    }
+
+    Optional<HolderView> holder(SpaceView space, Address address) {
+        return listing(space)
+                .map(listing -> {
+                    UUID id = WalletId.of(listing.rule().chainId(), address);
+                    Listing.Entry entry =
+                            listings.entries(listing, List.of(id)).stream()
+                                    .findFirst()
+                                    .orElseGet(() ->
+                                            new Listing.Entry(
+                                                    id, address.hex(), BigInteger.ZERO, null));
+                    return new HolderView(
+                            entry.address(),
+                            id,
+                            entry.weight().toString(),
+                            entry.delegate(),
+                            BlockView.of(listing.block()));
+                });
+    }
+}

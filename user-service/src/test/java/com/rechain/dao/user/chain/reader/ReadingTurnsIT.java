@@ -1,0 +1,197 @@
+package com.rechain.dao.user.chain.reader;
+
+import static com.rechain.dao.user.support.TokenApi.address;
+import static com.rechain.dao.user.support.TokenApi.until;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.rechain.dao.devstack.chain.LocalChain;
+import com.rechain.dao.platform.background.schedule.DueWork;
+import com.rechain.dao.platform.storage.sql.Primary;
+import com.rechain.dao.tally.chain.node.Block;
+import com.rechain.dao.test.backing.SkippedInContainers;
+import com.rechain.dao.user.chain.Chains;
+import com.rechain.dao.user.chain.NodeBudget;
+import com.rechain.dao.user.chain.TestChains;
+import com.rechain.dao.user.chain.reading.Progress;
+import com.rechain.dao.user.chain.reading.Reading;
+import com.rechain.dao.user.chain.reading.ReadingLease;
+import com.rechain.dao.user.chain.reading.ReadingQueue;
+import com.rechain.dao.user.chain.reading.ReadingRows;
+import com.rechain.dao.user.chain.reading.WaitingFor;
+import com.rechain.dao.user.chain.token.Token;
+import com.rechain.dao.user.chain.token.TokenRows;
+import com.rechain.dao.user.chain.token.TokenUse;
+import com.rechain.dao.user.support.Person;
+import com.rechain.dao.user.support.TokenApi;
+import io.quarkus.test.junit.QuarkusMock;
+import io.quarkus.test.junit.QuarkusTest;
+import jakarta.inject.Inject;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.Semaphore;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+/** Readings share workers and the operator's quota. */
+@QuarkusTest
+@SkippedInContainers
+class ReadingTurnsIT {
+    private static final String ADA = address(1);
+
+    @Inject Primary primary;
+    @Inject TokenUse use;
+    @Inject Chains configured;
+    @Inject ReadingMetrics metrics;
+    @Inject DueWork work;
+    @Inject ReadingScheduler scheduler;
+
+    @Test
+    void scansThatUseUpTheirQuotaLeaveThatOfVotes() {
+        Token token = ready(TokenApi.minted(Map.of(ADA, 1)));
+        Chains chains = TestChains.anvilAs(LocalChain.ID);
+        chains.all()
+                .getFirst()
+                .budget(NodeBudget.Purpose.DAILY)
+                .calls()
+                .debit(1_000, System.nanoTime());
+
+        assertThat(afterTurn(daily(token), chains, Duration.ZERO).failure()).contains("quota");
+        assertThat(
+                        afterTurn(parkedVote(token, TokenApi.voteStart(), 0), chains, Duration.ZERO)
+                                .isComplete())
+                .isTrue();
+    }
+
+    @Test
+    void onlyTokensOfSpacesAreReadAfterTheFirstHour() {
+        TokenApi api = TokenApi.minted(Map.of(ADA, 1));
+        Token token = ready(api);
+        Chains chains = TestChains.anvilAs(LocalChain.ID);
+
+        assertThat(afterTurn(daily(token), chains, Duration.ofHours(2)).progress()).isNull();
+
+        api.space(Person.create(), Map.of());
+        assertThat(afterTurn(daily(token), chains, Duration.ofHours(2)).isComplete()).isTrue();
+        assertThat(Duration.between(daily(token).createdAt(), daily(token).dueAt())).hasDays(1);
+    }
+
+    @Test
+    void votesAreReadWhileAllWorkersOfScansAreBusy() {
+        TokenApi api = TokenApi.minted(Map.of(ADA, 1));
+        List<Reading> scans =
+                List.of(daily(ready(api)), daily(ready(TokenApi.minted(Map.of(ADA, 1)))));
+        Semaphore gate = new Semaphore(0);
+        QuarkusMock.installMockForType(
+                new ReadingWorker(configured, use, primary, work, metrics, Clock.systemUTC()) {
+                    @Override
+                    void run(ReadingLease lease) {
+                        if (scans.stream().anyMatch(scan -> scan.id().equals(lease.readingId()))) {
+                            gate.acquireUninterruptibly();
+                        }
+                        super.run(lease);
+                    }
+                },
+                ReadingWorker.class);
+        try {
+            scans.forEach(
+                    scan -> primary.call(c -> ReadingQueue.hasten(c, scan.id(), Instant.EPOCH)));
+            scheduler.wake(Reading.Kind.DAILY);
+            until(gate::getQueueLength, blocked -> blocked == 2);
+
+            assertThat(api.weights(TokenApi.voteStart())).containsOnlyKeys(ADA);
+        } finally {
+            gate.release(Integer.MAX_VALUE);
+        }
+    }
+
+    @Test
+    void aWorkerWhoseLeaseWasTakenOverWritesNothing() {
+        Reading vote = parkedVote(ready(TokenApi.minted(Map.of(ADA, 1))), TokenApi.voteStart(), 0);
+        ReadingLease lost = claim(vote).orElseThrow();
+        assertThat(claim(vote)).isEmpty();
+        ReadingLease held = claim(stored(vote)).orElseThrow();
+        ReadingWorker worker = worker(TestChains.anvilAs(LocalChain.ID), Duration.ZERO);
+
+        worker.run(lost);
+        assertThat(stored(vote).progress()).isNull();
+        assertThat(
+                        Stream.of(lost, held)
+                                .map(lease -> primary.call(c -> lease.renew(c, Instant.now()))))
+                .containsExactly(false, true);
+
+        worker.run(held);
+        assertThat(stored(vote).result().holders()).isOne();
+    }
+
+    @Test
+    void aReadingStartsAgainIfItsBlockWasReplaced() {
+        Reading vote = parkedVote(ready(TokenApi.minted(Map.of(ADA, 1))), TokenApi.voteStart(), 0);
+        ReadingLease lease = claim(vote).orElseThrow();
+        Block forked = new Block(1, "0x" + "f".repeat(64), Instant.EPOCH);
+        primary.call(c ->
+                lease.save(c, Progress.begin(forked, 1, 0), WaitingFor.HOLDERS)
+                        && lease.release(c, vote.dueAt(), WaitingFor.NODES, 1, "Unknown block."));
+
+        assertThat(
+                        afterTurn(stored(vote), TestChains.anvilAs(LocalChain.ID), Duration.ZERO)
+                                .result()
+                                .holders())
+                .isOne();
+    }
+
+    @Test
+    void theManyVotesOfOneTokenDoNotAllComeFirst() {
+        Token busy = ready(TokenApi.minted(Map.of(ADA, 1)));
+        Reading first = parkedVote(busy, Instant.EPOCH, 0);
+        Reading second = parkedVote(busy, Instant.EPOCH.plusSeconds(1), 1);
+        Reading other = parkedVote(ready(TokenApi.minted(Map.of(ADA, 1))), Instant.EPOCH, 2);
+
+        primary.call(c -> ReadingQueue.claim(c, first, other.dueAt().plusSeconds(1)));
+
+        assertThat(stored(second).dueAt()).isAfter(stored(other).dueAt());
+    }
+
+    private Token ready(TokenApi api) {
+        api.read();
+        return primary.call(c -> TokenRows.find(c, api.rule())).orElseThrow();
+    }
+
+    private Reading daily(Token token) {
+        return primary.call(c -> ReadingRows.pendingDaily(c, token.id())).orElseThrow();
+    }
+
+    /** A vote's reading that is due tomorrow, so the scheduler leaves it to the test. */
+    private Reading parkedVote(Token token, Instant readAt, int position) {
+        Instant due = Instant.now().plus(Duration.ofDays(1)).plusSeconds(position);
+        primary.call(c -> ReadingRows.addForVote(c, token.id(), readAt, due, due));
+        return primary.call(c -> ReadingRows.forVote(c, token.id(), readAt)).orElseThrow();
+    }
+
+    private Optional<ReadingLease> claim(Reading reading) {
+        return primary.call(c -> ReadingQueue.claim(c, reading, reading.dueAt()));
+    }
+
+    private Reading stored(Reading reading) {
+        return primary.call(c -> ReadingRows.find(c, reading.id())).orElseThrow();
+    }
+
+    private Reading afterTurn(Reading reading, Chains chains, Duration later) {
+        worker(chains, later).run(claim(reading).orElseThrow());
+        return stored(reading);
+    }
+
+    private ReadingWorker worker(Chains chains, Duration later) {
+        return new ReadingWorker(
+                chains,
+                use,
+                primary,
+                work,
+                metrics,
+                Clock.fixed(Instant.now().plus(later), ZoneOffset.UTC));
+    }
+}
