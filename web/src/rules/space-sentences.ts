@@ -22,9 +22,15 @@ export function spaceSentences(
   settings: Settings,
 ): Record<(typeof CHAPTERS)[number], string[]> {
   return {
-    belonging: [text(`visibility.${space.visibility}`), text(`joining.${space.joining}`)],
+    belonging: [
+      text(`visibility.${space.visibility}`),
+      text(settings.token ? "joining.token" : `joining.${space.joining}`),
+    ],
     proposing: proposing(settings, space),
-    voting: [...time(settings.voting), ...votingSentences((settings.defaultRules ?? {}) as Rules, undefined, space)],
+    voting: [
+      ...time(settings.voting),
+      ...votingSentences({ ...settings.defaultRules, token: settings.token } as Rules, undefined, space),
+    ],
     "carrying-out": execution(settings),
     changing: [text(settings.onlyByProposal ? "change.by-vote" : "change.by-admins"), text("change.later")],
   };

@@ -40,19 +40,18 @@ it("keeps the visibility that the founder chose when the template changes", asyn
   expect(founded()).toMatchObject({ visibility: "UNLISTED" });
 });
 
-it("gives no weight for joining a token community, until an admin changes that", async () => {
+it("offers no token community without a chain, but a space in which joining gives no weight", async () => {
   const page = await open("/spaces/new", { as: "newcomer" });
-  await choose(page, "Token community");
-  await page.getByText("Joining gives no weight.").waitFor();
+  await choose(page, "Neighbourhood budget");
+  expect(await page.getByText("Token community").count()).toBe(0);
   await found(page);
-  await page.getByRole("link", { name: "Set weights with a list" }).waitFor();
-  await expectAccessible(page);
-  expect(founded()).toMatchObject({ visibility: "PUBLIC", joining: "OPEN", joinWithoutWeight: true });
 
   await page.goto("/s/rowers/settings/about");
-  await page.getByRole("radio", { name: /^No weight/, checked: true }).waitFor();
-  await choose(page, "One vote");
+  await choose(page, "No weight");
   await page.getByRole("button", { name: "Save", exact: true }).click();
+  await expect.poll(founded).toMatchObject({ joinWithoutWeight: true });
 
-  await expect.poll(founded).toMatchObject({ joinWithoutWeight: false });
+  await page.goto("/s/rowers/begin");
+  await page.getByRole("link", { name: "Set weights with a list" }).waitFor();
+  await expectAccessible(page);
 });

@@ -24,6 +24,48 @@ export const TEMPLATES = [
   choices: [],
 }));
 
+export const TOKEN = {
+  chainId: 1,
+  chainName: "Ethereum",
+  contract: `0x${"c".repeat(40)}`,
+  name: "Oar Token",
+  symbol: "OAR",
+  decimals: 18,
+  totalSupply: `${10n ** 27n}`,
+  weightDecimals: 2,
+  delegates: true,
+  state: "READY",
+  progress: { fromBlock: 1000, scannedBlock: 5000, finalBlock: 5000 },
+  holders: 1200,
+  block: null,
+  problem: null,
+};
+
+/** Lets a space take its weights from `TOKEN`. */
+export function giveToken(data, space) {
+  const { chainId, contract, weightDecimals, symbol } = TOKEN;
+  Object.assign(space, {
+    token: { chainId, contract },
+    weightDecimals,
+    weightUnit: symbol,
+    joining: "OPEN",
+    joinWithoutWeight: true,
+    ballotLinks: false,
+  });
+  const settings = data.settings.get(space.id).at(-1);
+  settings.defaultRules = { quorum: settings.defaultRules.quorum };
+  settings.token = {
+    chainId: "1",
+    contract,
+    decimals: "18",
+    weightDecimals: "2",
+    minimum: "0",
+    excluded: [],
+    delegation: "TOKEN",
+    leadSeconds: "1800",
+  };
+}
+
 /** The settings of a space that was founded from a template. */
 export function settingsFrom({ durationSeconds, defaultRules }, timeZone) {
   return {

@@ -48,7 +48,7 @@ function AboutForm({ slug }: { slug: string }) {
       joinWithoutWeight: values["startingWeight"] === "0",
       ballotLinks: values["ballotLinks"] === "yes",
     };
-    await change(body);
+    await change(space.data?.token ? { name, about } : body);
   };
   return (
     <Await of={space} fallback={<Skeleton rows={4} />}>
@@ -57,20 +57,24 @@ function AboutForm({ slug }: { slug: string }) {
           <Form action={text("save")} onSubmit={save}>
             <Field name="name" label={text("about.name")} defaultValue={now.name} required maxLength={100} />
             <TextArea name="about" label={text("about.text")} defaultValue={now.about} maxLength={2000} />
-            <AccessFields visibility={now.visibility} joining={now.joining} />
-            <StartingWeightField isZero={now.joinWithoutWeight} />
-            <ChoiceGroup
-              name="ballotLinks"
-              label={text("about.links")}
-              value={[now.ballotLinks ? "yes" : "no"]}
-              options={(["yes", "no"] as const).map((value) => ({
-                value,
-                label: text(`about.links.${value}`),
-                ...(value === "yes" && { hint: text("about.links.yes.hint") }),
-              }))}
-            />
+            {!now.token && (
+              <>
+                <AccessFields visibility={now.visibility} joining={now.joining} />
+                <StartingWeightField isZero={now.joinWithoutWeight} />
+                <ChoiceGroup
+                  name="ballotLinks"
+                  label={text("about.links")}
+                  value={[now.ballotLinks ? "yes" : "no"]}
+                  options={(["yes", "no"] as const).map((value) => ({
+                    value,
+                    label: text(`about.links.${value}`),
+                    ...(value === "yes" && { hint: text("about.links.yes.hint") }),
+                  }))}
+                />
+              </>
+            )}
           </Form>
-          <WeightScaleForm space={now} onSave={change} />
+          {!now.token && <WeightScaleForm space={now} onSave={change} />}
           <Section title={pictures("pictures")}>
             <PictureField
               of="logo"

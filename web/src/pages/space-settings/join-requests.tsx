@@ -36,20 +36,22 @@ function JoinRequestList({ managed: { space } }: { managed: ManagedSpace }) {
       lines={3}
       empty={
         <EmptyState icon="people" title={text("requests.none")}>
-          <p class="row">
-            <a class="button" href={`/s/${space.slug}/settings/about`}>
-              {text("requests.joining")}
-            </a>
-          </p>
+          {!space.token && (
+            <p class="row">
+              <a class="button" href={`/s/${space.slug}/settings/about`}>
+                {text("requests.joining")}
+              </a>
+            </p>
+          )}
         </EmptyState>
       }
     >
-      {(request) => <RequestRow request={request} slug={space.slug} />}
+      {(request) => <RequestRow request={request} space={space} />}
     </PagedList>
   );
 }
 
-function RequestRow({ request, slug }: { request: Schemas["JoinRequest"]; slug: string }) {
+function RequestRow({ request, space: { slug, token } }: { request: Schemas["JoinRequest"]; space: Schemas["Space"] }) {
   const { userId, displayName: name, avatar, handle, message, askedAt } = request;
   const [answer, setAnswer] = useState<"admitted" | "voteless" | "refused" | "invited" | null>(null);
   const path = { idOrSlug: slug, userId };
@@ -57,7 +59,7 @@ function RequestRow({ request, slug }: { request: Schemas["JoinRequest"]; slug: 
     const body = { role: INVITATION_DEFAULTS.role };
     const { data } = await api.post("/api/v1/spaces/{idOrSlug}/join-requests/{userId}/admit", { path, body });
     // People who were removed come back with the weight 0.
-    setAnswer(data.weight === "0" ? "voteless" : "admitted");
+    setAnswer(data.weight === "0" && !token ? "voteless" : "admitted");
   };
   const refuse = async () => {
     const ask = { title: text("refuse.title", { name }), body: <p>{text("refuse.what")}</p>, action: text("refuse") };

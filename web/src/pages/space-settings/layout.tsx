@@ -39,7 +39,7 @@ function SectionPage({ slug, part, isList = false, children }: Props) {
     >
       <div class="manage">
         <nav aria-label={text("title")}>
-          {(managed.data ? sectionGroupsFor(managed.data.role) : []).map(({ name, parts }) => (
+          {(managed.data ? sectionGroupsFor(managed.data) : []).map(({ name, parts }) => (
             <ul key={name}>
               {parts.map((one) => (
                 <li key={one.name}>
@@ -57,7 +57,7 @@ function SectionPage({ slug, part, isList = false, children }: Props) {
             {(found) => (
               <SpaceFilesProvider space={found.space} canModerate={canModerate(found.role)}>
                 <ClosedSpaceNotice managed={found} />
-                {canOpenSection(part, found.role) ? children(found) : <AccessDenied managed={found} />}
+                {canOpenSection(part, found) ? children(found) : <AccessDenied managed={found} />}
               </SpaceFilesProvider>
             )}
           </Await>

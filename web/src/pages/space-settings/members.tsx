@@ -34,13 +34,17 @@ function MemberList({ managed }: { managed: ManagedSpace }) {
   const members = useList("/api/v1/spaces/{idOrSlug}/members", { path, query: { q: q || undefined } });
   return (
     <>
-      <p>
-        <AddAddresslessButton space={managed.space} onAdded={members.reload} />
-      </p>
+      {!managed.space.token && (
+        <p>
+          <AddAddresslessButton space={managed.space} onAdded={members.reload} />
+        </p>
+      )}
       <SearchField label={text("search")} value={q} onSearch={setQ} />
       <PagedList
         of={members}
-        frame={(rows) => <PeopleTable columns={[text("role"), text("weight"), ""]}>{rows}</PeopleTable>}
+        frame={(rows) => (
+          <PeopleTable columns={[text("role"), managed.space.token ? "" : text("weight"), ""]}>{rows}</PeopleTable>
+        )}
         keyOf={({ userId }) => userId}
         empty={
           <EmptyState icon="search" title={text("none-found")}>

@@ -28,7 +28,7 @@ function Overview({ slug }: { slug: string }) {
             <ClosedSpaceNotice managed={found} />
 
             <div class="manage-groups">
-              {sectionGroupsFor(found.role).map(({ name, parts }) => (
+              {sectionGroupsFor(found).map(({ name, parts }) => (
                 <Section key={name} title={text(`group.${name}`)}>
                   <ul class="manage-parts">
                     {parts.map((part) => (

@@ -1,12 +1,14 @@
 // The sections of a space's settings, and which roles may open them.
 import { canManage, canModerate, type Role } from "../../rules/roles";
+import type { ManagedSpace } from "./managed-space";
 
 interface SettingsSection {
   name: string;
-  isOpenTo(role: Role | undefined): boolean;
+  isOpenTo(role: Role | undefined, hasToken: boolean): boolean;
 }
 
 const isMember = (role: Role | undefined) => role !== undefined;
+const setsWeights = (role: Role | undefined, hasToken: boolean) => canManage(role) && !hasToken;
 const isAnyone = () => true;
 
 /** In the order of the navigation. */
@@ -17,7 +19,7 @@ export const SECTION_GROUPS = [
       { name: "members", isOpenTo: canManage },
       { name: "invitations", isOpenTo: canManage },
       { name: "requests", isOpenTo: canManage },
-      { name: "weights", isOpenTo: canManage },
+      { name: "weights", isOpenTo: setsWeights },
     ],
   },
   {
@@ -42,13 +44,15 @@ export const SECTION_GROUPS = [
 export type SectionName = (typeof SECTION_GROUPS)[number]["parts"][number]["name"];
 
 /** The groups, reduced to the sections that `role` may open. */
-export function sectionGroupsFor(role: Role | undefined) {
+export function sectionGroupsFor({ role, space }: ManagedSpace) {
   return SECTION_GROUPS.map(({ name, parts }) => ({
     name,
-    parts: parts.filter((part: SettingsSection) => part.isOpenTo(role)) as { name: SectionName }[],
+    parts: parts.filter((part: SettingsSection) => part.isOpenTo(role, Boolean(space.token))) as {
+      name: SectionName;
+    }[],
   })).filter(({ parts }) => parts.length > 0);
 }
 
-export function canOpenSection(name: SectionName, role: Role | undefined): boolean {
-  return sectionGroupsFor(role).some(({ parts }) => parts.some((part) => part.name === name));
+export function canOpenSection(name: SectionName, managed: ManagedSpace): boolean {
+  return sectionGroupsFor(managed).some(({ parts }) => parts.some((part) => part.name === name));
 }

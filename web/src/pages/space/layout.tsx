@@ -25,7 +25,7 @@ const text = messages<typeof import("../../i18n/space.en.json")>("space");
 
 import type { SpaceContext } from "./space-context";
 
-type Tab = "proposals" | "meetings" | "members" | "rules" | "vote" | "log";
+type Tab = "proposals" | "meetings" | "members" | "rules" | "vote" | "delegates" | "log";
 
 interface Props {
   slug: string;
@@ -102,14 +102,16 @@ function SpaceFacts({ space, member }: SpaceContext) {
   );
 }
 
-function tabs({ space, member }: SpaceContext, current: Tab) {
+function tabs({ space, member, settings }: SpaceContext, current: Tab) {
   const base = `/s/${space.slug}`;
   const all = [
     { href: base, label: text("proposals"), isCurrent: current === "proposals" },
-    { href: `${base}/meetings`, label: text("meetings"), isCurrent: current === "meetings" },
+    ...(space.token ? [] : [{ href: `${base}/meetings`, label: text("meetings"), isCurrent: current === "meetings" }]),
     { href: `${base}/members`, label: text("members"), isCurrent: current === "members" },
   ];
-  if (member) {
+  if (settings.settings.token?.delegation === "TOKEN") {
+    all.push({ href: `${base}/delegates`, label: text("delegates"), isCurrent: current === "delegates" });
+  } else if (member && !space.token) {
     all.push({ href: `${base}/vote`, label: text("my-vote"), isCurrent: current === "vote" });
   }
   all.push({ href: `${base}/rules`, label: text("rules"), isCurrent: current === "rules" });

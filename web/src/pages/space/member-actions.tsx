@@ -30,12 +30,14 @@ export function MemberActions({ context, reload }: { context: SpaceContext; relo
       )}
       <NewMeetingLink {...context} />
       <Menu label={text("more")} button={<Icon name="more" />}>
-        <li>
-          <a href={`/s/${space.slug}/vote/give`}>{text("give")}</a>
-        </li>
+        {!space.token && (
+          <li>
+            <a href={`/s/${space.slug}/vote/give`}>{text("give")}</a>
+          </li>
+        )}
         <li>
           <button type="button" onClick={() => leave(space, reload)}>
-            {text("leave")}
+            {text(space.token ? "unfollow" : "leave")}
           </button>
         </li>
       </Menu>
@@ -44,7 +46,7 @@ export function MemberActions({ context, reload }: { context: SpaceContext; relo
 }
 
 export function NewMeetingLink({ space, member }: SpaceContext) {
-  return canManage(member?.role) && !space.closed ? (
+  return canManage(member?.role) && !space.closed && !space.token ? (
     <a class="button" href={`/s/${space.slug}/meetings/new`}>
       {text("meetings.new")}
     </a>
@@ -55,7 +57,8 @@ async function leave(space: Schemas["Space"], reload: () => void): Promise<void>
   const isPrivate = space.visibility === "PRIVATE";
   const rejoinHint = isPrivate ? "leave.private" : space.joining === "OPEN" ? "leave.open" : "leave.closed";
   const title = text("leave.title", { space: space.name });
-  if (!(await confirm({ title, body: <p>{text(rejoinHint)}</p>, action: text("leave"), isDangerous: true }))) {
+  const body = <p>{text(space.token ? "leave.token" : rejoinHint)}</p>;
+  if (!(await confirm({ title, body, action: text(space.token ? "unfollow" : "leave"), isDangerous: true }))) {
     return;
   }
   try {

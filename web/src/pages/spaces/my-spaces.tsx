@@ -46,7 +46,7 @@ export function MySpaces({ of, invitations, q }: Props) {
               {({ space, role, weight }) => (
                 <SpaceCard space={space}>
                   {role !== "MEMBER" && <span>{roleText(role)}</span>}
-                  <span>{text("weight", { weight: formatWeight(weight, space) })}</span>
+                  {!space.token && <span>{text("weight", { weight: formatWeight(weight, space) })}</span>}
                 </SpaceCard>
               )}
             </PagedList>

@@ -1,7 +1,17 @@
 // Mock routes for finding, creating and changing spaces and their settings.
 
 import { withRepresentedQuorum } from "../app-code.mjs";
-import { foldName, join, leave, managedSpaceOf, memberOf, settingsFrom, spaceOf, TEMPLATES } from "../community.mjs";
+import {
+  foldName,
+  giveToken,
+  join,
+  leave,
+  managedSpaceOf,
+  memberOf,
+  settingsFrom,
+  spaceOf,
+  TEMPLATES,
+} from "../community.mjs";
 import { idOf } from "../data.mjs";
 import { rescale } from "../rescale-weights.mjs";
 import { ApiError, created, pageOf, signedIn } from "../server.mjs";
@@ -26,7 +36,9 @@ export default (data) => {
   };
   const tagOf = ({ id }) => `"${data.settings.get(id).length}"`;
   return {
-    "GET /api/v1/space-templates": () => ({ items: TEMPLATES }),
+    "GET /api/v1/space-templates": () => ({
+      items: TEMPLATES.map((one) => ({ ...one, offered: one.id !== "TOKEN_COMMUNITY" || Boolean(data.hasWallets) })),
+    }),
     "GET /api/v1/spaces": ({ query }) => {
       const q = foldName(query.get("q") ?? "");
       const found = data.spaces.filter(({ name, visibility }) => visibility === "PUBLIC" && foldName(name).includes(q));
@@ -54,6 +66,9 @@ export default (data) => {
       data.spaces.push(space);
       const defaultRules = countRepresented ? withRepresentedQuorum(chosen.defaultRules) : chosen.defaultRules;
       data.settings.set(space.id, [settingsFrom({ ...chosen, defaultRules }, timeZone)]);
+      if (space.token) {
+        giveToken(data, space);
+      }
       join(data, space.id, me.id, { role: "OWNER" });
       return created(spaceView(space));
     },
@@ -80,6 +95,12 @@ export default (data) => {
       const space = managedSpaceOf(data, asked);
       if (asked.request.headers["if-match"] !== tagOf(space)) {
         throw new ApiError(412, "precondition-failed");
+      }
+      const wrong = asked.body.token?.excluded.findIndex((address) => address.length !== 42) ?? -1;
+      if (wrong >= 0) {
+        throw new ApiError(400, "malformed-request", {
+          errors: [{ field: `settings.token.excluded[${wrong}]`, rule: "address", message: "No address." }],
+        });
       }
       data.settings.get(space.id).push(asked.body);
       asked.response.setHeader("ETag", tagOf(space));

@@ -93,7 +93,10 @@ export function describeSetting(path: string, value: unknown, scale: WeightScale
   if (path === "defaultRules") {
     return votingSentences(value as Rules, undefined, scale).join(" ");
   }
-  if (path === "proposing.threshold" && /^\d+$/.test(String(value))) {
+  if (path === "token.delegation") {
+    return text(value === "TOKEN" ? "yes" : "no");
+  }
+  if ((path === "proposing.threshold" || path === "token.minimum") && /^\d+$/.test(String(value))) {
     return formatWeight(String(value), scale);
   }
   if (path.endsWith("Seconds")) {

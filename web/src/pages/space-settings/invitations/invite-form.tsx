@@ -27,6 +27,7 @@ export function InviteForm({ managed, onSent }: { managed: ManagedSpace; onSent(
   const { list, loadPreview, clear } = useImportPreview("list");
   const previewed = useRef<Schemas["InvitationListRequest"]>({ file: "", role: "MEMBER" });
   const path = { idOrSlug: managed.space.slug };
+  const addressless = !managed.space.token;
   const change = () => {
     clear();
     setResult(null);
@@ -44,14 +45,14 @@ export function InviteForm({ managed, onSent }: { managed: ManagedSpace; onSent(
       const body = { file: content, corrections, ...offer };
       const { data } = await api.post("/api/v1/spaces/{idOrSlug}/invitation-lists/preview", {
         path,
-        query: { ...query, addressless: true, rows: MAX_ROWS },
+        query: { ...query, addressless, rows: MAX_ROWS },
         body,
       });
       previewed.current = body;
       return data;
     });
   const send = async ({ reading: { corrections = [], ...reading }, preview }: PreviewedList) => {
-    const query = { ...reading, addressless: true, skipInvalid: preview.leftOut.some(({ invalid }) => invalid) };
+    const query = { ...reading, addressless, skipInvalid: preview.leftOut.some(({ invalid }) => invalid) };
     const body = { ...previewed.current, corrections };
     setResult((await api.post("/api/v1/spaces/{idOrSlug}/invitation-lists", { path, query, body })).data);
     clear();
@@ -91,7 +92,7 @@ export function InviteForm({ managed, onSent }: { managed: ManagedSpace; onSent(
               ))}
             </Select>
             <TextArea name="message" label={text("message")} maxLength={1000} />
-            <Field name="weight" label={text("weight")} inputMode="decimal" dir="ltr" />
+            {!managed.space.token && <Field name="weight" label={text("weight")} inputMode="decimal" dir="ltr" />}
           </FoldedFields>
         </Form>
       </div>

@@ -18,7 +18,8 @@ const text = messages<typeof import("../../../i18n/manage-members.en.json")>("ma
 interface Props {
   member: Schemas["Member"];
   slug: string;
-  scale: WeightScale;
+  /** Null where a token gives the weights. */
+  scale: WeightScale | null;
   /** The roles that the user may give. */
   assignable: readonly Role[];
   onChanged(member: Schemas["Member"]): void;
@@ -27,7 +28,7 @@ interface Props {
 export function EditMemberButton({ member, slug, scale, assignable, onChanged }: Props) {
   const { userId, displayName: name, role, weight } = member;
   const save = async (values: FormValues) => {
-    const nextWeight = requireWeight("weight", values["weight"] ?? "", scale);
+    const nextWeight = scale ? requireWeight("weight", values["weight"] ?? "", scale) : weight;
     const isGivenUp = account.value?.id === userId && values["role"] !== role;
     const ask = { title: text("give-up.title"), body: <p>{text("give-up.what")}</p>, action: text("give-up") };
     if (isGivenUp && !(await confirm({ ...ask, isDangerous: true }))) {
@@ -52,13 +53,15 @@ export function EditMemberButton({ member, slug, scale, assignable, onChanged }:
         value={[role]}
         options={assignable.map((value) => ({ value, label: roleText(value), hint: roleText(`${value}.hint`) }))}
       />
-      <WeightField
-        name="weight"
-        label={text("weight.label")}
-        hint={text("weight.hint")}
-        weight={weight}
-        scale={scale}
-      />
+      {scale && (
+        <WeightField
+          name="weight"
+          label={text("weight.label")}
+          hint={text("weight.hint")}
+          weight={weight}
+          scale={scale}
+        />
+      )}
     </FormButton>
   );
 }

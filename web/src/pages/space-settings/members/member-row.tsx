@@ -69,7 +69,7 @@ export function MemberRow({ member: loaded, managed }: Props) {
           <bdi class="quiet small">{member.addressless ? text("addressless") : `@${handle}`}</bdi>
         </>
       }
-      cells={[role !== "MEMBER" && roleText(role), formatWeight(weight, managed.space)]}
+      cells={[role !== "MEMBER" && roleText(role), !managed.space.token && formatWeight(weight, managed.space)]}
       actions={
         canChange && (
           <>
@@ -79,7 +79,7 @@ export function MemberRow({ member: loaded, managed }: Props) {
               <EditMemberButton
                 member={member}
                 slug={managed.space.slug}
-                scale={managed.space}
+                scale={managed.space.token ? null : managed.space}
                 assignable={assignable}
                 onChanged={onChanged}
               />

@@ -59,6 +59,17 @@ export function toSettings(form: FormData, old: SpaceSettings): SpaceSettings {
   const limit = (name: string) => (value(name) === "" ? null : number(name));
   return {
     ...old,
+    ...(old.token &&
+      form.has("settings.token.minimum") && {
+        token: {
+          ...old.token,
+          minimum: value("token.minimum"),
+          excluded: value("token.excluded")
+            .split(/[\s,;]+/)
+            .filter(Boolean),
+          delegation: value("token.delegation") as Schemas["TokenDelegation"],
+        },
+      }),
     voting: {
       durationSeconds: limit("voting.durationSeconds"),
       timeZone: value("voting.timeZone") || null,
@@ -93,7 +104,11 @@ function toRules(value: (name: string) => string, old: SpaceSettings): Rules {
       rules[name] = chosen;
     }
   }
-  rules["delegation"] = { ...(rules["delegation"] as object), depth: value("defaultRules.delegation.depth") };
+  if (old.token) {
+    delete rules["delegation"];
+  } else {
+    rules["delegation"] = { ...(rules["delegation"] as object), depth: value("defaultRules.delegation.depth") };
+  }
   if (value("defaultRules.oneMemberOneVote") === "true") {
     rules["oneMemberOneVote"] = true;
   } else {

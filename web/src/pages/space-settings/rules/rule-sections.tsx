@@ -76,25 +76,29 @@ export function VotingSection({ settings, chosen }: Props) {
           max={100}
         />
       </div>
-      <RuleSelect
-        name="settings.defaultRules.oneMemberOneVote"
-        label={text("weights")}
-        value={String(settings.defaultRules?.["oneMemberOneVote"] === true)}
-        options={[
-          { value: "false", label: text("weights.own") },
-          { value: "true", label: text("weights.equal") },
-        ]}
-      />
-      <RuleSelect
-        name="settings.defaultRules.delegation.depth"
-        label={text("delegation")}
-        value={depth}
-        options={[
-          { value: "0", label: text("delegation.0") },
-          { value: "1", label: text("delegation.1") },
-          { value: isTransitive ? depth : "8", label: text("delegation.8") },
-        ]}
-      />
+      {!settings.token && (
+        <>
+          <RuleSelect
+            name="settings.defaultRules.oneMemberOneVote"
+            label={text("weights")}
+            value={String(settings.defaultRules?.["oneMemberOneVote"] === true)}
+            options={[
+              { value: "false", label: text("weights.own") },
+              { value: "true", label: text("weights.equal") },
+            ]}
+          />
+          <RuleSelect
+            name="settings.defaultRules.delegation.depth"
+            label={text("delegation")}
+            value={depth}
+            options={[
+              { value: "0", label: text("delegation.0") },
+              { value: "1", label: text("delegation.1") },
+              { value: isTransitive ? depth : "8", label: text("delegation.8") },
+            ]}
+          />
+        </>
+      )}
       <FoldedFields title={text("more.vote")}>
         <Select name="settings.voting.timeZone" label={text("timeZone")}>
           <TimeZoneOptions chosen={settings.voting?.timeZone ?? null} />

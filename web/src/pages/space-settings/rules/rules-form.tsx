@@ -1,8 +1,12 @@
 import { useState } from "preact/hooks";
+import { Problem } from "../../../api/problem";
 import type { Schemas } from "../../../api/types";
 import { Form } from "../../../components/form/form";
+import { lazy } from "../../../components/loading/lazy";
+import { Skeleton } from "../../../components/loading/skeleton";
 import { confirm } from "../../../components/overlay/dialog";
 import { Disclosure } from "../../../components/page/disclosure";
+import { describeFieldError } from "../../../i18n/errors";
 import { messages } from "../../../i18n/messages";
 import { parseWeight, requireWeight } from "../../../i18n/weight-input";
 import { SpaceRules } from "../../../rules/space-rules";
@@ -11,7 +15,12 @@ import { ExecutionSection, ProposingSection, VotingSection } from "./rule-sectio
 
 const text = messages<typeof import("../../../i18n/manage-rules.en.json")>("manage-rules");
 
-const THRESHOLD = "settings.proposing.threshold";
+const TokenSection = lazy(
+  () => import("./token-section"),
+  ["manage-rules", "roles", "token-space"],
+  <Skeleton />,
+  "at-once",
+);
 
 interface Props {
   space: Schemas["Space"];
@@ -22,21 +31,31 @@ interface Props {
 /** The form for a space's rules, with a live preview of the sentences that members will read. */
 export function RulesForm({ space, settings, onSave }: Props) {
   const [chosen, setChosen] = useState(settings);
+  /** The form's fields of weights, with their saved values. */
+  const weightsIn = (values: FormData) =>
+    Object.entries({
+      "settings.proposing.threshold": settings.proposing.threshold,
+      "settings.token.minimum": settings.token?.minimum ?? "0",
+    }).filter(([name]) => values.has(name));
   const updatePreview = ({ target }: Event) => {
     const form = target instanceof Element ? target.closest("form") : null;
     if (form) {
       const values = readableValues(form);
-      const typed = parseWeight(String(values.get(THRESHOLD)), space);
-      values.set(THRESHOLD, "weight" in typed ? typed.weight : settings.proposing.threshold);
+      for (const [name, saved] of weightsIn(values)) {
+        const typed = parseWeight(String(values.get(name)), space);
+        values.set(name, "weight" in typed ? typed.weight : saved);
+      }
       setChosen(toSettings(values, settings));
     }
   };
   const save = async (_: unknown, all: FormData) => {
-    all.set(THRESHOLD, requireWeight(THRESHOLD, String(all.get(THRESHOLD)), space));
+    for (const [name] of weightsIn(all)) {
+      all.set(name, requireWeight(name, String(all.get(name)), space));
+    }
     const next = toSettings(all, settings);
     const ask = { title: text("lock.title"), body: <p>{text("lock.what")}</p>, action: text("lock") };
     if (!next.onlyByProposal || (await confirm({ ...ask, isDangerous: true }))) {
-      await onSave(next);
+      await onSave(next).catch((problem) => Promise.reject(atTokenField(problem, next)));
     }
   };
   const fields = { settings, chosen, scale: space };
@@ -44,6 +63,7 @@ export function RulesForm({ space, settings, onSave }: Props) {
     <Form action={text("save")} onSubmit={save}>
       <div class="stack rules-form" onInput={updatePreview}>
         <p class="quiet">{text("from-when")}</p>
+        {settings.token && <TokenSection token={settings.token} scale={space} />}
         <VotingSection {...fields} />
         <ProposingSection {...fields} />
         <ExecutionSection {...fields} />
@@ -51,6 +71,20 @@ export function RulesForm({ space, settings, onSave }: Props) {
       </div>
     </Form>
   );
+}
+
+/** Moves an error about the token to its field, and names the address that is wrong. */
+function atTokenField(problem: unknown, { token }: SpaceSettings): unknown {
+  const error = problem instanceof Problem ? problem.fields[0] : undefined;
+  const match = /^settings\.token(?:\.excluded\[(\d+)\])?$/.exec(error?.field ?? "");
+  if (!error || !match) {
+    return problem;
+  }
+  const address = token?.excluded[Number(match[1])];
+  const message = address ? `${address}: ${describeFieldError(error)}` : describeFieldError(error);
+  return new Problem("malformed-request", 400, message, [
+    { field: `settings.token.${address ? "excluded" : "minimum"}`, rule: "", message },
+  ]);
 }
 
 /** The form's values, with the saved value in place of an invalid number, which the preview cannot show. */

@@ -31,7 +31,7 @@ export function JoinPanel({ space, onChange }: { space: Schemas["Space"]; onChan
   const join = async () => {
     try {
       await api.post("/api/v1/spaces/{idOrSlug}/join", { path: { idOrSlug: space.id } });
-      toast(text("joined", { space: space.name }));
+      toast(text(space.token ? "followed" : "joined", { space: space.name }));
       onChange();
     } catch (problem) {
       // People who were removed from an open space come back by asking.
@@ -48,7 +48,7 @@ export function JoinPanel({ space, onChange }: { space: Schemas["Space"]; onChan
     <>
       {space.joining === "OPEN" ? (
         <ActionButton kind="primary" onPress={join}>
-          {text("join")}
+          {text(space.token ? "follow" : "join")}
         </ActionButton>
       ) : (
         <button type="button" class="button primary" onClick={ask}>

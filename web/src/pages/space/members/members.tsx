@@ -44,14 +44,19 @@ function Members({ space, query }: { space: Schemas["Space"]; query: URLSearchPa
           <PagedList
             of={found}
             lines={1}
-            frame={(rows) => <PeopleTable columns={[text("role"), text("weight")]}>{rows}</PeopleTable>}
+            frame={(rows) => (
+              <PeopleTable columns={[text("role"), space.token ? "" : text("weight")]}>{rows}</PeopleTable>
+            )}
             keyOf={({ userId }) => userId}
             empty={<EmptyState icon="search" title={text("nobody", { q })} />}
           >
             {(member) => (
               <PersonRow
                 person={<MemberLink id={member.userId} of={member} space={space.slug} />}
-                cells={[member.role !== "MEMBER" && roleText(member.role), formatWeight(member.weight, space)]}
+                cells={[
+                  member.role !== "MEMBER" && roleText(member.role),
+                  !space.token && formatWeight(member.weight, space),
+                ]}
               />
             )}
           </PagedList>

@@ -6,6 +6,8 @@ import { Select, TextArea } from "../../../components/form/field";
 import { FoldedFields } from "../../../components/form/folded-fields";
 import { Form, type FormValues } from "../../../components/form/form";
 import { TimeZoneOptions } from "../../../components/form/time-zone-options";
+import { lazy } from "../../../components/loading/lazy";
+import { Skeleton } from "../../../components/loading/skeleton";
 import { Page } from "../../../components/page/page";
 import { messages } from "../../../i18n/messages";
 import { navigate } from "../../../shell/router";
@@ -17,6 +19,7 @@ import { useCreateSpace } from "./use-create-space";
 
 const text = messages<typeof import("../../../i18n/new-space.en.json")>("new-space");
 const DRAFT = "new-space";
+const TokenFields = lazy(() => import("./token-fields"), ["problems", "token-space"], <Skeleton rows={1} />, "at-once");
 
 /** The page that creates a space from a template, a name, and the choice of who can see and join it. */
 export default function CreateSpacePage() {
@@ -45,10 +48,14 @@ function CreateSpaceForm() {
         <NameAndSlugFields draft={draft} />
         <TemplatePicker first={draft["template"]} onChoose={choose} />
 
-        <AccessFields
-          visibility={(ownVisibility ?? suggestedVisibility(template)) as Schemas["Visibility"]}
-          joining={joining}
-        />
+        {template === "TOKEN_COMMUNITY" ? (
+          <TokenFields draft={draft} />
+        ) : (
+          <AccessFields
+            visibility={(ownVisibility ?? suggestedVisibility(template)) as Schemas["Visibility"]}
+            joining={joining}
+          />
+        )}
         <FoldedFields title={text("more")}>
           <TextArea name="about" label={text("about")} maxLength={2000} />
           <Select name="timeZone" label={text("zone")}>

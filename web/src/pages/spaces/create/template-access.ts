@@ -1,4 +1,4 @@
-// The visibility and starting weight that each template of a space suggests.
+// The visibility that each template of a space suggests.
 import type { Schemas } from "../../../api/types";
 
 const PUBLIC_TEMPLATES: readonly string[] = [
@@ -9,9 +9,4 @@ const PUBLIC_TEMPLATES: readonly string[] = [
 /** What the form suggests. The API makes every space public unless it is told otherwise. */
 export function suggestedVisibility(template = ""): Schemas["Visibility"] {
   return PUBLIC_TEMPLATES.includes(template) ? "PUBLIC" : "PRIVATE";
-}
-
-/** Where tokens give the weight, joining must not: one person could vote with many accounts. */
-export function joinsWithoutWeight(template = ""): boolean {
-  return template === "TOKEN_COMMUNITY";
 }

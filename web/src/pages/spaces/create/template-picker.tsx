@@ -1,6 +1,6 @@
 // Lets the user pick the template of a new space, and summarizes its rules.
 
-import { useState } from "preact/hooks";
+import { useEffect, useState } from "preact/hooks";
 import { useGet } from "../../../api/queries";
 import type { Schemas } from "../../../api/types";
 import { ChoiceGroup } from "../../../components/form/field";
@@ -24,10 +24,18 @@ interface Props {
 export function TemplatePicker({ first, onChoose }: Props) {
   const templates = useGet("/api/v1/space-templates");
   const [chosen, setChosen] = useState(first);
+  const items = templates.data?.items.filter(({ offered }) => offered !== false) ?? [];
+  const template = items.find(({ id }) => id === chosen) ?? items[0];
+  useEffect(() => {
+    // A restored draft can name a template that is no longer offered.
+    if (template && chosen && template.id !== chosen) {
+      setChosen(template.id);
+      onChoose(template);
+    }
+  }, [template, chosen, onChoose]);
   return (
     <Await of={templates} fallback={<Skeleton rows={5} />}>
-      {({ items }) => {
-        const template = items.find(({ id }) => id === chosen) ?? items[0];
+      {() => {
         const choose = (event: Event) => {
           const next = items.find(({ id }) => id === (event.target as HTMLInputElement).value);
           if (next) {
@@ -60,7 +68,7 @@ function TemplateSummary({ template }: { template: Template }) {
   const sentences = [
     durationSentence(template.durationSeconds),
     quorumSentence(rules.quorum),
-    ...delegationSentences(rules.delegation),
+    ...(template.id === "TOKEN_COMMUNITY" ? [] : delegationSentences(rules.delegation)),
   ];
   return (
     <div>

@@ -7,7 +7,6 @@ import { describeError } from "../../../i18n/errors";
 import { messages } from "../../../i18n/messages";
 import { accessFromForm } from "../access-fields";
 import { toSlug } from "./slug";
-import { joinsWithoutWeight } from "./template-access";
 
 const text = messages<typeof import("../../../i18n/new-space.en.json")>("new-space");
 
@@ -16,9 +15,11 @@ export function useCreateSpace(): (values: FormValues) => Promise<Schemas["Space
   const idempotencyKey = useIdempotencyKey();
   return async (values) => {
     const { name = "", slug = "", about = "", template, timeZone = "UTC" } = values;
+    const token = { chainId: Number(values["token.chainId"]), contract: values["token.contract"]?.trim() ?? "" };
     const body = {
-      ...accessFromForm(values),
-      joinWithoutWeight: joinsWithoutWeight(template),
+      ...(template === "TOKEN_COMMUNITY"
+        ? { token, visibility: "PUBLIC" as const }
+        : { ...accessFromForm(values), joinWithoutWeight: false }),
       name,
       slug: toSlug(slug),
       about,

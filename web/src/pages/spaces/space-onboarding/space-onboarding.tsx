@@ -3,6 +3,7 @@ import { useMembership } from "../../../api/membership";
 import { useGet } from "../../../api/queries";
 import type { Schemas } from "../../../api/types";
 import { Await } from "../../../components/loading/await";
+import { lazy } from "../../../components/loading/lazy";
 import { Skeleton } from "../../../components/loading/skeleton";
 import { Notice } from "../../../components/page/notice";
 import { Page } from "../../../components/page/page";
@@ -13,6 +14,12 @@ import { QuickInviteForm } from "./quick-invite-form";
 import { ShareLink } from "./share-link";
 
 const text = messages<typeof import("../../../i18n/space-onboarding.en.json")>("space-onboarding");
+const TokenCard = lazy(
+  () => import("../../../connected/token-card"),
+  ["problems", "token-space"],
+  <Skeleton rows={1} lines={3} />,
+  "at-once",
+);
 
 /** The page with the first steps in a new space: invite people, write a proposal, read the rules. */
 export default function SpaceOnboardingPage({ params: { slug = "" } }: PageProps) {
@@ -41,7 +48,20 @@ function Steps({ space }: { space: Schemas["Space"] }) {
   }
   return (
     <ol class="steps below">
-      {canManage(member?.role) && (
+      {space.token && (
+        <li>
+          <h2>{text("token")}</h2>
+          <TokenCard {...space.token} />
+          {canManage(member?.role) && (
+            <p class="row">
+              <a class="button" href={`/s/${space.slug}/settings/rules`}>
+                {text("token.exclude")}
+              </a>
+            </p>
+          )}
+        </li>
+      )}
+      {!space.token && canManage(member?.role) && (
         <li>
           <h2>{text("invite")}</h2>
           {space.joinWithoutWeight && (

@@ -1,5 +1,5 @@
 // The fields of an action that changes one setting of the space.
-import { Field, Select } from "../../../components/form/field";
+import { Field, Select, TextArea } from "../../../components/form/field";
 import type { FormValues } from "../../../components/form/form";
 import { WeightField } from "../../../components/form/weight-field";
 import { messages } from "../../../i18n/messages";
@@ -20,10 +20,13 @@ export const SETTING_PATHS = [
   "voting.durationSeconds",
   "timelock.challengeSeconds",
 ] as const;
+const TOKEN_PATHS = ["token.minimum", "token.excluded"] as const;
+const WEIGHTS = ["proposing.threshold", "token.minimum"];
 
 interface Props {
   setting: string;
-  scale: WeightScale;
+  /** The space. */
+  scale: WeightScale & { token?: object };
   onSetting(setting: string): void;
 }
 
@@ -37,7 +40,7 @@ export function SettingFields({ setting, scale, onSetting }: Props) {
         value={setting}
         onChange={({ currentTarget }) => onSetting(currentTarget.value)}
       >
-        {SETTING_PATHS.map((one) => (
+        {[...SETTING_PATHS, ...(scale.token ? TOKEN_PATHS : [])].map((one) => (
           <option key={one} value={one}>
             {actions(`setting.${one}`)}
           </option>
@@ -51,7 +54,9 @@ export function SettingFields({ setting, scale, onSetting }: Props) {
             </option>
           ))}
         </Select>
-      ) : setting === "proposing.threshold" ? (
+      ) : setting === "token.excluded" ? (
+        <TextArea name="value" label={text("setting.value")} dir="ltr" spellcheck={false} />
+      ) : WEIGHTS.includes(setting) ? (
         <WeightField name="value" label={text("setting.value")} scale={scale} />
       ) : (
         <Field
@@ -72,8 +77,11 @@ export function SettingFields({ setting, scale, onSetting }: Props) {
 /** The merge patch for the settings of the space. */
 export function settingPatch({ setting = "", value = "" }: FormValues, scale: WeightScale): Record<string, unknown> {
   const [group = "", name = ""] = setting.split(".");
-  if (name === "threshold") {
-    return { [group]: { threshold: requireWeight("value", value, scale) } };
+  if (name === "excluded") {
+    return { token: { excluded: value.split(/[\s,;]+/).filter(Boolean) } };
+  }
+  if (WEIGHTS.includes(setting)) {
+    return { [group]: { [name]: requireWeight("value", value, scale) } };
   }
   return { [group]: { [name]: name === "role" ? value : Number(value) * (name.endsWith("Seconds") ? DAY : 1) } };
 }

@@ -1,0 +1,78 @@
+// Browser tests of founding, following and managing a space whose weights come from a token.
+import type { Page } from "playwright-core";
+import { expect, it } from "vitest";
+import { giveToken, TOKEN } from "../mock/community.mjs";
+import { expectAccessible, journey } from "./harness";
+
+const { open, mock } = journey();
+const TREASURY = `0x${"a".repeat(40)}`;
+
+const spaceOf = (name: string) => mock().data.spaces.find(({ slug }) => slug === name);
+const count = (page: Page, words: RegExp) => page.locator("main").getByText(words).count();
+
+it("shows the token and the progress while founding, and says why a token is refused", async () => {
+  const progress = { ...TOKEN.progress, scannedBlock: 2000 };
+  Object.assign(mock().data, { hasWallets: true, token: { state: "SCANNING", progress } });
+  const page = await open("/spaces/new", { as: "newcomer" });
+  await page.setViewportSize({ width: 320, height: 700 });
+  await page.getByLabel("Name").fill("Rowers");
+  await page.getByRole("radio", { name: "Token community" }).check();
+  await page.getByLabel("Token contract").fill(TREASURY);
+  await page.getByText("no contract at this address").waitFor();
+
+  await page.getByLabel("Token contract").fill(` ${TOKEN.contract} `);
+  await page.getByText(/1,000,000,000.*OAR/).waitFor();
+  await page.getByRole("img", { name: /Finding holders: 25/ }).waitFor();
+  await expectAccessible(page);
+  await page.getByRole("button", { name: "Create the space" }).click();
+  await page.getByRole("link", { name: "Exclude treasury and pools" }).waitFor();
+  expect(spaceOf("rowers")).toMatchObject({ visibility: "PUBLIC", token: { contract: TOKEN.contract } });
+
+  Object.assign(mock().data, {
+    token: { state: "REFUSED", problem: { code: "does-not-add-up", detail: "5, not 6." } },
+  });
+  await page.getByText("do not add up to its supply").waitFor();
+});
+
+it("lets people follow, and offers no meetings or proxies", async () => {
+  giveToken(mock().data, spaceOf("harbour"));
+  const page = await open("/s/harbour", { as: "newcomer" });
+  await page.getByText("1,200 holders found").waitFor();
+  await page.getByRole("link", { name: "Delegates" }).waitFor();
+  await expectAccessible(page);
+
+  await page.getByRole("button", { name: "Follow" }).click();
+  await page.getByRole("button", { name: "My membership" }).click();
+  expect(await count(page, /^(Meetings|Proxies|Give a proxy)$/)).toBe(0);
+  await page.getByRole("button", { name: "Stop following" }).click();
+  await page.getByText("Your tokens still vote.").waitFor();
+});
+
+it("lets admins choose which holders vote, and offers no weights", async () => {
+  giveToken(mock().data, spaceOf("harbour"));
+  const page = await open("/s/harbour/settings/rules", { as: "ada" });
+  const save = page.getByRole("button", { name: /^Save/ });
+  await page.getByLabel("Least balance that votes").fill("1.5");
+  await page.getByLabel("Delegations on the chain").selectOption("NONE");
+  await page.getByLabel("Addresses without a vote").fill(`${TREASURY}\npool.eth`);
+  await save.click();
+  await page.getByRole("link", { name: /pool\.eth: An address has/ }).waitFor();
+  await expectAccessible(page);
+
+  await page.getByLabel("Addresses without a vote").fill(`${TREASURY}\n`);
+  await save.click();
+  const saved = () => mock().data.settings.get(spaceOf("harbour").id).at(-1);
+  await expect.poll(saved).toMatchObject({ token: { minimum: "150", excluded: [TREASURY], delegation: "NONE" } });
+  expect(Object.keys(saved().defaultRules)).toEqual(["quorum"]);
+
+  await page.goto("/s/harbour/settings/about");
+  await page.getByLabel("Name", { exact: true }).waitFor();
+  expect(await page.locator("main").getByRole("radio").count()).toBe(0);
+  await page.goto("/s/harbour/settings/members");
+  await page
+    .getByRole("button", { name: /^Change/ })
+    .first()
+    .click();
+  await page.getByRole("dialog").getByRole("radio").first().waitFor();
+  expect(await count(page, /^Weights?\b/)).toBe(0);
+});
