@@ -258,13 +258,12 @@ it("decisions are marked as done by admins, and stopped by guardians", async () 
 
 it("webhooks are added, paused, removed, and send again what did not arrive", async () => {
   const page = await open(`${SETTINGS}/webhooks`, { as: "ada" });
-  await button(page, "Add a webhook").click();
   await page.getByLabel("Address").fill("http://example.org/hook");
-  await page.getByRole("dialog").getByRole("button", { name: "Add a webhook" }).click();
+  await page.getByRole("button", { name: "Add", exact: true }).click();
   await page.getByText("The address must begin with https://").first().waitFor();
   await expectAccessible(page);
   await page.getByLabel("Address").fill("https://example.org/hook");
-  await page.getByRole("dialog").getByRole("button", { name: "Add a webhook" }).click();
+  await page.getByRole("button", { name: "Add", exact: true }).click();
   await page.getByRole("heading", { name: "example.org/hook", exact: true }).waitFor();
 
   await button(page, "Pause https://example.org/hook").click();
@@ -276,6 +275,27 @@ it("webhooks are added, paused, removed, and send again what did not arrive", as
   await button(page, "Send again: A result is there").click();
   await page.getByText("It is on its way again.").waitFor();
   await expectAccessible(page);
+});
+
+it("a chat takes a paste and one tap, hides its address, and says what became of the test", async () => {
+  const page = await open(`${SETTINGS}/webhooks`, { as: "ada" });
+  await page.getByLabel("Address").fill("https://hooks.slack.com/services/made-up-gone");
+  await page.getByText("Everyone in the channel").waitFor();
+  await page.getByRole("button", { name: "Add", exact: true }).click();
+  await page.getByText("The test message did not arrive. HTTP 404 no_service").waitFor();
+  await page.getByText("Switched off").waitFor();
+  expect(await page.getByLabel("Address").inputValue()).toBe("");
+  await expectAccessible(page);
+
+  await button(page, "Change https://hooks.slack.com/***gone").click();
+  await page.getByRole("dialog").getByLabel("Address").fill("https://discord.com/api/webhooks/1/made-up-wxyz");
+  await button(page, "Save").click();
+  await page.getByText("The test message has arrived.").waitFor();
+  expect(mock().data.webhooks[0]).toMatchObject({ format: "DISCORD", active: true });
+
+  await button(page, "Remove https://discord.com/***wxyz").click();
+  await page.locator("dialog").getByRole("button", { name: "Remove" }).click();
+  await page.getByText("Nothing is sent any more to https://discord.com/***wxyz").waitFor();
 });
 
 it("the name and the way to join can be changed", async () => {

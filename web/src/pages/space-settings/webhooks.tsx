@@ -2,7 +2,7 @@ import { useState } from "preact/hooks";
 import { api } from "../../api/client";
 import { useGet } from "../../api/queries";
 import type { Schemas } from "../../api/types";
-import { FormButton } from "../../components/form/form-button";
+import { Form } from "../../components/form/form";
 import { EmptyState } from "../../components/list/empty-state";
 import { Await } from "../../components/loading/await";
 import { Skeleton } from "../../components/loading/skeleton";
@@ -39,18 +39,16 @@ function WebhookList({ spaceId }: { spaceId: string }) {
         const all = [...added, ...items.filter(({ id }) => !known.has(id))];
         return (
           <div class="stack">
-            <p>
-              <FormButton label={text("add")} title={text("add")} action={text("add")} kind="primary" onSubmit={add}>
-                <WebhookFields />
-              </FormButton>
-            </p>
+            <Form key={added.length} action={text("add")} onSubmit={add} takesFocus={added.length > 0}>
+              <WebhookFields />
+            </Form>
             {all.length === 0 ? (
               <EmptyState icon="globe" title={text("none")} />
             ) : (
               <ul class="cards">
                 {all.map((webhook) => (
                   <li key={webhook.id}>
-                    <WebhookCard webhook={webhook} />
+                    <WebhookCard webhook={webhook} isNew={known.has(webhook.id)} />
                   </li>
                 ))}
               </ul>

@@ -1,31 +1,57 @@
 import { useState } from "preact/hooks";
 import { api } from "../../../api/client";
+import { forget } from "../../../api/queries";
 import type { Schemas } from "../../../api/types";
 import { ActionButton } from "../../../components/form/action-button";
 import { FormButton } from "../../../components/form/form-button";
 import { ListItem } from "../../../components/list/list-item";
 import { UndoNotice } from "../../../components/list/undo-notice";
+import { confirm } from "../../../components/overlay/dialog";
 import { Disclosure } from "../../../components/page/disclosure";
 import { Badge } from "../../../components/text/badge";
 import { PersonName } from "../../../connected/person";
 import { messages } from "../../../i18n/messages";
 import { DeliveryLog } from "./delivery-log";
-import { eventName, toWebhook, WebhookFields } from "./webhook-fields";
+import { TestResult } from "./test-result";
+import { eventName, FORMAT_NAMES, toWebhook, WebhookFields } from "./webhook-fields";
 
 const text = messages<typeof import("../../../i18n/manage-webhooks.en.json")>("manage-webhooks");
 
 /** A webhook in a list: its URL, events and delivery log, with buttons to edit, pause or remove it. */
-export function WebhookCard({ webhook: loaded }: { webhook: Schemas["Webhook"] }) {
+export function WebhookCard({ webhook: loaded, isNew }: { webhook: Schemas["Webhook"]; isNew: boolean }) {
   const [webhook, setWebhook] = useState(loaded);
   const [isRemoved, setRemoved] = useState(false);
-  const { id, spaceId, url, events, active } = webhook;
+  // Counts the saves that sent a test; 0 if the last one sent none.
+  const [tests, setTests] = useState(isNew ? 1 : 0);
+  const { id, spaceId, url, format, events, active, gone } = webhook;
+  const isChat = format !== "JSON";
   const path = { spaceId, webhookId: id };
   const change = async (body: Schemas["WebhookRequest"]) => {
     // The list has no ETag, so load the webhook first.
     const { etag } = await api.get("/api/v1/spaces/{spaceId}/webhooks/{webhookId}", { path });
     setWebhook((await api.put("/api/v1/spaces/{spaceId}/webhooks/{webhookId}", { path, body, ifMatch: etag })).data);
+    forget("/api/v1/spaces/{spaceId}/webhooks/{webhookId}/deliveries", { path });
+    setTests(body.active ? tests + 1 : 0);
   };
+  // A failed test may have switched the webhook off. The card shows the failure even if this request fails.
+  const refresh = () =>
+    api.get("/api/v1/spaces/{spaceId}/webhooks/{webhookId}", { path }).then(
+      ({ data }) => setWebhook(data),
+      () => {},
+    );
   const remove = async () => {
+    // The page has only the masked address of a chat, so it cannot add it again.
+    if (
+      isChat &&
+      !(await confirm({
+        title: text("remove.of", { url }),
+        body: text("remove.chat"),
+        action: text("remove"),
+        isDangerous: true,
+      }))
+    ) {
+      return;
+    }
     await api.delete("/api/v1/spaces/{spaceId}/webhooks/{webhookId}", { path });
     setRemoved(true);
   };
@@ -35,7 +61,9 @@ export function WebhookCard({ webhook: loaded }: { webhook: Schemas["Webhook"] }
     setRemoved(false);
   };
   if (isRemoved) {
-    return (
+    return isChat ? (
+      <p role="status">{text("removed", { url })}</p>
+    ) : (
       <UndoNotice undo={text("restore")} onUndo={restore}>
         {text("removed", { url })}
       </UndoNotice>
@@ -50,7 +78,7 @@ export function WebhookCard({ webhook: loaded }: { webhook: Schemas["Webhook"] }
             ariaLabel={text("change.of", { url })}
             title={text("change")}
             action={text("save")}
-            onSubmit={(_, all) => change({ ...toWebhook(all), active })}
+            onSubmit={(_, all) => change({ ...toWebhook(all), active: active || gone })}
           >
             <WebhookFields webhook={webhook} />
           </FormButton>
@@ -70,9 +98,12 @@ export function WebhookCard({ webhook: loaded }: { webhook: Schemas["Webhook"] }
       <h3 dir="ltr">{url.replace("https://", "")}</h3>
       <div class="facts">
         <Badge tone={active ? "good" : "quiet"}>{text(active ? "active" : "paused")}</Badge>
+        {isChat && <span>{FORMAT_NAMES[format]}</span>}
         <span>{events.map(eventName).join(" · ")}</span>
         <span>{text.with("by", { name: <PersonName id={webhook.createdBy} /> })}</span>
       </div>
+      {isChat && tests > 0 && <TestResult key={tests} path={path} onFailed={refresh} />}
+      {gone && <p class="error">{text("gone")}</p>}
       <Disclosure title={text("log")}>{() => <DeliveryLog path={path} />}</Disclosure>
     </ListItem>
   );

@@ -1,7 +1,12 @@
 // The form fields of a webhook, and their conversion to a request.
+
+import { useState } from "preact/hooks";
 import type { Schemas } from "../../../api/types";
-import { ChoiceGroup, Field } from "../../../components/form/field";
+import { ChoiceGroup, Field, Select } from "../../../components/form/field";
+import { FoldedFields } from "../../../components/form/folded-fields";
+import { LANGUAGES, language } from "../../../i18n/language";
 import { messages } from "../../../i18n/messages";
+import { type Format, proposedFormat } from "./format";
 
 const text = messages<typeof import("../../../i18n/manage-webhooks.en.json")>("manage-webhooks");
 
@@ -22,11 +27,21 @@ const EVENTS = [
 ] as const;
 const DEFAULT_EVENTS = ["proposal.published.v1", "proposal.concluded.v1"];
 
+export const FORMAT_NAMES: Record<Format, string> = { JSON: "JSON", DISCORD: "Discord", SLACK: "Slack" };
+
 /** The name of an event; its type where this app is older than the platform. */
 export const eventName = (event: string) => text.find(event) ?? event;
 
 export function WebhookFields({ webhook }: { webhook?: Schemas["Webhook"] }) {
-  const events = [...new Set([...EVENTS, ...(webhook?.events ?? [])])];
+  const [url, setUrl] = useState(webhook?.url ?? "");
+  const [chosen, setChosen] = useState<Format | null>(null);
+  const [locale, setLocale] = useState(webhook?.locale ?? language());
+  const proposed = url === webhook?.url ? "JSON" : proposedFormat(url);
+  const format = chosen ?? (proposed === "JSON" ? (webhook?.format ?? "JSON") : proposed);
+  const isChat = format !== "JSON";
+  const events = [...new Set([...EVENTS, ...(webhook?.events ?? [])])].filter(
+    (event) => !isChat || event !== "membership.changed.v1",
+  );
   return (
     <>
       <Field
@@ -34,23 +49,59 @@ export function WebhookFields({ webhook }: { webhook?: Schemas["Webhook"] }) {
         name="url"
         label={text("url")}
         title={text("url.form")}
-        defaultValue={webhook?.url ?? ""}
+        value={url}
+        onInput={(event) => setUrl(event.currentTarget.value)}
+        autoComplete="off"
         pattern="https://.+"
         maxLength={2000}
         dir="ltr"
         required
       />
-      <ChoiceGroup
-        name="events"
-        label={text("events")}
-        multiple
-        value={webhook?.events ?? DEFAULT_EVENTS}
-        options={events.map((event) => ({ value: event, label: eventName(event) }))}
-      />
+      <Select
+        name="format"
+        label={text("format")}
+        hint={isChat && text("format.chat")}
+        value={format}
+        onChange={(event) => setChosen(event.currentTarget.value as Format)}
+      >
+        {Object.entries(FORMAT_NAMES).map(([code, name]) => (
+          <option key={code} value={code}>
+            {name}
+          </option>
+        ))}
+      </Select>
+      <FoldedFields title={text(isChat ? "events.chat" : "events")}>
+        <ChoiceGroup
+          name="events"
+          label={text("events")}
+          multiple
+          value={webhook?.events ?? DEFAULT_EVENTS}
+          options={events.map((event) => ({ value: event, label: eventName(event) }))}
+        />
+        {isChat && (
+          <Select
+            name="locale"
+            label={text("language")}
+            value={locale}
+            onChange={(event) => setLocale(event.currentTarget.value)}
+          >
+            {Object.entries(LANGUAGES).map(([code, name]) => (
+              <option key={code} value={code} lang={code}>
+                {name}
+              </option>
+            ))}
+          </Select>
+        )}
+      </FoldedFields>
     </>
   );
 }
 
 export function toWebhook(form: FormData): Schemas["WebhookRequest"] {
-  return { url: String(form.get("url")), events: form.getAll("events").map(String) };
+  return {
+    url: String(form.get("url")),
+    events: form.getAll("events").map(String),
+    format: form.get("format") as Format,
+    ...(form.has("locale") && { locale: String(form.get("locale")) }),
+  };
 }

@@ -1,0 +1,11 @@
+import type { Schemas } from "../../../api/types";
+
+export type Format = Schemas["Webhook"]["format"];
+
+/** The format that an address asks for. Discord's addresses that end in `/slack` or `/github` take other bodies. */
+export function proposedFormat(url: string): Format {
+  if (/^https:\/\/(\w+\.)?discord(app)?\.com\/api\/(v\d+\/)?webhooks\/\d+\/[\w-]+\/?(\?|$)/i.test(url.trim())) {
+    return "DISCORD";
+  }
+  return /^https:\/\/hooks\.slack(-gov)?\.com\/services\//i.test(url.trim()) ? "SLACK" : "JSON";
+}
