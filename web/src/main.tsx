@@ -97,6 +97,16 @@ const routes: Route[] = [
     messages: ["account", "space-onboarding"],
   },
   {
+    path: "/s/:slug/delegates",
+    load: () => import("./pages/delegation/profile/delegates"),
+    messages: ["members", "roles", "space"],
+  },
+  {
+    path: "/s/:slug/delegates/:who",
+    load: () => import("./pages/delegation/profile/profile"),
+    messages: ["voting-record"],
+  },
+  {
     path: "/s/:slug/log",
     load: () => import("./pages/space/log/log"),
     messages: ["roles", "rules", "space", "space-log"],

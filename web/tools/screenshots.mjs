@@ -1,7 +1,9 @@
 // Takes pictures of pages, to look at them: npm run pictures -- / /parts --as ada,guest --languages en,de,ar --widths 360,1280
+
 import { mkdirSync } from "node:fs";
 import { parseArgs } from "node:util";
 import { startBrowser } from "../test/launch-browser.mjs";
+import { idOf } from "../test/mock/data.mjs";
 import { startMock } from "../test/mock/server.mjs";
 import { build } from "./build.mjs";
 import { pagePaths } from "./sources.mjs";
@@ -29,7 +31,13 @@ const PROPOSAL = "Open the north quay to swimmers in summer";
 
 /** Every route of the app. The places in them are filled with examples. */
 function allPaths() {
-  const examples = { ":slug": "harbour", ":handle": "mei", "/write/:id": "/write/draft", ":id": PROPOSAL };
+  const examples = {
+    ":slug": "harbour",
+    ":handle": "mei",
+    ":who": idOf("ada"),
+    "/write/:id": "/write/draft",
+    ":id": PROPOSAL,
+  };
   return pagePaths().map((path) =>
     Object.entries(examples).reduce((filled, [place, example]) => filled.replace(place, example), path),
   );

@@ -20,6 +20,7 @@ const EXAMPLES = [
   [":id", idOf("Plant forty trees along the windward road")],
   [":slug", "harbour"],
   [":handle", "mei"],
+  [":who", idOf("ada")],
 ];
 const { imprint } = BRAND.texts;
 const withLegalTexts = (page) => applyBrand(page, { texts: { imprint, privacy: imprint, terms: imprint } });

@@ -8,6 +8,8 @@ import type { Message } from "../../src/i18n/messages";
 const root = new URL("../../../", import.meta.url);
 const read = (file: string) => readFileSync(new URL(file, root), "utf8");
 const TERMS = read("docs/terms.md");
+const OF_TOKENS = /token|wallet|holder|delegates/i;
+const DELEGATING = /d[eé]l[eéè]g|تفويض/giu;
 
 function messagesOf(language: string): [string, Message][] {
   return readdirSync(new URL("web/src/i18n/", root))
@@ -33,7 +35,9 @@ it.each(Object.keys(LANGUAGES))("%s has no word that a term replaces", (language
   expect(phrasesOf(language)).not.toEqual([]);
   expect(
     [...messagesOf(language), ...phrasesOf(language)]
-      .filter(([, text]) => replaced.test(wording(text)))
+      .filter(([key, text]) =>
+        replaced.test(OF_TOKENS.test(key) ? wording(text).replace(DELEGATING, "") : wording(text)),
+      )
       .map(([key]) => key),
   ).toEqual([]);
 });

@@ -1,6 +1,8 @@
 // Mock routes for delegations and voting power.
+import { isAddress } from "viem/utils";
 import { memberOf, spaceOf } from "../community.mjs";
 import { ApiError, pageOf, signedIn } from "../server.mjs";
+import { walletIdOf } from "./wallet-account.mjs";
 
 const SPACE = "/api/v1/spaces/{idOrSlug}";
 const WHOLE = 10_000n;
@@ -36,15 +38,41 @@ export default (data) => {
           })),
       );
   const sum = (edges) => String(edges.reduce((all, edge) => all + BigInt(edge.amount), 0n));
+  /** The holders of every token space: `{ address, weight, delegate }`. */
+  data.delegatingHolders = [];
+  const ofMembers = ({ id }) =>
+    data.people.map((one) => ({ userId: one.id, edges: received(id, one.id).filter((edge) => edge.amount !== "0") }));
+  const ofHolders = ({ token }) =>
+    [...Map.groupBy(data.delegatingHolders, ({ delegate }) => delegate)].map(([address, holders]) => ({
+      userId: walletIdOf(token.chainId, address),
+      address,
+      edges: holders.map(({ weight }) => ({ amount: weight })),
+    }));
+  const ranking = (space) =>
+    (space.token ? ofHolders(space) : ofMembers(space))
+      .filter(({ edges }) => edges.length > 0)
+      .map(({ edges, ...who }) => ({ ...who, delegators: edges.length, received: sum(edges) }))
+      .sort((a, b) => Number(b.received) - Number(a.received));
   return {
-    [`GET ${SPACE}/delegates`]: (asked) => {
-      const { id } = spaceOf(data, asked);
-      const ranking = data.people
-        .map((one) => ({ userId: one.id, edges: received(id, one.id).filter((edge) => edge.amount !== "0") }))
-        .filter(({ edges }) => edges.length > 0)
-        .map(({ userId, edges }) => ({ userId, delegators: edges.length, received: sum(edges) }))
-        .sort((a, b) => Number(b.received) - Number(a.received));
-      return { items: pageOf(ranking, asked.query).items };
+    [`GET ${SPACE}/delegates`]: (asked) => ({ items: pageOf(ranking(spaceOf(data, asked)), asked.query).items }),
+    [`GET ${SPACE}/delegates/{userId}`]: (asked) => {
+      const { userId } = asked.params;
+      return (
+        ranking(spaceOf(data, asked)).find((one) => one.userId === userId) ?? { userId, delegators: 0, received: "0" }
+      );
+    },
+    [`GET ${SPACE}/holders/{address}`]: (asked) => {
+      const { token } = spaceOf(data, asked);
+      if (!token) {
+        throw new ApiError(404, "not-found");
+      }
+      if (!isAddress(asked.params.address)) {
+        throw new ApiError(400, "malformed-request");
+      }
+      const address = asked.params.address.toLowerCase();
+      const block = { number: 100, hash: `0x${"b".repeat(64)}`, time: data.at(-3) };
+      const listed = data.delegatingHolders.find((one) => one.address === address);
+      return { address, userId: walletIdOf(token.chainId, address), weight: "0", delegate: null, block, ...listed };
     },
     [`GET ${SPACE}/delegations`]: (asked) => given(spaceOf(data, asked).id, signedIn(asked)),
     [`PUT ${SPACE}/delegations`]: (asked) => {

@@ -25,6 +25,20 @@ export default (data) => {
         asked.query,
       );
     },
+    "GET /api/v1/voters/{voterId}/ballots": ({ params, query }) => {
+      const ballots = ballotsOf({ id: params.voterId });
+      const isVisible = ({ rules, state }) =>
+        !rules.secret && (rules.visibility !== "HIDDEN_UNTIL_CLOSE" || state !== "ACTIVE");
+      const voted = data.proposals.filter(
+        (one) => one.spaceId === query.get("spaceId") && ballots.has(one.id) && isVisible(one),
+      );
+      const items = voted.map(({ id, title, state, endsAt, choices, weightDecimals = 0, weightUnit = null }) => {
+        const { choice, reason = null, weight = "1", castAt } = ballots.get(id);
+        const vote = { proposalId: id, title, state: voteState({ state }), endsAt, weightDecimals, weightUnit };
+        return { ...vote, choice, choiceText: choices[choice - 1] ?? choices[0], reason, weight, firstCastAt: castAt };
+      });
+      return pageOf(items, query);
+    },
     "GET /api/v1/users/me/votes": (asked) => {
       const ballots = ballotsOf(signedIn(asked));
       const voted = data.proposals.filter(({ id }) => ballots.has(id));

@@ -18,12 +18,21 @@ it("finds the pages", () => {
   expect(pages).toContain("docs/first-decision.md");
 });
 
+const proseOf = (text: string) => text.replaceAll(/```.*?```|`.*?`|\]\(.*?\)/gs, "").replaceAll(/\s+/g, " ");
+
+/** Pages and sections about tokens say "delegate", as wallets do. */
+const withoutTokenTerms = (file: string) =>
+  read(file)
+    .split(/^(?=## )/m)
+    .map((part) =>
+      /token|wallet|delegates/i.test(file + part.split("\n")[0]) ? part.replaceAll(/delegat/gi, "") : part,
+    )
+    .join("");
+
 it.each(pages)("%s uses the app's words", (file) => {
-  const prose = read(file)
-    .replaceAll(/```.*?```|`.*?`|\]\(.*?\)/gs, "")
-    .replaceAll(/\s+/g, " ");
+  const prose = proseOf(read(file));
   const unknown = captures(prose, /\*\*(.+?)\*\*/g).filter((label) => !labels.has(label));
 
   expect(unknown, "bold labels that the app lacks").toEqual([]);
-  expect(captures(prose, replacedWords), "words that docs/terms.md replaces").toEqual([]);
+  expect(captures(proseOf(withoutTokenTerms(file)), replacedWords), "words that docs/terms.md replaces").toEqual([]);
 });

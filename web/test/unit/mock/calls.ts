@@ -205,7 +205,12 @@ export const CALLS = {
   delegations: [
     [`GET ${HARBOUR}/delegates`, 200],
     [`GET ${HARBOUR}/delegates/${MEI}`, 200],
-    [`GET ${HARBOUR}/holders/0x${"a".repeat(40)}`, 404],
+    [
+      "POST /spaces",
+      201,
+      { body: { slug: "oar", name: "Oar", template: "TOKEN_COMMUNITY", timeZone: "UTC", token: { chainId: 1 } } },
+    ],
+    [`GET /spaces/oar/holders/0x${"a".repeat(40)}`, 200],
     [`GET /voters/${idOf("ada")}/ballots?spaceId=${HARBOUR_ID}`, 200],
     [`GET ${HARBOUR}/delegations`, 200],
     [

@@ -30,15 +30,19 @@ function SpaceList() {
 
 function SpaceDelegations({ space }: { space: Schemas["Space"] }) {
   const [root, isNear] = useNearViewport<HTMLElement>();
-  const path = isNear ? "/api/v1/spaces/{idOrSlug}/delegations" : null;
+  const path = isNear && !space.token ? "/api/v1/spaces/{idOrSlug}/delegations" : null;
   const given = useGet(path, { path: { idOrSlug: space.id } });
   return (
     <section ref={root} class="section">
       <div class="section-head">
         <h2 dir="auto">{space.name}</h2>
-        <a href={`/s/${space.slug}/vote/give`}>{text("choose-delegate")}</a>
+        {space.token ? (
+          <a href={`/s/${space.slug}/delegates`}>{text("token-delegates")}</a>
+        ) : (
+          <a href={`/s/${space.slug}/vote/give`}>{text("choose-delegate")}</a>
+        )}
       </div>
-      <Await of={given} fallback={<Skeleton rows={1} lines={1} />}>
+      <Await of={given} fallback={!space.token && <Skeleton rows={1} lines={1} />}>
         {({ items }) =>
           items.length === 0 ? (
             <p class="quiet">{text("votes-myself")}</p>

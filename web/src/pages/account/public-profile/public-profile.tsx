@@ -10,6 +10,7 @@ import { Badge } from "../../../components/text/badge";
 import { formatMonth } from "../../../i18n/dates";
 import type { DisplayError } from "../../../i18n/errors";
 import { messages } from "../../../i18n/messages";
+import { shortAddress } from "../../../i18n/names";
 import type { PageProps } from "../../../shell/router";
 import { useStore } from "../../../store";
 import { ProposalCard } from "./proposal-card";
@@ -49,11 +50,12 @@ function Profile({ person, space }: { person: Schemas["PublicAccount"]; space: s
   );
   return (
     <Page
-      title={person.displayName}
+      title={shortAddress(person.displayName)}
       above={<Avatar id={person.id} name={person.displayName} picture={person.avatar} size="large" />}
       lead={
         <span class="row">
           <bdi dir="ltr">@{person.handle}</bdi>
+          {person.wallet && <code dir="ltr">{person.wallet.address}</code>}
           <span>{text("since", { date: formatMonth(new Date(person.createdAt)) })}</span>
           {person.status !== "ACTIVE" && <Badge>{text(`status.${person.status}`)}</Badge>}
         </span>

@@ -46,8 +46,11 @@ export function SpaceMembership({ person, slug, isMe, children }: Props) {
                 <strong>{roleText(member.role)}</strong>
               </p>
               <p class="quiet">{text("member-since", { date: formatDate(new Date(member.joinedAt)) })}</p>
-              <p class="quiet">{text("weight", { weight: formatWeight(member.weight, space) })}</p>
-              {reader.member && !isMe && (
+              {!space.token && <p class="quiet">{text("weight", { weight: formatWeight(member.weight, space) })}</p>}
+              <p>
+                <a href={`/s/${slug}/delegates/${person.id}`}>{text("record")}</a>
+              </p>
+              {reader.member && !isMe && !space.token && (
                 <a class="button small" href={`/s/${slug}/vote/give?to=${person.id}`}>
                   {text("let-vote")}
                 </a>

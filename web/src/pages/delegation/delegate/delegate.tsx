@@ -8,7 +8,7 @@ import { Page } from "../../../components/page/page";
 import { messages } from "../../../i18n/messages";
 import type { PageProps } from "../../../shell/router";
 import { isSameScope, scopeFromQuery } from "../scope";
-import { MembersOnlyNotice } from "../voting-power/delegation-help";
+import { MembersOnlyNotice, ToDelegates } from "../voting-power/delegation-help";
 import { DelegationForm } from "./delegation-form";
 
 const text = messages<typeof import("../../../i18n/delegation.en.json")>("delegation");
@@ -29,6 +29,9 @@ function DelegationEditor({ slug, query }: { slug: string; query: URLSearchParam
   const { member, isKnown } = useMembership(slug);
   const given = useGet(member ? "/api/v1/spaces/{idOrSlug}/delegations" : null, { path: { idOrSlug: slug } });
   const scope = scopeFromQuery(query);
+  if (space?.token) {
+    return <ToDelegates slug={slug} />;
+  }
   return (
     <Page
       title={text("give.title")}

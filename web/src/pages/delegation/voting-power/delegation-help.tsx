@@ -1,5 +1,6 @@
 // Explanatory texts for the pages about delegation.
 
+import { useEffect } from "preact/hooks";
 import { account } from "../../../api/account/session";
 import type { Schemas } from "../../../api/types";
 import { EmptyState } from "../../../components/list/empty-state";
@@ -8,6 +9,7 @@ import { Notice } from "../../../components/page/notice";
 import { SignInLink } from "../../../components/page/sign-in-link";
 import { messages } from "../../../i18n/messages";
 import type { Rules } from "../../../rules/presets";
+import { navigate } from "../../../shell/router";
 import { useStore } from "../../../store";
 
 const text = messages<typeof import("../../../i18n/delegation.en.json")>("delegation");
@@ -45,4 +47,10 @@ export function MembersOnlyNotice() {
       )}
     </EmptyState>
   );
+}
+
+/** Leads on to the delegates of a token space, which has no proxies. */
+export function ToDelegates({ slug }: { slug: string }) {
+  useEffect(() => void navigate(`/s/${slug}/delegates`, { replace: true }), [slug]);
+  return null;
 }

@@ -59,6 +59,7 @@ function DelegationCard({ space, set, reload }: Omit<Props, "sets"> & { set: Sch
         {set.delegates.map(({ delegateId, basisPoints }) => (
           <li key={delegateId}>
             <PersonById id={delegateId} />
+            <a href={`/s/${space.slug}/delegates/${delegateId}`}>{text("record")}</a>
             {BigInt(basisPoints) < ALL_BASIS_POINTS && (
               <span class="quiet">{text("part", { share: formatShare(BigInt(basisPoints), ALL_BASIS_POINTS) })}</span>
             )}

@@ -28,6 +28,7 @@ export default function TurnoutPage({ params: { id = "" } }: PageProps) {
 function Turnout({ id }: { id: string }) {
   const proposal = useGet("/api/v1/proposals/{id}", { path: { id } }).data;
   const turnout = useGet("/api/v1/proposals/{id}/turnout", { path: { id } });
+  const isByToken = !!proposal?.rules?.token;
   const back = (
     <a href={`/p/${id}`} dir="auto">
       {proposal?.title}
@@ -42,7 +43,13 @@ function Turnout({ id }: { id: string }) {
           {(data) => (
             <div class="stack">
               <TurnoutNumbers of={data} scale={proposal} />
-              <MissingVoters id={id} turnout={data} onReminded={turnout.reload} />
+              {isByToken && <p class="quiet">{text("followers")}</p>}
+              <MissingVoters
+                id={id}
+                none={text(isByToken ? "followers.none" : "none")}
+                turnout={data}
+                onReminded={turnout.reload}
+              />
             </div>
           )}
         </Await>
@@ -73,10 +80,12 @@ function TurnoutNumbers({ of, scale }: { of: Schemas["AdminTurnout"]; scale: Wei
 interface MissingProps {
   id: string;
   turnout: Schemas["AdminTurnout"];
+  /** The title of an empty list. */
+  none: string;
   onReminded(): void;
 }
 
-function MissingVoters({ id, turnout, onReminded }: MissingProps) {
+function MissingVoters({ id, turnout, none, onReminded }: MissingProps) {
   const { ballots } = turnout;
   const voters = useList("/api/v1/proposals/{id}/turnout/missing-voters", { path: { id }, query: { limit: 100 } });
   const seen = useRef(ballots);
@@ -91,7 +100,7 @@ function MissingVoters({ id, turnout, onReminded }: MissingProps) {
       of={voters}
       keyOf={({ voterId }) => voterId}
       lines={1}
-      empty={<EmptyState icon="check" title={text("none")} />}
+      empty={<EmptyState icon="check" title={none} />}
       frame={(rows) => (
         <>
           <ReminderButton id={id} turnout={turnout} onChange={onReminded} />

@@ -1,30 +1,32 @@
 // Lists the members of a space who hold the most delegations.
 
+import type { ComponentChildren } from "preact";
 import { useState } from "preact/hooks";
 import { useGet } from "../../../api/queries";
 import type { Schemas } from "../../../api/types";
 import { PeopleTable, PersonRow } from "../../../components/list/people-table";
 import { Await } from "../../../components/loading/await";
 import { Section } from "../../../components/page/page";
+import { Person } from "../../../components/picture/avatar";
 import { messages } from "../../../i18n/messages";
 import { foldName } from "../../../i18n/names";
 import { formatNumber } from "../../../i18n/numbers";
 import { formatWeight } from "../../../i18n/weights";
-import { MemberLink } from "../member-link";
 
 const text = messages<typeof import("../../../i18n/members.en.json")>("members");
 const INITIAL_COUNT = 5;
 /** So many names fit into one request. */
 const MAX_DELEGATES = 50;
 
-export function TopDelegates({ space, q }: { space: Schemas["Space"]; q: string }) {
-  const ranking = useGet("/api/v1/spaces/{idOrSlug}/delegates", {
+export function TopDelegates({ space, q, empty }: { space: Schemas["Space"]; q: string; empty?: ComponentChildren }) {
+  // A token space lists its delegates on a tab of their own.
+  const ranking = useGet(space.token ? null : "/api/v1/spaces/{idOrSlug}/delegates", {
     path: { idOrSlug: space.id },
     query: { limit: MAX_DELEGATES },
   });
   return (
     <Await of={ranking} fallback={null}>
-      {({ items }) => items.length > 0 && <DelegateList of={items} space={space} q={q} />}
+      {({ items }) => (items.length > 0 ? <DelegateList of={items} space={space} q={q} /> : empty)}
     </Await>
   );
 }
@@ -46,7 +48,7 @@ function DelegateList({ of, space, q }: { of: readonly Schemas["Delegate"][]; sp
         {found.slice(0, isExpanded ? MAX_DELEGATES : INITIAL_COUNT).map(({ userId, delegators, received }) => (
           <PersonRow
             key={userId}
-            person={<MemberLink id={userId} of={known.get(userId)} space={space.slug} />}
+            person={<DelegateLink id={userId} of={known.get(userId)} slug={space.slug} />}
             cells={[formatNumber(delegators), formatWeight(received, space)]}
           />
         ))}
@@ -58,4 +60,9 @@ function DelegateList({ of, space, q }: { of: readonly Schemas["Delegate"][]; sp
       )}
     </Section>
   );
+}
+
+function DelegateLink({ id, of, slug }: { id: string; of: Schemas["PublicAccount"] | undefined; slug: string }) {
+  const person = <Person id={id} name={of?.displayName ?? null} picture={of?.avatar} />;
+  return of ? <a href={`/s/${slug}/delegates/${id}`}>{person}</a> : person;
 }

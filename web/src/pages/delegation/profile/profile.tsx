@@ -1,0 +1,71 @@
+import { account } from "../../../api/account/session";
+import { usePerson } from "../../../api/lookups";
+import { useSpaceOverview } from "../../../api/space-overview";
+import type { Schemas } from "../../../api/types";
+import { Await } from "../../../components/loading/await";
+import { lazy } from "../../../components/loading/lazy";
+import { Skeleton } from "../../../components/loading/skeleton";
+import { Page } from "../../../components/page/page";
+import { messages } from "../../../i18n/messages";
+import { isAddress, shortAddress } from "../../../i18n/names";
+import type { PageProps } from "../../../shell/router";
+import { useStore } from "../../../store";
+import { VotingRecord } from "./voting-record";
+
+const text = messages<typeof import("../../../i18n/voting-record.en.json")>("voting-record");
+
+const TokenProfile = lazy(
+  () => import("../token/token-profile"),
+  ["token-delegates", "voting-record"],
+  <Skeleton />,
+  "at-once",
+);
+
+/** The profile of a delegate in a space. `who` is an account's id, or an address in a token space. */
+export default function DelegateProfilePage({ params: { slug = "", who = "" } }: PageProps) {
+  const overview = useSpaceOverview(slug);
+  const isId = /^[\da-f-]{36}$/i.test(who);
+  const person = usePerson(isId ? who : null);
+  const space = overview.data?.space;
+  const back = space && (
+    <a href={`/s/${slug}/${space.token ? "delegates" : "members"}`} dir="auto">
+      {space.name}
+    </a>
+  );
+  const title = shortAddress(person?.displayName ?? (isAddress(who) ? who : text("title")));
+  const address = isId ? person?.wallet?.address : who;
+  return (
+    <Page title={title} above={back ?? "\u00a0"} narrow>
+      <Await of={overview} fallback={<Skeleton rows={6} lines={3} />}>
+        {({ space, membership, settings: { settings } }) => {
+          if (settings.token && address) {
+            return <TokenProfile space={space} token={settings.token} address={address} />;
+          }
+          return isId ? (
+            <VotingRecord space={space} userId={who}>
+              {person && <MemberLinks person={person} slug={slug} canGive={!!membership && !space.token} />}
+            </VotingRecord>
+          ) : (
+            <p>{text("unknown")}</p>
+          );
+        }}
+      </Await>
+    </Page>
+  );
+}
+
+function MemberLinks({ person, slug, canGive }: { person: Schemas["PublicAccount"]; slug: string; canGive: boolean }) {
+  const isMe = useStore(account)?.id === person.id;
+  return (
+    <p class="row">
+      {canGive && !isMe && (
+        <a class="button" href={`/s/${slug}/vote/give?to=${person.id}`}>
+          {text("give")}
+        </a>
+      )}
+      <a href={`/u/${person.handle}?space=${slug}`} dir="ltr">
+        @{person.handle}
+      </a>
+    </p>
+  );
+}

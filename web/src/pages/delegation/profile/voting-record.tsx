@@ -1,0 +1,70 @@
+import type { ComponentChildren } from "preact";
+import { useGet, useList } from "../../../api/queries";
+import type { Schemas } from "../../../api/types";
+import { PagedList } from "../../../components/list/paged-list";
+import { Section } from "../../../components/page/page";
+import { RelativeTime } from "../../../components/text/time";
+import { choiceName } from "../../../i18n/choice-name";
+import { messages } from "../../../i18n/messages";
+import { formatNumber } from "../../../i18n/numbers";
+import { formatWeight } from "../../../i18n/weights";
+
+const text = messages<typeof import("../../../i18n/voting-record.en.json")>("voting-record");
+
+interface Props {
+  space: Schemas["Space"];
+  userId: string;
+  /** Stands between the delegations and the ballots. */
+  children: ComponentChildren;
+}
+
+/** The weight that a person receives in a space, and their visible ballots with reasons. */
+export function VotingRecord({ space, userId, children }: Props) {
+  const delegate = useGet("/api/v1/spaces/{idOrSlug}/delegates/{userId}", {
+    path: { idOrSlug: space.id, userId },
+  }).data;
+  const ballots = useList("/api/v1/voters/{voterId}/ballots", {
+    path: { voterId: userId },
+    query: { spaceId: space.id },
+  });
+  return (
+    <>
+      <div class="stack">
+        <p>
+          {delegate
+            ? text(space.token ? "received.token" : "received", {
+                number: formatNumber(delegate.delegators),
+                weight: formatWeight(delegate.received, space),
+              })
+            : "\u00a0"}
+        </p>
+        {children}
+      </div>
+      <Section title={text("ballots")}>
+        <div class="stack">
+          <p class="quiet">{text("left-out")}</p>
+          <PagedList of={ballots} keyOf={({ proposalId }) => proposalId} lines={3} empty={<p>{text("none")}</p>}>
+            {(ballot) => <BallotCard ballot={ballot} />}
+          </PagedList>
+        </div>
+      </Section>
+    </>
+  );
+}
+
+function BallotCard({ ballot }: { ballot: Schemas["VoterBallot"] }) {
+  return (
+    <div class="card">
+      <h3 dir="auto">
+        <a href={`/p/${ballot.proposalId}`}>{ballot.title ?? text("untitled")}</a>
+      </h3>
+      <div class="facts">
+        <strong dir="auto">{choiceName(ballot.choiceText) || text("blank")}</strong>
+        <span>{text("weight", { weight: formatWeight(ballot.weight, ballot) })}</span>
+        <RelativeTime at={ballot.firstCastAt} />
+        {ballot.state === "CANCELED" && <span>{text("canceled")}</span>}
+      </div>
+      {ballot.reason && <blockquote dir="auto">{ballot.reason}</blockquote>}
+    </div>
+  );
+}

@@ -1,0 +1,125 @@
+import { api } from "../../../api/client";
+import { usePerson } from "../../../api/lookups";
+import { useGet } from "../../../api/queries";
+import type { Schemas } from "../../../api/types";
+import { ActionButton } from "../../../components/form/action-button";
+import { Field } from "../../../components/form/field";
+import { Form, type FormValues } from "../../../components/form/form";
+import { EmptyState } from "../../../components/list/empty-state";
+import { PeopleTable, PersonRow } from "../../../components/list/people-table";
+import { Await } from "../../../components/loading/await";
+import { Skeleton } from "../../../components/loading/skeleton";
+import { Section } from "../../../components/page/page";
+import { Person } from "../../../components/picture/avatar";
+import type { DisplayError } from "../../../i18n/errors";
+import { messages } from "../../../i18n/messages";
+import { isAddress, shortAddress } from "../../../i18n/names";
+import { formatNumber } from "../../../i18n/numbers";
+import { formatWeight } from "../../../i18n/weights";
+import { MyDelegation } from "./my-delegation";
+import { canVote, type Token } from "./token-calls";
+import { useDelegation } from "./use-delegation";
+
+const text = messages<typeof import("../../../i18n/token-delegates.en.json")>("token-delegates");
+
+interface Props {
+  space: Schemas["Space"];
+  token: Token;
+}
+
+/** The delegates of a token. A holder delegates to one of them, or to any address, without signing in. */
+export default function TokenDelegates({ space, token }: Props) {
+  const ranking = useGet("/api/v1/spaces/{idOrSlug}/delegates", { path: { idOrSlug: space.id } });
+  const delegation = useDelegation(token);
+  if (token.delegation !== "TOKEN") {
+    return <EmptyState icon="people" title={text("off")} />;
+  }
+  const toPasted = async ({ address = "" }: FormValues) =>
+    delegation.delegate(await checked(address.trim(), { space, token }));
+  return (
+    <div class="stack">
+      <MyDelegation space={space} token={token} delegation={delegation} />
+      <div class="columns">
+        <div>
+          <Section title={text("title")} more={<span class="quiet">{text("daily")}</span>}>
+            <Await of={ranking} fallback={<Skeleton />}>
+              {({ items }) =>
+                items.length === 0 ? (
+                  <p class="quiet">{text("none")}</p>
+                ) : (
+                  <PeopleTable columns={[text("holders"), text("weight"), ""]}>
+                    {items.map(
+                      ({ userId, address, delegators, received }) =>
+                        address && (
+                          <PersonRow
+                            key={userId}
+                            person={<DelegateLink slug={space.slug} id={userId} address={address} />}
+                            cells={[formatNumber(delegators), formatWeight(received, space)]}
+                            actions={
+                              address !== delegation.current &&
+                              canVote(token, address) && (
+                                <ActionButton
+                                  kind="small"
+                                  ariaLabel={text("delegate.to", { name: shortAddress(address) })}
+                                  onPress={() => delegation.delegate(address)}
+                                >
+                                  {text("delegate")}
+                                </ActionButton>
+                              )
+                            }
+                          />
+                        ),
+                    )}
+                  </PeopleTable>
+                )
+              }
+            </Await>
+          </Section>
+        </div>
+        <div>
+          <Section title={text("other")}>
+            <Form action={text("delegate")} onSubmit={toPasted}>
+              <Field name="address" label={text("address")} dir="ltr" autoComplete="off" spellcheck={false} required />
+            </Form>
+          </Section>
+        </div>
+      </div>
+    </div>
+  );
+}
+
+/** The address comes first, because anyone can choose any name. */
+function DelegateLink({ slug, id, address }: { slug: string; id: string; address: string }) {
+  const person = usePerson(id);
+  const name = person && !isAddress(person.displayName) ? `${shortAddress(address)} · ${person.displayName}` : address;
+  return (
+    <a href={`/s/${slug}/delegates/${address}`}>
+      <Person id={id} name={name} picture={person?.avatar} />
+    </a>
+  );
+}
+
+/** A pasted address in lower case. Throws the error of its field before a mistake costs a fee. */
+async function checked(address: string, { space, token }: Props): Promise<string> {
+  const refusal = (rule: "address.form" | "address.typo" | "address.no-vote") =>
+    Object.assign(new Error(rule), { fields: [{ field: "address", rule, message: text(rule) }] });
+  const lower = address.toLowerCase();
+  if (!isAddress(address)) {
+    throw refusal("address.form");
+  }
+  if (!canVote(token, lower)) {
+    throw refusal("address.no-vote");
+  }
+  // Capital letters are a checksum (EIP-55), which the server checks.
+  if (address !== lower) {
+    await api
+      .get("/api/v1/spaces/{idOrSlug}/holders/{address}", { path: { idOrSlug: space.id, address } })
+      .catch((problem: DisplayError) => {
+        // A conflict says that the address is valid, and the holders are not found yet.
+        if (problem.code !== "state-conflict") {
+          throw problem.code === "malformed-request" ? refusal("address.typo") : problem;
+        }
+      });
+  }
+  return lower;
+}

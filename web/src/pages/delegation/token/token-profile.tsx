@@ -1,0 +1,64 @@
+import { usePerson } from "../../../api/lookups";
+import { useGet } from "../../../api/queries";
+import type { Schemas } from "../../../api/types";
+import { ActionButton } from "../../../components/form/action-button";
+import { Await } from "../../../components/loading/await";
+import { Skeleton } from "../../../components/loading/skeleton";
+import { CopyButton } from "../../../components/text/copy-button";
+import type { DisplayError } from "../../../i18n/errors";
+import { messages } from "../../../i18n/messages";
+import { isAddress } from "../../../i18n/names";
+import { VotingRecord } from "../profile/voting-record";
+import { MyDelegation } from "./my-delegation";
+import { canVote, type Token } from "./token-calls";
+import { useDelegation } from "./use-delegation";
+
+const text = messages<typeof import("../../../i18n/token-delegates.en.json")>("token-delegates");
+
+interface Props {
+  space: Schemas["Space"];
+  token: Token;
+  address: string;
+}
+
+/** The profile of an address in a token space, with the button that delegates to it. It needs no account. */
+export default function TokenProfile({ space, token, address: typed }: Props) {
+  const holder = useGet("/api/v1/spaces/{idOrSlug}/holders/{address}", {
+    path: { idOrSlug: space.id, address: typed },
+  });
+  const person = usePerson(holder.data?.userId ?? null);
+  const delegation = useDelegation(token);
+  const code = (holder.problem as DisplayError | null)?.code;
+  if (code === "malformed-request" || code === "state-conflict") {
+    return <p>{text(code === "state-conflict" ? "scanning" : "address.typo")}</p>;
+  }
+  return (
+    <Await of={holder} fallback={<Skeleton />}>
+      {({ userId, address }) => (
+        <VotingRecord space={space} userId={userId}>
+          <p class="row">
+            <code dir="ltr">{address}</code>
+            <CopyButton value={address} />
+            {person && !isAddress(person.displayName) && (
+              <a href={`/u/${person.handle}`} dir="auto">
+                {person.displayName}
+              </a>
+            )}
+          </p>
+          {token.delegation === "TOKEN" && canVote(token, address) && (
+            <>
+              {address !== delegation.current && (
+                <p class="row">
+                  <ActionButton kind="primary" onPress={() => delegation.delegate(address)}>
+                    {text("delegate")}
+                  </ActionButton>
+                </p>
+              )}
+              <MyDelegation space={space} token={token} delegation={delegation} />
+            </>
+          )}
+        </VotingRecord>
+      )}
+    </Await>
+  );
+}
