@@ -32,8 +32,12 @@ public final class BackupCommand implements Callable<Integer> {
         if (Files.notExists(workspace.state())) {
             throw new LaunchException("There are no data yet; ./dao up starts the platform.");
         }
-        try (LocalBackup local =
-                new LocalBackup(workspace, false, new Console(spec.commandLine().getOut()))) {
+        Console console = new Console(spec.commandLine().getOut());
+        if (workspace.hasChain()) {
+            console.print(
+                    "A backup does not include the local chain. To keep it, copy .dao/anvil after ./dao down.");
+        }
+        try (LocalBackup local = new LocalBackup(workspace, false, console)) {
             return local.run("backup", file.orElse(workspace.root().resolve(FOLDER) + "/"));
         }
     }

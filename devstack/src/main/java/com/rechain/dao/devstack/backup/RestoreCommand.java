@@ -63,6 +63,7 @@ public final class RestoreCommand implements Callable<Integer> {
     private static void noteDemo(Workspace workspace, Database database)
             throws SQLException, IOException {
         Files.deleteIfExists(workspace.demoMarker());
+        Files.deleteIfExists(workspace.tokenDemoMarker());
         try (Connection connection = database.connect();
                 PreparedStatement select =
                         connection.prepareStatement(

@@ -22,6 +22,7 @@ record NpmPackage(String spec, String sha512) {
 
     /** Downloads the package and unpacks one of its files below a folder. */
     void fetch(String file, Path folder) throws IOException {
+        System.out.println("Downloading " + spec);
         run(folder, "npm", "pack", "--loglevel=error", "--ignore-scripts", spec);
         Path tarball = folder.resolve(spec.replaceFirst("^@", "").replaceAll("[/@]", "-") + ".tgz");
         requireChecksum(tarball);

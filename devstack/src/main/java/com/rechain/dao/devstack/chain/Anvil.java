@@ -3,9 +3,11 @@ package com.rechain.dao.devstack.chain;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.rechain.dao.devstack.backing.ProcessServer;
 import com.rechain.dao.devstack.binaries.ChainBinaries;
+import com.rechain.dao.devstack.launch.Folders;
 import com.rechain.dao.devstack.port.Ports;
 import com.rechain.dao.devstack.process.ProcessSpec;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -25,10 +27,12 @@ public final class Anvil implements AutoCloseable {
 
     private final ProcessServer server;
     private final LocalChain chain;
+    private final Path cache;
     private final int proxyPort = Ports.free(1)[0];
     private @Nullable MiningProxy proxy;
 
     private Anvil(Path state, int port, String... options) {
+        this.cache = state.resolve(NAME).resolve("old-states");
         List<String> command =
                 new ArrayList<>(
                         List.of(
@@ -40,7 +44,7 @@ public final class Anvil implements AutoCloseable {
                                 "--gas-limit=" + GAS_LIMIT,
                                 "--base-fee=0",
                                 "--auto-impersonate",
-                                "--cache-path=old-states"));
+                                "--cache-path=" + cache));
         command.addAll(List.of(options));
         ProcessSpec spec = new ProcessSpec(NAME, command, Map.of(), state.resolve(NAME), state);
         this.server = new ProcessServer(spec, port, () -> Ports.answers(port));
@@ -59,6 +63,9 @@ public final class Anvil implements AutoCloseable {
         return new Anvil(
                 state,
                 port,
+
+                // Each start makes block 0 anew. With another time, it would get another hash.
+                "--timestamp=1700000000",
                 "--state=state.json",
                 "--state-interval=60",
                 "--preserve-historical-states");
@@ -66,9 +73,15 @@ public final class Anvil implements AutoCloseable {
 
     /** Starts the chain and waits until it can be used. */
     public void launch() {
+        // Anvil writes this cache anew at every start.
+        Folders.delete(cache);
         server.start();
         server.awaitReady();
-        if (chain.latest().number() == 0) {
+        LocalChain.Block last = chain.latest();
+        chain.rpc(
+                "evm_setTime",
+                Math.max(Instant.now().getEpochSecond(), last.time().getEpochSecond()));
+        if (last.number() == 0) {
             JsonNode code =
                     chain.rpc("eth_call", Map.of("data", ChainBinaries.multicall()), "latest");
             chain.rpc("anvil_setCode", MULTICALL, code);

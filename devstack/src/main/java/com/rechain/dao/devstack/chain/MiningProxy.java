@@ -58,7 +58,7 @@ final class MiningProxy implements AutoCloseable {
     private synchronized void advance() {
         long now = Instant.now().getEpochSecond();
         if (chain.latest().time().getEpochSecond() < now) {
-            // Also sets anvil's clock, which goes on from its last block after a restart.
+            // Names the time, because anvil's own clock can be a second behind.
             chain.rpc("evm_mine", now);
         }
         if (!chain.latest().equals(lastMined)) {

@@ -2,16 +2,20 @@ package com.rechain.dao.devstack.cli;
 
 import com.rechain.dao.devstack.demo.DemoData;
 import com.rechain.dao.devstack.demo.DemoScript;
+import com.rechain.dao.devstack.demo.token.TokenDemo;
 import com.rechain.dao.devstack.launch.LaunchException;
+import com.rechain.dao.devstack.launch.Parallel;
 import com.rechain.dao.devstack.workspace.Console;
 import com.rechain.dao.devstack.workspace.Workspace;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URI;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 /** The demo data of the local platform. */
 final class LocalDemo {
@@ -39,6 +43,15 @@ final class LocalDemo {
         return wanted || isComplete();
     }
 
+    /** Whether the platform has the demo's token community, or gets it with a chain. */
+    boolean hasTokenCommunity() {
+        return wanted || Files.exists(workspace.tokenDemoMarker());
+    }
+
+    boolean hasChain() {
+        return workspace.hasChain();
+    }
+
     boolean isComplete() {
         return Files.exists(workspace.demoMarker());
     }
@@ -55,16 +68,39 @@ final class LocalDemo {
      *
      * @return creates the rest, which takes about a minute
      */
-    Runnable begin(String url, Console console) {
+    Runnable begin(String url, boolean withChain, Console console) {
+        Runnable spaces = beginSpaces(url, console);
+        Runnable token = withChain ? beginTokenCommunity(url, console) : () -> {};
+        return () -> Parallel.run(spaces, token);
+    }
+
+    private Runnable beginSpaces(String url, Console console) {
         if (!wanted || isComplete()) {
             return () -> {};
         }
         DemoData data = new DemoData(script, URI.create(url), Clock.systemUTC());
+        return begin("demo data", data::begin, workspace.demoMarker(), console);
+    }
+
+    /** The token community has its own marker, because a later start can add it. */
+    private Runnable beginTokenCommunity(String url, Console console) {
+        if (!wanted || Files.exists(workspace.tokenDemoMarker())) {
+            return () -> {};
+        }
+        return begin(
+                "token community",
+                new TokenDemo(URI.create(url))::begin,
+                workspace.tokenDemoMarker(),
+                console);
+    }
+
+    private static Runnable begin(
+            String name, Supplier<Runnable> beginning, Path marker, Console console) {
         long begin = System.nanoTime();
         try {
-            Runnable rest = data.begin();
-            console.ready("demo data", Duration.ofNanos(System.nanoTime() - begin));
-            return () -> complete(rest);
+            Runnable rest = beginning.get();
+            console.ready(name, Duration.ofNanos(System.nanoTime() - begin));
+            return () -> complete(rest, marker);
         } catch (IllegalStateException | UncheckedIOException e) {
             throw new LaunchException(
                     "Failed to create the demo data; ./dao up --no-demo starts without them."
@@ -74,10 +110,10 @@ final class LocalDemo {
         }
     }
 
-    private void complete(Runnable rest) {
+    private static void complete(Runnable rest, Path marker) {
         try {
             rest.run();
-            Files.createFile(workspace.demoMarker());
+            Files.createFile(marker);
         } catch (IllegalStateException | IOException | UncheckedIOException e) {
             throw new LaunchException(
                     "Some demo data are missing. The next ./dao up creates them. Cause: "

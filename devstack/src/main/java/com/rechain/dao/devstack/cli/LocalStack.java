@@ -2,6 +2,8 @@ package com.rechain.dao.devstack.cli;
 
 import com.rechain.dao.devstack.backing.BackingServices;
 import com.rechain.dao.devstack.backing.ProcessServer;
+import com.rechain.dao.devstack.chain.Anvil;
+import com.rechain.dao.devstack.demo.token.DemoHolders;
 import com.rechain.dao.devstack.embedded.BackingPorts;
 import com.rechain.dao.devstack.fleet.Fleet;
 import com.rechain.dao.devstack.fleet.FleetSettings;
@@ -31,6 +33,7 @@ final class LocalStack implements AutoCloseable {
 
     private final ProcessServer mail;
     private final BackingServices backing;
+    private final Optional<Anvil> anvil;
     private final Fleet fleet;
     private final ProcessGroup processes;
 
@@ -44,7 +47,8 @@ final class LocalStack implements AutoCloseable {
             BackingMode kind,
             Map<ServiceName, Integer> counts,
             Optional<String> operator,
-            boolean shortRun) {
+            boolean shortRun,
+            boolean withChain) {
         this.mail = MailCatcher.server(workspace.state(), MailPorts.FIXED);
         this.backing = kind.servers(workspace);
         FleetSettings settings =
@@ -53,6 +57,13 @@ final class LocalStack implements AutoCloseable {
                         workspace.state(),
                         PortPlan.FIXED,
                         MailPorts.FIXED.smtp());
+        this.anvil =
+                withChain
+                        ? Optional.of(Anvil.persistent(workspace.state(), Anvil.PORT))
+                        : Optional.empty();
+        if (anvil.isPresent()) {
+            settings = settings.withChain(anvil.get());
+        }
         if (operator.isPresent()) {
             settings = settings.withVariable(ServiceName.USER_SERVICE, OPERATORS, operator.get());
         }
@@ -84,6 +95,7 @@ final class LocalStack implements AutoCloseable {
     /** Starts all but notification-service, and waits until the platform can be used. */
     void start(Progress progress) {
         mail.start();
+        anvil.ifPresent(chain -> progress.timed(Anvil.NAME, () -> launch(chain)));
         backing.start(progress);
         fleet.startEssential(progress);
         fleet.startWithoutWaiting(ServiceName.MEDIA_SERVICE);
@@ -111,8 +123,14 @@ final class LocalStack implements AutoCloseable {
     @Override
     public void close() {
         fleet.close();
+        anvil.ifPresent(Anvil::close);
         backing.close();
         mail.stop();
+    }
+
+    private static void launch(Anvil anvil) {
+        anvil.launch();
+        DemoHolders.create(anvil.chain());
     }
 
     private Stream<ProcessServer> servers() {
@@ -125,6 +143,7 @@ final class LocalStack implements AutoCloseable {
                                 backing.kafka(),
                                 mail)
                         .map(ProcessServer.class::cast);
-        return Stream.concat(backingServers, services);
+        return Stream.concat(
+                Stream.concat(backingServers, services), anvil.map(Anvil::server).stream());
     }
 }

@@ -1,5 +1,6 @@
 package com.rechain.dao.devstack.cli;
 
+import com.rechain.dao.devstack.chain.Anvil;
 import com.rechain.dao.devstack.container.Containers;
 import com.rechain.dao.devstack.embedded.BackingPorts;
 import com.rechain.dao.devstack.fleet.PortPlan;
@@ -99,6 +100,7 @@ final class StatusCommand implements Callable<Integer> {
             case "mariadb-replica", "mysql-replica" -> BackingPorts.FIXED.replica();
             case "redis" -> BackingPorts.FIXED.redis();
             case "kafka" -> BackingPorts.FIXED.kafka();
+            case Anvil.NAME -> Anvil.PORT;
             case MailCatcher.NAME -> MailPorts.FIXED.smtp();
             default -> PortPlan.fixedOf(name).map(InstancePorts::http).orElse(0);
         };

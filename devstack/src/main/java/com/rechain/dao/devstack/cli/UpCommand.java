@@ -55,6 +55,9 @@ final class UpCommand implements Callable<Integer> {
                     "Runs MySQL, Redis and Kafka in Docker, even if the embedded servers can run.")
     private boolean containers;
 
+    @Option(names = "--chain", description = "Adds a local chain with a token, for wallets.")
+    private boolean chain;
+
     private volatile boolean stopping;
     private boolean trains;
 
@@ -72,7 +75,8 @@ final class UpCommand implements Callable<Integer> {
         trains = !noTraining && !shortRun && BackgroundTraining.isOfUse(workspace);
         // Without AOT caches, the second compiler would double the time of the start.
         LocalStack stack =
-                new LocalStack(workspace, kind, instances, demo.operator(), shortRun || trains);
+                new LocalStack(
+                        workspace, kind, instances, demo.operator(), shortRun || trains, chain);
         stack.requirePorts();
         BackgroundTraining training = new BackgroundTraining(workspace);
         Runtime.getRuntime()
@@ -101,11 +105,11 @@ final class UpCommand implements Callable<Integer> {
                 stack.processes()
                         .during(() -> {
                             console.timed("total", () -> stack.start(console));
-                            return demo.begin(stack.url(), console);
+                            return demo.begin(stack.url(), chain, console);
                         });
         stack.startNotifications();
         WelcomeMessage welcome = new WelcomeMessage(stack.url(), console);
-        welcome.show(demo);
+        welcome.show(demo, chain);
         if (shortRun || trains) {
             welcome.showSlowerRun(trains);
         }

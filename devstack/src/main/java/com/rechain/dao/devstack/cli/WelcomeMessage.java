@@ -1,7 +1,11 @@
 package com.rechain.dao.devstack.cli;
 
+import com.rechain.dao.devstack.chain.Anvil;
+import com.rechain.dao.devstack.chain.LocalChain;
 import com.rechain.dao.devstack.demo.DemoScript;
 import com.rechain.dao.devstack.demo.DemoScript.SignIn;
+import com.rechain.dao.devstack.demo.token.DemoHolders;
+import com.rechain.dao.devstack.demo.token.TokenDemo;
 import com.rechain.dao.devstack.mail.MailPorts;
 import com.rechain.dao.devstack.workspace.Console;
 
@@ -19,7 +23,7 @@ final class WelcomeMessage {
         this.console = console;
     }
 
-    void show(LocalDemo demo) {
+    void show(LocalDemo demo, boolean withChain) {
         console.print("");
         console.print("REChain DAO is up: " + url);
         console.print("");
@@ -28,6 +32,12 @@ final class WelcomeMessage {
         }
         if (demo.exists() && !demo.isComplete()) {
             console.print("  Demo      more votes and first results appear within a minute");
+        }
+        if (withChain) {
+            showChain(demo.hasTokenCommunity());
+        } else if (demo.hasChain()) {
+            console.print(
+                    "  Chain     is off: its wallets cannot sign in, and its votes cannot open. ./dao up --chain starts it");
         }
         console.print("  API       %s/api/v1   (all routes: %s/docs)".formatted(url, url));
         console.print(
@@ -60,6 +70,22 @@ final class WelcomeMessage {
         console.print(
                 "  Password  %s   (the same for all %d people of the demo)"
                         .formatted(script.password(), script.people().size()));
+    }
+
+    private void showChain(boolean withCommunity) {
+        console.print(
+                "  Wallet    import a key into your browser's wallet. These keys are public: never send them real funds");
+        console.print("            %s   a holder".formatted(DemoHolders.NEWCOMER.privateKey()));
+        if (withCommunity) {
+            console.print("            %s   the admin".formatted(DemoHolders.FOUNDER.privateKey()));
+            console.print("            then vote at %s/s/%s".formatted(url, TokenDemo.slug()));
+        }
+        console.print(
+                "  Chain     http://127.0.0.1:%d, id %d   (to delegate, add it to the wallet as a network)"
+                        .formatted(Anvil.PORT, LocalChain.ID));
+        console.print(
+                "  Token     %s   (paste it to found a token community)"
+                        .formatted(DemoHolders.TOKEN));
     }
 
     private void account(String heading, String handle, String role) {

@@ -1,5 +1,6 @@
 package com.rechain.dao.devstack.workspace;
 
+import com.rechain.dao.devstack.chain.Anvil;
 import com.rechain.dao.devstack.container.Containers;
 import com.rechain.dao.devstack.process.PidFile;
 import java.io.IOException;
@@ -38,6 +39,16 @@ public record Workspace(Path root) {
     /** This file exists if the demo data have been created. */
     public Path demoMarker() {
         return state().resolve("demo-filled-in");
+    }
+
+    /** This file exists if the demo's token community has been created. */
+    public Path tokenDemoMarker() {
+        return state().resolve("token-demo-filled-in");
+    }
+
+    /** Whether a start with {@code --chain} has left a chain. */
+    public boolean hasChain() {
+        return Files.exists(state().resolve(Anvil.NAME));
     }
 
     /** The containers and volumes of the platform, unless it uses the embedded servers. */

@@ -244,7 +244,8 @@ class TestCommandTest {
         assertThat(test("-pl", "tally").output()).contains("a line of Maven");
         assertThat(bin.resolve("runs"))
                 .content()
-                .contains(" verify -pl tally,tally/counting,tally/proofs,tally/verifier ");
+                .contains(
+                        " verify -pl tally,tally/counting,tally/proofs,tally/chain,tally/verifier ");
         assertThat(test("--java", "--integraton").exitCode()).isEqualTo(2);
     }
 

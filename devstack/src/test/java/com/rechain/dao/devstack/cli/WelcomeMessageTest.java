@@ -2,6 +2,8 @@ package com.rechain.dao.devstack.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.rechain.dao.devstack.chain.Signer;
+import com.rechain.dao.devstack.demo.token.DemoHolders;
 import com.rechain.dao.devstack.workspace.Console;
 import com.rechain.dao.devstack.workspace.Workspace;
 import java.io.IOException;
@@ -66,8 +68,43 @@ class WelcomeMessageTest {
         assertThat(out.toString()).contains("first compiler", "the next start has full speed");
     }
 
+    @Test
+    void withAChainItSaysHowToVoteWithAWallet() {
+        show(true, "", true);
+
+        assertThat(out.toString())
+                .containsSubsequence(
+                        "never send",
+                        Signer.demo(1).privateKey(),
+                        "/s/tidewatch",
+                        "http://127.0.0.1:8545, id 31337",
+                        DemoHolders.TOKEN);
+    }
+
+    @Test
+    void aChainWithoutDemoDataHasATokenAndNoCommunity() {
+        show(false, "", true);
+
+        assertThat(out.toString()).contains(DemoHolders.TOKEN).doesNotContain("tidewatch");
+    }
+
+    @Test
+    void aChainIsOnlyMissedIfAnEarlierStartHadOne() throws IOException {
+        show(true, "");
+        assertThat(out.toString()).doesNotContain("--chain", "Wallet");
+
+        Files.createDirectories(root.resolve(".dao/anvil"));
+        show(true, "");
+
+        assertThat(out.toString()).contains("./dao up --chain starts it").doesNotContain("0x");
+    }
+
     private void show(boolean wanted, String operators) {
+        show(wanted, operators, false);
+    }
+
+    private void show(boolean wanted, String operators, boolean withChain) {
         LocalDemo demo = new LocalDemo(new Workspace(root), wanted, operators);
-        new WelcomeMessage(URL, new Console(new PrintWriter(out))).show(demo);
+        new WelcomeMessage(URL, new Console(new PrintWriter(out))).show(demo, withChain);
     }
 }
