@@ -5,6 +5,7 @@
 # Mail is sent if an SMTP server is named: DAO_MAIL_ENABLED=true DAO_SMTP_HOST=smtp.example.org DAO_MAIL_FROM=dao@example.org
 # People can sign in with an OpenID Connect provider if one is named by DAO_OIDC_ISSUER, DAO_OIDC_CLIENT_ID and
 # DAO_OIDC_CLIENT_SECRET: docs/sign-in-provider.md.
+# Wallets and token communities need a chain and its nodes: docs/chains.md.
 # Name, colour, logo and legal texts of the web app: DAO_BRAND_NAME, DAO_BRAND_COLOR and DAO_BRAND_FOLDER, docs/brand.md.
 # A variable without a value is passed on from the shell or .env if it is set there: docs/operators.md.
 # Only the gateways have ports, on the loopback interface. For production: docs/one-machine.md, or the Helm chart.
@@ -127,6 +128,7 @@ x-proposals: &proposals
   DAO_PROPOSAL_CACHE_MAXIMUM_BYTES:
 
 x-voting: &voting
+  DAO_SIGNATURES_DEADLINE:
   DAO_DB_PRIMARY_URL: jdbc:mysql://mysql-primary:3306/voting
   DAO_DB_USERNAME: voting_app
   DAO_DB_PASSWORD: ${DAO_DB_VOTING_APP_PASSWORD}
@@ -381,7 +383,13 @@ services:
   user-service:
     <<: *service
     image: rechain-dao/user-service:${DAO_VERSION:-dev}
-    environment: {<<: [*users, *backed]}
+    environment:
+      <<: [*users, *backed]
+      # Ethereum. Other chains have their id in place of the 1, and go into an override.
+      DAO_CHAINS_1_NAME:
+      DAO_CHAINS_1_RPC_URLS:
+      DAO_CHAINS_1_LEAD_SECONDS:
+      DAO_CHAINS_1_CALLS_PER_DAY:
     depends_on:
       migrate-users: {condition: service_completed_successfully}
       kafka: {condition: service_started}
@@ -466,6 +474,7 @@ services:
       DAO_GATEWAY_RATE_LIMITS_BALLOT_CHANGES_PER_ADDRESS:
       DAO_GATEWAY_RATE_LIMITS_SPACES_PER_ACCOUNT:
       DAO_GATEWAY_RATE_LIMITS_SPACES_PER_ADDRESS:
+      DAO_GATEWAY_RATE_LIMITS_REFUSED_SIGNATURES_PER_ADDRESS:
       DAO_EXPECTED_REQUESTS_PER_SECOND:
       DAO_EXPECTED_USERS:
       DAO_BRAND_FOLDER: /brand

@@ -131,6 +131,10 @@ global:
     oidc:
       to: [{ipBlock: {cidr: 0.0.0.0/0}}, {ipBlock: {cidr: "::/0"}}]
       ports: [443]
+    # -- Peers and ports that may be nodes of user-service.chains: as it stands, any address at port 443
+    chains:
+      to: [{ipBlock: {cidr: 0.0.0.0/0}}, {ipBlock: {cidr: "::/0"}}]
+      ports: [443]
     # -- Peers and ports that may be the S3-compatible store: as it stands, any address at port 443
     files:
       to: [{ipBlock: {cidr: 0.0.0.0/0}}, {ipBlock: {cidr: "::/0"}}]
@@ -189,6 +193,8 @@ user-service:
   operators: []
   # -- OpenID Connect provider that people can sign in with; README.md says how
   oidc: {issuer: ""}
+  # -- Chains for wallets and token communities; README.md says how
+  chains: []
   env:
     # -- Cookies only over TLS; "false" where the gateway is reached without
     DAO_SESSIONS_SECURE_COOKIE: "true"

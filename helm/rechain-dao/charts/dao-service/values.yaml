@@ -91,6 +91,8 @@ keyEncryption:
   secretName: ""
   # -- Its key
   key: key-encryption
+# -- Chains for token communities: id, name, secretName, and optionally its key (rpc-urls), leadSeconds and callsPerDay
+chains: []
 oidc:
   # -- Issuer of the OpenID Connect provider that people can sign in with, as it calls itself; empty for none
   issuer: ""

@@ -167,6 +167,21 @@
 {{- end }}
 {{- end }}
 
+{{/* The chains of token communities. Helm reads numbers as floats, and would print 1.1155111e+07. */}}
+{{- define "dao-service.env.chains" -}}
+{{- range .Values.chains }}
+{{- $prefix := printf "DAO_CHAINS_%d" (int64 .id) }}
+- {name: {{ $prefix }}_NAME, value: {{ .name | quote }}}
+{{- with .callsPerDay }}
+- {name: {{ $prefix }}_CALLS_PER_DAY, value: {{ int64 . | quote }}}
+{{- end }}
+{{- if hasKey . "leadSeconds" }}
+- {name: {{ $prefix }}_LEAD_SECONDS, value: {{ int64 .leadSeconds | quote }}}
+{{- end }}
+{{ include "dao-service.fromSecret" (list (print $prefix "_RPC_URLS") .secretName (.key | default "rpc-urls")) }}
+{{- end }}
+{{- end }}
+
 {{- define "dao-service.env.telemetry" -}}
 {{- with .Values.global }}
 - {name: DAO_OTEL_ENABLED, value: {{ .otel.enabled | quote }}}
@@ -286,6 +301,7 @@
 {{- include "dao-service.env.mail" . }}
 {{- include "dao-service.env.brand" . }}
 {{- include "dao-service.env.oidc" . }}
+{{- include "dao-service.env.chains" . }}
 {{- include "dao-service.env.telemetry" . }}
 {{- include "dao-service.env.newRelicBrowser" . }}
 {{- range $name, $value := .Values.env }}

@@ -5,6 +5,7 @@
 {{- include "dao-service.validate.backing" . }}
 {{- include "dao-service.validate.mail" . }}
 {{- include "dao-service.validate.oidc" . }}
+{{- include "dao-service.validate.chains" . }}
 {{- include "dao-service.validate.files" . }}
 {{- include "dao-service.validate.newRelicBrowser" . }}
 {{- include "dao-service.validate.migration" . }}
@@ -155,6 +156,27 @@
 {{- if and .issuer (not $.Values.global.publicUrl) }}
 {{- fail "global.publicUrl is missing: set the address where people reach the platform, for example https://dao.example.org. The provider sends them back there." }}
 {{- end }}
+{{- end }}
+{{- end }}
+
+{{- define "dao-service.validate.chains" -}}
+{{- $name := .Chart.Name }}
+{{- $ids := list }}
+{{- range .Values.chains }}
+{{- $id := int64 .id }}
+{{- if ne $name "user-service" }}
+{{- fail (printf "%s.chains has no effect: only user-service calls nodes, so set user-service.chains." $name) }}
+{{- end }}
+{{- if has $id $ids }}
+{{- fail (printf "%s.chains has the id %d twice: put all nodes of a chain into one Secret, separated by commas." $name $id) }}
+{{- end }}
+{{- $ids = append $ids $id }}
+{{- if not .secretName }}
+{{- fail (printf "%s.chains lacks the secretName of chain %d: name the existing Secret that holds the addresses of its nodes." $name $id) }}
+{{- end }}
+{{- end }}
+{{- if and .Values.chains (not .Values.global.publicUrl) }}
+{{- fail "global.publicUrl is missing: set the address where people reach the platform, for example https://dao.example.org. Wallets compare it with the page that asks them to sign in." }}
 {{- end }}
 {{- end }}
 

@@ -58,6 +58,9 @@ spec:
     {{- if $.Values.webhooks.enabled }}
     {{- include "dao-service.egressTo" .webhooks | nindent 4 }}
     {{- end }}
+    {{- if $.Values.chains }}
+    {{- include "dao-service.egressTo" .chains | nindent 4 }}
+    {{- end }}
     {{- if $.Values.oidc.issuer }}
     {{- include "dao-service.egressTo" .oidc | nindent 4 }}
     {{- end }}

@@ -135,6 +135,22 @@ class RefusedValuesTest {
                         "{host: smtp.example.org, from: dao@example.org}",
                         "global.publicUrl is missing"),
                 arguments(
+                        "user-service.chains",
+                        "[{id: 1, name: Ethereum}]",
+                        "user-service.chains lacks the secretName of chain 1"),
+                arguments(
+                        "user-service.chains",
+                        "[{id: 1, name: Ethereum, secretName: nodes}, {id: 1, name: Ethereum, secretName: nodes}]",
+                        "user-service.chains has the id 1 twice"),
+                arguments(
+                        "user-service.chains",
+                        "[{id: 1, name: Ethereum, secretName: nodes}]",
+                        "global.publicUrl is missing"),
+                arguments(
+                        "voting-service.chains",
+                        "[{id: 1, name: Ethereum, secretName: nodes}]",
+                        "voting-service.chains has no effect"),
+                arguments(
                         "user-service.oidc.issuer",
                         "https://login.example.org",
                         "user-service.oidc.clientId is missing"),

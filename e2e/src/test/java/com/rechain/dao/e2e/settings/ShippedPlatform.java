@@ -99,6 +99,7 @@ public final class ShippedPlatform implements AutoCloseable {
                                 "DAO_BALLOTS_DEADLINE",
                                 BALLOT_DEADLINE.toString())
                         .withVariable(ServiceName.VOTING_SERVICE, "DAO_CLOSING_GRACE", "PT4S")
+                        .withVariable(ServiceName.VOTING_SERVICE, "DAO_SIGNATURES_DEADLINE", "PT5S")
                         .withVariable(
                                 ServiceName.MEDIA_SERVICE, "DAO_MEDIA_DECODERS_PATIENCE", "60s")
                         .withVariable(ServiceName.MEDIA_SERVICE, "DAO_MEDIA_DECODERS_LIMIT", "60s");
