@@ -99,6 +99,38 @@ groups:
           description: "{{ $labels.instance }} failed {{ $value | humanize }} times in the last 15 minutes. Voting cannot start."
           runbook: docs/runbooks/primary-down.md
 
+  - name: dao-chains
+    rules:
+      - alert: DaoChainUnreachable
+        # Some calls fail in every scan, so only the lack of any success counts.
+        expr: |
+          sum by (chain) (increase(dao_chain_calls_seconds_count{outcome="failed"}[5m])) > 0
+          unless sum by (chain) (increase(dao_chain_calls_seconds_count{outcome="ok"}[5m])) > 0
+        for: 10m
+        labels:
+          severity: page
+        annotations:
+          summary: No node of a chain answers
+          description: "All calls to chain {{ $labels.chain }} fail. Its votes cannot open, and contract wallets cannot vote."
+          runbook: docs/runbooks/chain-nodes.md
+      - alert: DaoTokenReadingStalls
+        expr: sum by (chain, kind, outcome) (increase(dao_token_readings_total{outcome=~"failed|throttled"}[10m])) > 0
+        for: 15m
+        labels:
+          severity: ticket
+        annotations:
+          summary: Reading the holders of a token stalls
+          description: "On chain {{ $labels.chain }}, a {{ $labels.kind }} reading keeps ending as {{ $labels.outcome }}."
+          runbook: docs/runbooks/chain-nodes.md
+      - alert: DaoTokenVoteCanceled
+        expr: sum(increase(dao_electorates_total{outcome="canceled"}[30m])) > 0
+        labels:
+          severity: ticket
+        annotations:
+          summary: A token vote was canceled before it opened
+          description: Its holders could not be read in time, or are too many.
+          runbook: docs/runbooks/chain-nodes.md
+
   - name: dao-events
     rules:
       - alert: DaoOutboxWaits

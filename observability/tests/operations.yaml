@@ -819,3 +819,71 @@ tests:
       - expr: count by (severity) (ALERTS{alertname="DaoRestarts", alertstate="firing"})
         eval_time: 20m
         exp_samples: [*ticket]
+
+  - name: one node fails and the next answers
+    interval: 1m
+    input_series:
+      - series: dao_chain_calls_seconds_count{chain="1", node="1", outcome="failed"}
+        values: 0+1x20
+      - series: dao_chain_calls_seconds_count{chain="1", node="2", outcome="ok"}
+        values: 0+1x20
+    promql_expr_test:
+      - expr: count by (severity) (ALERTS{alertname="DaoChainUnreachable", alertstate="firing"})
+        eval_time: 20m
+        exp_samples: []
+
+  - name: only the nodes of another chain answer
+    interval: 1m
+    input_series:
+      - series: dao_chain_calls_seconds_count{chain="1", node="1", outcome="failed"}
+        values: 0+1x20
+      - series: dao_chain_calls_seconds_count{chain="1", node="1", outcome="ok"}
+        values: 9x20
+      - series: dao_chain_calls_seconds_count{chain="10", node="1", outcome="ok"}
+        values: 0+1x20
+    promql_expr_test:
+      - expr: count by (severity) (ALERTS{alertname="DaoChainUnreachable", alertstate="firing"})
+        eval_time: 20m
+        exp_samples: [*page]
+
+  - name: a reading failed for a minute
+    interval: 1m
+    input_series:
+      - series: dao_token_readings_total{chain="1", kind="vote", outcome="failed"}
+        values: 0x12 6x8
+    promql_expr_test:
+      - expr: count by (severity) (ALERTS{alertname="DaoTokenReadingStalls", alertstate="firing"})
+        eval_time: 20m
+        exp_samples: []
+
+  - name: a reading fails every minute
+    interval: 1m
+    input_series:
+      - series: dao_token_readings_total{chain="1", kind="vote", outcome="failed"}
+        values: 0+1x20
+    promql_expr_test:
+      - expr: count by (severity) (ALERTS{alertname="DaoTokenReadingStalls", alertstate="firing"})
+        eval_time: 20m
+        exp_samples: [*ticket]
+
+  - name: a token vote waits for its block
+    interval: 1m
+    input_series:
+      - series: dao_electorates_total{outcome="waiting"}
+        values: 0+9x20
+      - series: dao_electorates_total{outcome="canceled"}
+        values: 0x20
+    promql_expr_test:
+      - expr: count by (severity) (ALERTS{alertname="DaoTokenVoteCanceled", alertstate="firing"})
+        eval_time: 20m
+        exp_samples: []
+
+  - name: a token vote is canceled
+    interval: 1m
+    input_series:
+      - series: dao_electorates_total{outcome="canceled"}
+        values: 0x10 1x10
+    promql_expr_test:
+      - expr: count by (severity) (ALERTS{alertname="DaoTokenVoteCanceled", alertstate="firing"})
+        eval_time: 20m
+        exp_samples: [*ticket]
