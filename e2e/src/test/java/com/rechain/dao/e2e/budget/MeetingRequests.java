@@ -27,7 +27,7 @@ final class MeetingRequests {
     private static final Pattern PARAMETER = Pattern.compile("\\{(\\w+)}");
 
     /** The transactions of consumers, relays and the sequencer. */
-    private static final Pattern BACKGROUND =
+    static final Pattern BACKGROUND =
             Pattern.compile("\\binbox\\b|FROM (outbox|log_queue)|INTO log_entry");
 
     /** Links and codes are looked up by their secrets. */
