@@ -3,6 +3,7 @@ package com.rechain.dao.perf.bench.trial;
 import com.rechain.dao.perf.load.PlannedRequest;
 import java.net.URI;
 import java.time.Duration;
+import java.util.function.LongConsumer;
 import java.util.function.LongFunction;
 import org.jspecify.annotations.Nullable;
 
@@ -23,6 +24,8 @@ public final class MaxRateSearch {
     private final double limitMillis;
     private final LongFunction<PlannedRequest> plan;
     private final Search search;
+    private Duration loadTime = LOAD_TIME;
+    private LongConsumer preparation = _ -> {};
     private long sent;
     private @Nullable MeasuredLoad best;
 
@@ -45,6 +48,18 @@ public final class MaxRateSearch {
         search = new Search(first);
     }
 
+    /** Tests each rate for another time than 4 s. */
+    public MaxRateSearch withLoadsOf(Duration time) {
+        loadTime = time;
+        return this;
+    }
+
+    /** Tells {@code prepare} before each load how many requests it needs at most. */
+    public MaxRateSearch preparedBy(LongConsumer prepare) {
+        preparation = prepare;
+        return this;
+    }
+
     /**
      * The highest rate held in this round; 0 if none was. The numbers of the requests continue from
      * earlier rounds.
@@ -64,9 +79,9 @@ public final class MaxRateSearch {
     }
 
     private boolean holds(double rate) {
+        preparation.accept((long) (rate * loadTime.toMillis() / 1_000) + 1);
         long offset = sent;
-        MeasuredLoad loaded =
-                trial.load(name, target, rate, LOAD_TIME, n -> plan.apply(offset + n));
+        MeasuredLoad loaded = trial.load(name, target, rate, loadTime, n -> plan.apply(offset + n));
         sent += loaded.result().sent();
         boolean holds = loaded.result().held() && loaded.result().millis(99) <= limitMillis;
         if (holds) {
