@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** A token on a chain of its own, whose history spans the time of an {@link OperatedVote}. */
+/** A token on a chain of its own, whose history spans the time of an {@link AnvilVote}. */
 final class AnvilCommunity implements AutoCloseable {
 
     static final long LEAD_SECONDS = 7_200;
@@ -32,6 +32,8 @@ final class AnvilCommunity implements AutoCloseable {
 
     final LocalChain chain;
     final DemoToken token;
+    final Instant start;
+    final Instant end;
 
     /** Ada owns this wallet during the vote, and the operator before and after it. */
     final ContractWallet sold;
@@ -44,12 +46,10 @@ final class AnvilCommunity implements AutoCloseable {
     private final Anvil anvil;
 
     AnvilCommunity(Path folder) {
-        anvil =
-                Anvil.start(
-                        folder,
-                        "--timestamp="
-                                + OperatedVote.START.minus(Duration.ofDays(1)).getEpochSecond());
+        anvil = Anvil.start(folder);
         chain = anvil.chain();
+        start = chain.latest().time().plus(Duration.ofDays(1));
+        end = start.plus(Duration.ofDays(4));
         token = DemoToken.deploy(chain);
         sold = ContractWallet.deploy(chain, operator);
         undeployed = ContractWallet.undeployed(chain, bob);
@@ -76,13 +76,13 @@ final class AnvilCommunity implements AutoCloseable {
                         treasury,
                         bob.address()));
 
-        frozen = mineAt(OperatedVote.START.minusSeconds(LEAD_SECONDS));
+        frozen = mineAt(start.minusSeconds(LEAD_SECONDS));
         mineAt(frozen.time().plusSeconds(1));
         token.transfer(ada.address(), operator.address(), whole(30));
         token.delegate(dan.address(), operator.address());
         sold.changeOwner(ada);
-        duringVote = mineAt(OperatedVote.START).number();
-        mineAt(OperatedVote.END.plus(Duration.ofHours(2)));
+        duringVote = mineAt(start).number();
+        mineAt(end.plus(Duration.ofHours(2)));
         sold.changeOwner(operator);
         afterVote = chain.finalizeAll().number();
     }

@@ -72,6 +72,9 @@ final class AnvilVote extends OperatedVote {
         own = community.weights();
         delegates = community.delegates();
         block = community.frozen;
+        start = community.start;
+        end = community.end;
+        scheduledEnd = end;
         voters =
                 new ArrayList<>(
                         List.of(
