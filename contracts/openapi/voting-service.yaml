@@ -3,6 +3,68 @@
 openapi: 3.1.0
 components:
   schemas:
+    BallotTypedData:
+      type: object
+      required:
+      - primaryType
+      - types
+      - domain
+      - message
+      description: The argument of eth_signTypedData_v4 (EIP-712)
+      properties:
+        primaryType:
+          type: string
+        types:
+          type: object
+          additionalProperties:
+            type: array
+            items:
+              type: object
+              required:
+              - name
+              - type
+              properties:
+                name:
+                  type: string
+                type:
+                  type: string
+        domain:
+          type: object
+          required:
+          - name
+          - version
+          properties:
+            name:
+              type: string
+            version:
+              type: string
+        message:
+          type: object
+          required:
+          - voter
+          - proposal
+          - title
+          - choice
+          - reason
+          - revision
+          - contentHash
+          properties:
+            voter:
+              type: string
+            proposal:
+              type: string
+            title:
+              type: string
+            choice:
+              type: string
+              description: "The choice in words, or the hash of a secret ballot"
+            reason:
+              type: string
+              description: "The reason as it will be stored, or empty"
+            revision:
+              type: integer
+            contentHash:
+              type: string
     WholeNumber:
       type: string
       examples:
@@ -1013,6 +1075,19 @@ components:
           type: string
           description: "Only for a secret vote, in place of choice and reason: the\
             \ encrypted ballot, as docs/formats/secret-ballots.md describes it"
+        voter:
+          type: string
+          description: "Only in a token vote: the address of the wallet that signs"
+        revision:
+          type: integer
+          format: int32
+          description: "Only in a token vote: the revision in the typed data"
+          minimum: 1
+        signature:
+          type: string
+          maxLength: 16386
+          description: "Only in a token vote: the signature of the typed data, as\
+            \ 0x and hexadecimal digits"
     BallotStatus:
       type: object
       required:
@@ -1031,6 +1106,13 @@ components:
           - $ref: "#/components/schemas/MyBallot"
             type: object
           - type: "null"
+    BallotToSign:
+      type: object
+      required:
+      - typedData
+      properties:
+        typedData:
+          $ref: "#/components/schemas/BallotTypedData"
     Bar:
       type: object
       required:
@@ -1190,6 +1272,7 @@ components:
           enum:
           - WAITING
           - READY
+          - CANCELED
         voters:
           type:
           - integer
@@ -1217,8 +1300,33 @@ components:
           anyOf:
           - $ref: "#/components/schemas/Instant"
           - type: "null"
+        block:
+          $ref: "#/components/schemas/ElectorateBlock"
+          type: object
+          description: Only in a vote of token holders
+        waitingFor:
+          $ref: "#/components/schemas/WaitingFor"
+          type: string
+          description: "Why a vote of token holders has not opened at its start: its\
+            \ block is not final yet, the holders are being read, or the nodes fail.\
+            \ After a quarter of its time it is canceled"
         ready:
           type: boolean
+    ElectorateBlock:
+      type: object
+      required:
+      - number
+      - hash
+      - time
+      description: The final block whose balances and delegates count
+      properties:
+        number:
+          type: integer
+          format: int64
+        hash:
+          type: string
+        time:
+          $ref: "#/components/schemas/Instant"
     ExtendVoteRequest:
       type: object
       properties:
@@ -1529,6 +1637,9 @@ components:
             in this order
         ownerId:
           $ref: "#/components/schemas/UUID"
+        ownerAddress:
+          type: string
+          description: "The owner's wallet, in a vote of token holders"
         amount:
           $ref: "#/components/schemas/WholeNumber"
         path:
@@ -1563,6 +1674,51 @@ components:
           type: integer
           format: int32
           description: "The part that was delegated, in hundredths of a percent"
+    HolderStanding:
+      type: object
+      required:
+      - address
+      - voterId
+      - block
+      - ownWeight
+      - weight
+      - delegate
+      - balance
+      - reason
+      properties:
+        address:
+          type: string
+        voterId:
+          $ref: "#/components/schemas/UUID"
+          type: string
+          description: "The id of the address, with or without an account"
+        block:
+          $ref: "#/components/schemas/ElectorateBlock"
+        ownWeight:
+          $ref: "#/components/schemas/WholeNumber"
+        weight:
+          $ref: "#/components/schemas/WholeNumber"
+          description: "The weight of its ballot now; while the vote is hidden, the\
+            \ weight at the start"
+        delegate:
+          type:
+          - string
+          - "null"
+          description: The address that votes with ownWeight unless the holder does
+        balance:
+          type:
+          - string
+          - "null"
+          pattern: "^[0-9]+$"
+          description: "The balance at the block, in the token's smallest unit; null\
+            \ if the address is in the electorate, or if the balance cannot be looked\
+            \ up"
+        reason:
+          description: Why the address is not in the electorate; null if balance is
+          anyOf:
+          - $ref: "#/components/schemas/Unlisted"
+            type: string
+          - type: "null"
     IneligibleReason:
       type: string
       enum:
@@ -1692,6 +1848,9 @@ components:
         name:
           type: string
           description: "The name of such an invitee, only for admins and owners"
+        address:
+          type: string
+          description: "The wallet, in a vote of token holders"
     LogKeys:
       type: object
       required:
@@ -2072,6 +2231,20 @@ components:
           type:
           - string
           - "null"
+    PageVoterBallot:
+      type: object
+      required:
+      - items
+      - nextCursor
+      properties:
+        items:
+          type: array
+          items:
+            $ref: "#/components/schemas/VoterBallot"
+        nextCursor:
+          type:
+          - string
+          - "null"
     PaperCount:
       type: object
       required:
@@ -2228,6 +2401,9 @@ components:
       properties:
         voterId:
           $ref: "#/components/schemas/UUID"
+        address:
+          type: string
+          description: The wallet that has signed; only in a token vote
         revision:
           type: integer
           format: int32
@@ -2311,6 +2487,12 @@ components:
         ballotHash:
           $ref: "#/components/schemas/Sha256"
           description: Of the receipt's other fields in canonical form (RFC 8785)
+        signatureHash:
+          $ref: "#/components/schemas/Sha256"
+          description: Of the bytes of the wallet's signature; only in a token vote
+        signatureBlock:
+          $ref: "#/components/schemas/WholeNumber"
+          description: The block at which a contract wallet accepted the signature
     ResultView:
       type: object
       required:
@@ -2747,6 +2929,12 @@ components:
       type: string
       format: uuid
       pattern: "[a-fA-F0-9]{8}-[a-fA-F0-9]{4}-[a-fA-F0-9]{4}-[a-fA-F0-9]{4}-[a-fA-F0-9]{12}"
+    Unlisted:
+      type: string
+      enum:
+      - NO_BALANCE
+      - BELOW_MINIMUM
+      - EXCLUDED
     UrnTotals:
       type: object
       required:
@@ -2912,6 +3100,59 @@ components:
           type: array
           items:
             $ref: "#/components/schemas/VoteSummary"
+    VoterBallot:
+      type: object
+      required:
+      - proposalId
+      - title
+      - state
+      - endsAt
+      - choice
+      - choiceText
+      - reason
+      - weight
+      - weightDecimals
+      - weightUnit
+      - firstCastAt
+      properties:
+        proposalId:
+          $ref: "#/components/schemas/UUID"
+        title:
+          type:
+          - string
+          - "null"
+          description: The title of the proposal; null if it cannot be found at the
+            moment
+        state:
+          $ref: "#/components/schemas/VoteState"
+        endsAt:
+          $ref: "#/components/schemas/Instant"
+        choice:
+          $ref: "#/components/schemas/Choice"
+        choiceText:
+          type: string
+          examples:
+          - For
+          description: The choice in the words of the proposal
+        reason:
+          type:
+          - string
+          - "null"
+        weight:
+          $ref: "#/components/schemas/WholeNumber"
+          description: "The weight that it has now, with delegated weight"
+        weightDecimals:
+          type: integer
+          format: int32
+          description: How many digits of the weight are decimals
+        weightUnit:
+          type:
+          - string
+          - "null"
+        firstCastAt:
+          $ref: "#/components/schemas/Instant"
+          type: string
+          description: When the voter first voted on it
     VoterView:
       type: object
       required:
@@ -2930,6 +3171,9 @@ components:
           $ref: "#/components/schemas/UUID"
         userId:
           $ref: "#/components/schemas/UUID"
+        address:
+          type: string
+          description: "The wallet, in a vote of token holders; leafHash covers it"
         inviteeId:
           $ref: "#/components/schemas/UUID"
           type: string
@@ -2969,6 +3213,12 @@ components:
             $ref: "#/components/schemas/Flow"
           description: "The flows of the voter's own weight to delegates, who vote\
             \ with it unless the voter does"
+    WaitingFor:
+      type: string
+      enum:
+      - FINALITY
+      - HOLDERS
+      - NODES
     Withdrawals:
       type: object
       required:
@@ -3010,6 +3260,7 @@ components:
           - amendment-decided
           - amendment-undecided
           - bad-gateway
+          - chain-unavailable
           - forbidden
           - gateway-timeout
           - headers-too-large
@@ -3017,6 +3268,7 @@ components:
           - internal-error
           - invalid-ballot
           - invalid-sheet
+          - invalid-signature
           - invalid-trustee-message
           - item-voted
           - join-closed
@@ -3048,6 +3300,7 @@ components:
           - sheet-not-due
           - sheet-not-empty
           - sheet-not-handed-over
+          - signature-required
           - space-closed
           - state-conflict
           - text-changed
@@ -3059,6 +3312,7 @@ components:
           - vote-open
           - vote-undecided
           - withdrawal-not-allowed
+          - wrong-revision
           description: "The stable code of the error, for programs"
         traceId:
           type: string
@@ -3090,6 +3344,15 @@ components:
       scheme: bearer
       bearerFormat: JWT
   responses:
+    ChainUnavailable:
+      description: chain-unavailable
+      content:
+        application/problem+json:
+          schema:
+            $ref: "#/components/schemas/Problem"
+          examples:
+            chain-unavailable:
+              $ref: "#/components/examples/ChainUnavailable"
     Forbidden:
       description: forbidden
       content:
@@ -3292,6 +3555,14 @@ components:
         detail: Explains what is wrong with this request.
         code: amendment-undecided
         traceId: 0af7651916cd43dd8448eb211c80319c
+    ChainUnavailable:
+      value:
+        type: urn:rechain-dao:problem:chain-unavailable
+        title: The signature cannot be checked on the chain at the moment
+        status: 424
+        detail: Explains what is wrong with this request.
+        code: chain-unavailable
+        traceId: 0af7651916cd43dd8448eb211c80319c
     Forbidden:
       value:
         type: urn:rechain-dao:problem:forbidden
@@ -3331,6 +3602,14 @@ components:
         status: 422
         detail: Explains what is wrong with this request.
         code: invalid-sheet
+        traceId: 0af7651916cd43dd8448eb211c80319c
+    InvalidSignature:
+      value:
+        type: urn:rechain-dao:problem:invalid-signature
+        title: The voter's wallet has not signed this ballot
+        status: 403
+        detail: Explains what is wrong with this request.
+        code: invalid-signature
         traceId: 0af7651916cd43dd8448eb211c80319c
     InvalidTrusteeMessage:
       value:
@@ -3540,6 +3819,14 @@ components:
         detail: Explains what is wrong with this request.
         code: sheet-not-handed-over
         traceId: 0af7651916cd43dd8448eb211c80319c
+    SignatureRequired:
+      value:
+        type: urn:rechain-dao:problem:signature-required
+        title: This vote takes only ballots that a wallet has signed
+        status: 403
+        detail: Explains what is wrong with this request.
+        code: signature-required
+        traceId: 0af7651916cd43dd8448eb211c80319c
     SpaceClosed:
       value:
         type: urn:rechain-dao:problem:space-closed
@@ -3619,6 +3906,14 @@ components:
         status: 409
         detail: Explains what is wrong with this request.
         code: withdrawal-not-allowed
+        traceId: 0af7651916cd43dd8448eb211c80319c
+    WrongRevision:
+      value:
+        type: urn:rechain-dao:problem:wrong-revision
+        title: The ballot is signed with the wrong revision
+        status: 409
+        detail: Explains what is wrong with this request.
+        code: wrong-revision
         traceId: 0af7651916cd43dd8448eb211c80319c
   parameters:
     Cursor:
@@ -4989,9 +5284,11 @@ paths:
       - accessToken: []
     put:
       summary: Casts or replaces my ballot
-      description: The response comes once the ballot is stored durably. Sending the
-        same ballot again returns the same receipt. The form of choice depends on
-        the voting system. changeOfVote says whether a ballot may be replaced.
+      description: "The response comes once the ballot is stored durably. Sending\
+        \ the same ballot again returns the same receipt. The form of choice depends\
+        \ on the voting system. changeOfVote says whether a ballot may be replaced.\
+        \ A token vote takes voter, revision and signature in place of a sign-in,\
+        \ and ignores the idempotency key."
       operationId: castBallot
       tags:
       - votes
@@ -5109,8 +5406,9 @@ paths:
         "401":
           $ref: "#/components/responses/Unauthenticated"
         "403":
-          description: "not-eligible: no weight in the frozen electorate; not-present:\
-            \ you are not checked in at the meeting of this vote"
+          description: "not-eligible: no weight in the frozen electorate; in a token\
+            \ vote with block, balance and reason; signature-required; invalid-signature;\
+            \ not-present: you are not checked in at the meeting of this vote"
           content:
             application/problem+json:
               schema:
@@ -5118,20 +5416,27 @@ paths:
               examples:
                 not-eligible:
                   $ref: "#/components/examples/NotEligible"
+                signature-required:
+                  $ref: "#/components/examples/SignatureRequired"
+                invalid-signature:
+                  $ref: "#/components/examples/InvalidSignature"
                 not-present:
                   $ref: "#/components/examples/NotPresent"
         "404":
           $ref: "#/components/responses/NotFound"
           description: "not-found: no such proposal, or you may not see it"
         "409":
-          description: "already-voted, with revision and castAt; no-weight-left: everyone\
-            \ who delegated weight to you has voted in person; state-conflict, with\
-            \ state, startsAt and endsAt"
+          description: "wrong-revision, with the revision to sign; already-voted,\
+            \ with revision and castAt; no-weight-left: everyone who delegated weight\
+            \ to you has voted in person; state-conflict, with state, startsAt and\
+            \ endsAt"
           content:
             application/problem+json:
               schema:
                 $ref: "#/components/schemas/Problem"
               examples:
+                wrong-revision:
+                  $ref: "#/components/examples/WrongRevision"
                 already-voted:
                   $ref: "#/components/examples/AlreadyVoted"
                 no-weight-left:
@@ -5153,10 +5458,13 @@ paths:
                   $ref: "#/components/examples/InvalidBallot"
                 idempotency-key-reused:
                   $ref: "#/components/examples/IdempotencyKeyReused"
+        "424":
+          $ref: "#/components/responses/ChainUnavailable"
+          description: "chain-unavailable: repeat the same request after Retry-After"
         "429":
           $ref: "#/components/responses/TooManyRequests"
-          description: "too-many-requests: too many secret ballots wait for their\
-            \ check; repeat the same request after Retry-After"
+          description: "too-many-requests: too many secret or signed ballots wait\
+            \ for their check; repeat the same request after Retry-After"
         "500":
           $ref: "#/components/responses/InternalError"
           description: "internal-error: it was not stored"
@@ -5167,6 +5475,7 @@ paths:
           $ref: "#/components/responses/OtherError"
       security:
       - accessToken: []
+      - {}
   /api/v1/proposals/{id}/ballot/credential:
     get:
       summary: What I need to encrypt my ballot in a secret vote
@@ -5272,6 +5581,47 @@ paths:
           $ref: "#/components/responses/OtherError"
       security:
       - accessToken: []
+  /api/v1/proposals/{id}/ballot/typed-data:
+    post:
+      summary: What a wallet signs to cast a ballot in a token vote
+      description: "Takes the ballot with its voter, and writes nothing. Without a\
+        \ revision it fills in the next one. If the rules hide the ballots, that is\
+        \ 1 unless the voter is signed in; casting then tells the right one."
+      operationId: ballotTypedData
+      tags:
+      - votes
+      parameters:
+      - $ref: "#/components/parameters/Id"
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/BallotRequest"
+        required: true
+      responses:
+        "200":
+          description: The typed data
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/BallotToSign"
+        "400":
+          $ref: "#/components/responses/MalformedRequest"
+        "404":
+          $ref: "#/components/responses/NotFound"
+          description: "not-found: no such proposal, or you may not see it"
+        "409":
+          $ref: "#/components/responses/StateConflict"
+          description: "state-conflict: this is no token vote"
+        "413":
+          $ref: "#/components/responses/PayloadTooLarge"
+        "415":
+          $ref: "#/components/responses/UnsupportedMediaType"
+        "422":
+          $ref: "#/components/responses/InvalidBallot"
+          description: "invalid-ballot, with field and rule"
+        default:
+          $ref: "#/components/responses/OtherError"
   /api/v1/proposals/{id}/ballots:
     get:
       summary: "The ballots of a proposal as they stand, newest first"
@@ -5718,6 +6068,37 @@ paths:
           $ref: "#/components/responses/OtherError"
       security:
       - accessToken: []
+  /api/v1/proposals/{id}/holders/{address}:
+    get:
+      summary: "The weight of a wallet in a vote of token holders, or why it has none"
+      description: "Needs no sign-in. An address without a vote gets its balance at\
+        \ the vote's block, and the reason."
+      operationId: holderStanding
+      tags:
+      - votes
+      parameters:
+      - name: address
+        in: path
+        required: true
+        schema:
+          type: string
+      - $ref: "#/components/parameters/Id"
+      responses:
+        "200":
+          description: The standing of the address
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/HolderStanding"
+        "400":
+          $ref: "#/components/responses/MalformedRequest"
+          description: "malformed-request: address"
+        "404":
+          $ref: "#/components/responses/NotFound"
+          description: "not-found: no such proposal, it has no token, or its vote\
+            \ has not opened"
+        default:
+          $ref: "#/components/responses/OtherError"
   /api/v1/proposals/{id}/result:
     get:
       summary: The certified result
@@ -7195,6 +7576,44 @@ paths:
           $ref: "#/components/responses/MalformedRequest"
           description: "malformed-request: no id, more than 50, or one that is not\
             \ valid"
+        default:
+          $ref: "#/components/responses/OtherError"
+  /api/v1/voters/{voterId}/ballots:
+    get:
+      summary: "The visible ballots of a voter in a space, newest first"
+      description: "With choice, reason and weight. Secret ballots are left out, and\
+        \ so are hidden ones until their vote is closed or canceled."
+      operationId: voterBallots
+      tags:
+      - votes
+      parameters:
+      - name: voterId
+        in: path
+        required: true
+        schema:
+          $ref: "#/components/schemas/UUID"
+      - $ref: "#/components/parameters/Cursor"
+      - $ref: "#/components/parameters/Limit"
+      - required: true
+        name: spaceId
+        in: query
+        schema:
+          $ref: "#/components/schemas/UUID"
+      responses:
+        "200":
+          description: A page of ballots
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/PageVoterBallot"
+        "400":
+          $ref: "#/components/responses/MalformedRequest"
+          description: "malformed-request: spaceId, limit or cursor"
+        "404":
+          $ref: "#/components/responses/NotFound"
+          description: "not-found: no such space, or you may not see it"
+        "503":
+          $ref: "#/components/responses/Unavailable"
         default:
           $ref: "#/components/responses/OtherError"
   /log/checkpoint:

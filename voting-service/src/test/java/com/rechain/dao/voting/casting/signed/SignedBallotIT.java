@@ -1,5 +1,7 @@
 package com.rechain.dao.voting.casting.signed;
 
+import com.rechain.dao.test.security.TestTokens;
+import java.util.UUID;
 import com.rechain.dao.tally.chain.Address;
 import org.junit.jupiter.api.BeforeEach;
 import java.math.BigInteger;
@@ -58,7 +60,7 @@ class SignedBallotIT {
         Proposal proposal = open("");
         ObjectNode ballot =
                 ada.ballot("2")
-                        .put("reason", "Too\r\ndear")
+                        .put("reason", "Too\fdear")
                         .put("voter", Address.of(ada.address()).checksummed());
         JsonNode message = typedData(proposal, ballot).path("message");
         ObjectNode signed = ada.sign(proposal, ballot);
@@ -157,6 +159,10 @@ class SignedBallotIT {
                 .statusCode(403)
                 .body("code", equalTo("signature-required"));
         put(proposal, ada.ballot("1")).then().body("code", equalTo("signature-required"));
+        UUID id = ada.signedIn().userId();
+        VoterClient link = new VoterClient(id, TestTokens.ofBallotLink(id, proposal.id()));
+        link.cast(proposal, 1).then().body("code", equalTo("signature-required"));
+        link.cast(ordinary, 1).then().statusCode(403).body("code", equalTo("forbidden"));
         put(ordinary, signed).then().statusCode(401);
         put(Proposal.running(space.id()), signed).then().statusCode(404);
         member.put(ordinary, signed.toString())
