@@ -1,35 +1,60 @@
 package com.rechain.dao.perf.bench.suite.token;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.rechain.dao.devstack.chain.Encoding;
 import com.rechain.dao.devstack.chain.LocalChain;
+import com.rechain.dao.devstack.chain.Signer;
 import com.rechain.dao.devstack.chain.contract.DemoToken;
 import com.rechain.dao.tally.json.Sha256;
-import java.math.BigInteger;
-import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
+import java.util.stream.Gatherers;
+import java.util.stream.IntStream;
 
 /** A token of which two holders in five delegate. One holder in a hundred is a delegate. */
 record BenchToken(DemoToken contract, int holders) {
+    /** Anvil hashes and copies its whole state for each block, so these are larger than usual. */
+    private static final int HOLDERS_PER_BLOCK = 8_000;
+
+    private static final String GAS = "0x" + Long.toHexString(1_000_000_000);
+    private static final int FLOWS_PER_DELEGATE = 40;
+
     static BenchToken mint(LocalChain chain, int holders) {
-        Map<String, BigInteger> balances = new LinkedHashMap<>();
-        Map<String, String> delegates = new LinkedHashMap<>();
-        for (int i = 0; i < holders; i++) {
-            balances.put(address(i), DemoToken.whole(1 + i % 1_000));
-            if (i >= holders - flows(holders)) {
-                delegates.put(address(i), address((holders - 1 - i) / 40));
-            }
-        }
-        DemoToken contract = DemoToken.deploy(chain);
-        contract.mint(balances);
-        contract.delegate(delegates);
-        return new BenchToken(contract, holders);
+        chain.rpc("evm_setBlockGasLimit", GAS);
+        BenchToken token = new BenchToken(DemoToken.deploy(chain), holders);
+        token.send("mint(address[],uint256[])", holders, i -> DemoToken.whole(1 + i % 1_000));
+        token.send(
+                "delegateFor(address[],address[])",
+                token.flows(),
+                i -> address(holders - 1 - i / FLOWS_PER_DELEGATE));
+        return token;
     }
 
     int flows() {
-        return flows(holders);
+        return holders / 5 * 2;
     }
 
-    private static int flows(int holders) {
-        return holders / 5 * 2;
+    /** Calls a function with the first {@code count} holders and a value for each. */
+    private void send(String function, int count, Function<Integer, ?> value) {
+        String sender = Signer.demo(0).address();
+        for (List<Integer> some :
+                IntStream.range(0, count)
+                        .boxed()
+                        .gather(Gatherers.windowFixed(HOLDERS_PER_BLOCK))
+                        .toList()) {
+            String data =
+                    Encoding.call(
+                            function,
+                            some.stream().map(BenchToken::address).toList(),
+                            some.stream().map(value).toList());
+            Map<String, String> call =
+                    Map.of("from", sender, "to", contract.address(), "data", data, "gas", GAS);
+            JsonNode receipt = contract.chain().rpc("eth_sendTransactionSync", call);
+            if (!receipt.path("status").asText().equals("0x1")) {
+                throw new IllegalStateException(function + " reverted");
+            }
+        }
     }
 
     private static String address(int holder) {

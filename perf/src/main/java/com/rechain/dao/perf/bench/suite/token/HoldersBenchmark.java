@@ -112,9 +112,6 @@ public final class HoldersBenchmark implements Benchmark {
             throws Exception {
         BenchToken token = community.token();
         Space space = community.space();
-        // Without a block before the lead, the vote could reuse the reading of an earlier one.
-        token.contract().chain().mine(1);
-        Thread.sleep(Duration.ofSeconds(2));
         try (Connection connection = platform.databases().primary(Schema.VOTING)) {
             Sql sql = Sql.on(connection);
             CpuTime before = CpuTime.withoutCompilers(platform.processes());
