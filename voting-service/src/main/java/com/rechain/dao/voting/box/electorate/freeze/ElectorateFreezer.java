@@ -63,6 +63,8 @@ public class ElectorateFreezer {
         this.pause = new ExponentialBackoff(config.firstPause(), config.longestPause());
         this.metrics = metrics;
         this.clock = clock;
+        // An alert on its increase would miss the first count of a new series.
+        metrics.counter("dao.electorates", "outcome", "canceled");
     }
 
     /**
