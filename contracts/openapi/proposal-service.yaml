@@ -2168,6 +2168,8 @@ components:
           $ref: "#/components/schemas/EndingRule"
         delegation:
           $ref: "#/components/schemas/DelegationRule"
+        token:
+          $ref: "#/components/schemas/TokenRule"
         survey:
           type: boolean
           description: "Whether the vote is a survey, which decides nothing."
@@ -2337,6 +2339,53 @@ components:
           type: string
           description: A published proposal of the same space whose actions must be
             done before.
+    TokenRule:
+      type: object
+      required:
+      - chainId
+      - contract
+      - decimals
+      - weightDecimals
+      - minimum
+      - excluded
+      - delegation
+      - leadSeconds
+      description: The token whose holders vote. Publishing takes it from the settings
+        of the space; authors cannot choose it.
+      properties:
+        chainId:
+          type: string
+          pattern: "^(0|[1-9][0-9]{0,37})$"
+        contract:
+          type: string
+          pattern: "^0x[0-9a-f]{40}$"
+        decimals:
+          type: string
+          pattern: "^(0|[1-9][0-9]{0,37})$"
+        weightDecimals:
+          type: string
+          pattern: "^(0|[1-9][0-9]{0,37})$"
+          description: Balances are rounded down to so many decimals.
+        minimum:
+          type: string
+          pattern: "^(0|[1-9][0-9]{0,37})$"
+          description: The least weight that has a vote.
+        excluded:
+          type: array
+          items:
+            type: string
+          description: "Addresses without a vote, such as a treasury."
+        delegation:
+          type: string
+          enum:
+          - NONE
+          - TOKEN
+          description: TOKEN counts the delegations in the token's contract.
+        leadSeconds:
+          type: string
+          pattern: "^(0|[1-9][0-9]{0,37})$"
+          description: The vote's block is the last one that is at least so much older
+            than its start.
     UUID:
       type: string
       format: uuid
@@ -2447,6 +2496,9 @@ components:
           - state-conflict
           - text-changed
           - text-unfit
+          - token-not-ready
+          - token-rules-unfit
+          - token-space
           - too-heavy-for-secret
           - too-many-amendments
           - too-many-proposals
@@ -2829,6 +2881,30 @@ components:
         detail: Explains what is wrong with this request.
         code: text-unfit
         traceId: 0af7651916cd43dd8448eb211c80319c
+    TokenNotReady:
+      value:
+        type: urn:rechain-dao:problem:token-not-ready
+        title: The holders of the space's token cannot vote on the proposal now
+        status: 409
+        detail: Explains what is wrong with this request.
+        code: token-not-ready
+        traceId: 0af7651916cd43dd8448eb211c80319c
+    TokenRulesUnfit:
+      value:
+        type: urn:rechain-dao:problem:token-rules-unfit
+        title: The rules of the proposal do not fit the token of the space
+        status: 409
+        detail: Explains what is wrong with this request.
+        code: token-rules-unfit
+        traceId: 0af7651916cd43dd8448eb211c80319c
+    TokenSpace:
+      value:
+        type: urn:rechain-dao:problem:token-space
+        title: This is not possible in a space whose weights come from a token
+        status: 409
+        detail: Explains what is wrong with this request.
+        code: token-space
+        traceId: 0af7651916cd43dd8448eb211c80319c
     TooHeavyForSecret:
       value:
         type: urn:rechain-dao:problem:too-heavy-for-secret
@@ -2979,12 +3055,15 @@ paths:
         "404":
           $ref: "#/components/responses/NotFound"
         "409":
-          description: meeting-full; space-closed; space-limit-reached
+          description: "token-space: a token community has no meetings; meeting-full;\
+            \ space-closed; space-limit-reached"
           content:
             application/problem+json:
               schema:
                 $ref: "#/components/schemas/Problem"
               examples:
+                token-space:
+                  $ref: "#/components/examples/TokenSpace"
                 meeting-full:
                   $ref: "#/components/examples/MeetingFull"
                 space-closed:
@@ -4934,7 +5013,9 @@ paths:
           description: "state-conflict: not a draft; schedule-passed: edit startsAt\
             \ or endsAt; text-unfit: edit the texts in errors; predecessor-unknown;\
             \ default-rules-unfit; too-many-proposals; action-unfit; weights-do-not-fit;\
-            \ too-heavy-for-secret; space-closed; space-limit-reached"
+            \ too-heavy-for-secret; space-closed; space-limit-reached; token-not-ready:\
+            \ the holders are still being found, or cannot be listed; token-rules-unfit:\
+            \ edit the rules in errors"
           content:
             application/problem+json:
               schema:
@@ -4962,6 +5043,10 @@ paths:
                   $ref: "#/components/examples/SpaceClosed"
                 space-limit-reached:
                   $ref: "#/components/examples/SpaceLimitReached"
+                token-not-ready:
+                  $ref: "#/components/examples/TokenNotReady"
+                token-rules-unfit:
+                  $ref: "#/components/examples/TokenRulesUnfit"
         "412":
           $ref: "#/components/responses/PreconditionFailed"
           description: "precondition-failed: the draft has changed since it was read"
