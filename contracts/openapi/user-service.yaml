@@ -715,6 +715,7 @@ components:
       - userId
       - delegators
       - received
+      - address
       properties:
         userId:
           $ref: "#/components/schemas/UUID"

@@ -34,6 +34,7 @@ import java.util.UUID;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 /** A vote gets all holders at one final block, or nothing. */
@@ -49,6 +50,15 @@ class VoteReadingIT {
     @Inject Listings listings;
     @Inject Primary primary;
     @Inject ReplicaReads reads;
+
+    /** Retries of unfinished readings would use up the calls that later tests allow. */
+    @AfterEach
+    void dropUnfinishedReadings() {
+        primary.call(
+                Sql.of(
+                                "UPDATE token_reading SET state = 'EXPIRED', lease_owner = NULL WHERE state = 'PENDING' AND kind = 'VOTE'")
+                        ::update);
+    }
 
     @Test
     void aVoteWaitsForFinalityAndCountsNeitherUndoneNorLaterTransfers() {
@@ -121,11 +131,6 @@ class VoteReadingIT {
         api.awaitWaiting(start, "NODES");
 
         api.balance(start, ADA).then().statusCode(404);
-        // Its retries would call the providers of later tests.
-        primary.call(
-                Sql.of(
-                                "UPDATE token_reading SET state = 'EXPIRED', lease_owner = NULL WHERE state = 'PENDING' AND kind = 'VOTE'")
-                        ::update);
     }
 
     @Test

@@ -20,9 +20,9 @@ import com.rechain.dao.tally.chain.Address;
 import com.rechain.dao.test.backing.SkippedInContainers;
 import com.rechain.dao.test.chain.ProviderProxy;
 import com.rechain.dao.test.chain.SharedChain;
-import com.rechain.dao.user.chain.TestChains;
 import com.rechain.dao.user.chain.Chain;
 import com.rechain.dao.user.chain.NodeBudget;
+import com.rechain.dao.user.chain.TestChains;
 import com.rechain.dao.user.support.Person;
 import com.rechain.dao.user.support.TokenApi;
 import io.quarkus.test.junit.QuarkusTest;
@@ -74,6 +74,24 @@ class TokenIT {
         assertThat(ready.path("holders").asInt()).isEqualTo(2);
         assertThat(ready.at("/block/hash").asText()).isEqualTo(last.hash());
         assertThat(ready.at("/progress/fromBlock").asLong()).isEqualTo(deployed);
+    }
+
+    @Test
+    void anEarlyTokenMayHaveABytes32NameAndABalanceAtTheZeroAddress() {
+        // Answers name() and symbol() with "MKR" as bytes32, and every other call with 1.
+        String code =
+                "60003560e01c806306fdde0314906395d89b411417801590624d4b5260e81b020160005260206000f3";
+        String deploying = "0x60%02x80600b6000396000f3".formatted(code.length() / 2);
+        TokenApi api =
+                new TokenApi(
+                        new DemoToken(
+                                chain, chain.deploy(Signer.random().address(), deploying + code)));
+        chain.finalizeAll();
+
+        JsonNode ready = api.read();
+
+        assertThat(ready.path("name").asText()).isEqualTo("MKR");
+        assertThat(ready.path("holders").asInt()).isOne();
     }
 
     @Test
