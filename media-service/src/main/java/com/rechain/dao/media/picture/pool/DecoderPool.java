@@ -135,7 +135,9 @@ public final class DecoderPool implements PictureEncoder, AutoCloseable {
 
     private Optional<WorkerProcess> takeIdle() {
         synchronized (idle) {
+            int before = idle.size();
             idle.removeIf(worker -> !worker.isAlive());
+            lost.add(before - idle.size());
             return Optional.ofNullable(idle.poll());
         }
     }
