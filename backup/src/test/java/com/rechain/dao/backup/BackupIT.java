@@ -39,7 +39,7 @@ class BackupIT {
     static Path folder;
 
     static TestServers platform;
-    private static KafkaTestClient kafka;
+    static KafkaTestClient kafka;
 
     @BeforeAll
     static void start() throws Exception {
@@ -58,14 +58,18 @@ class BackupIT {
     }
 
     @AfterAll
-    static void stop() {
+    static void stop() throws SQLException {
+        kafka.close();
         platform.close();
     }
 
     @Test
-    void everythingIsAsItWas() throws Exception {
+    void everythingIsAsItWasAndThePlatformKnowsItsLastBackup() throws Exception {
         Map<String, String> before = platform.tables();
+        platform.run("UPDATE notifications.installation SET backed_up_at = NULL");
         Path backup = backUp("everything.zip");
+        List<String> noted = platform.column(LAST_BACKUP);
+        platform.run("UPDATE notifications.installation SET backed_up_at = NULL");
         platform.run(account("bob", "'came later'"));
         platform.run("DELETE FROM voting.electorate_entry");
         Files.delete(platform.files().resolve(PICTURE));
@@ -74,6 +78,7 @@ class BackupIT {
 
         assertThat(platform.tables()).isEqualTo(before).hasSizeGreaterThan(50);
         assertThat(platform.files().resolve(PICTURE)).hasBinaryContent(new byte[] {0, 1, 2, -1});
+        assertThat(platform.column(LAST_BACKUP)).isEqualTo(noted).doesNotContain("null");
         // A service that starts finds its schema up to date.
         assertThat(Arrays.stream(Schema.values()).map(platform::migrate)).containsOnly(0);
     }
@@ -168,19 +173,6 @@ class BackupIT {
         assertThatThrownBy(() -> restore(cut, true)).hasMessageContaining("is not complete");
         assertThatThrownBy(() -> restore(other, true)).hasMessageContaining("is not a backup");
         assertThat(platform.tables()).isEqualTo(before);
-    }
-
-    @Test
-    void thePlatformKnowsItsLastBackup() throws Exception {
-        platform.run("UPDATE notifications.installation SET backed_up_at = NULL");
-        Path backup = backUp("noted.zip");
-        List<String> noted = platform.column(LAST_BACKUP);
-        platform.run("UPDATE notifications.installation SET backed_up_at = NULL");
-
-        restore(backup, true);
-
-        assertThat(noted).doesNotContain("null");
-        assertThat(platform.column(LAST_BACKUP)).isEqualTo(noted);
     }
 
     @Test

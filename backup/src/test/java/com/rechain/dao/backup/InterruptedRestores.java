@@ -25,7 +25,7 @@ abstract class InterruptedRestores extends RestoreFixture {
     @Timeout(value = 20, unit = TimeUnit.MINUTES)
     @Test
     void afterACutAtAnyStepTheOldDataAreWholeOrTheNextRestoreEndsRight() throws Exception {
-        KafkaTestClient kafka = new KafkaTestClient(servers.settings().kafka());
+        KafkaTestClient kafka = BackupIT.kafka;
         platform.use();
         Map<String, String> used = platform.tables();
         long event = kafka.send("user-events", UUID.randomUUID(), "not in the backup");

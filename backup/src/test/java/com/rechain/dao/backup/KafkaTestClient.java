@@ -13,7 +13,11 @@ import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.serialization.StringSerializer;
 
 /** Sends events to Kafka and commits offsets, in place of the services. */
-record KafkaTestClient(Map<String, Object> settings) {
+record KafkaTestClient(Map<String, Object> settings, Admin admin) implements AutoCloseable {
+
+    KafkaTestClient(Map<String, Object> settings) {
+        this(settings, Admin.create(settings));
+    }
 
     /** Sends an event. Returns its position. */
     long send(String topic, UUID aggregate, String payload)
@@ -33,23 +37,25 @@ record KafkaTestClient(Map<String, Object> settings) {
     /** Notes that a service has applied all events before {@code next}. */
     void applied(String service, String topic, long next)
             throws ExecutionException, InterruptedException {
-        try (Admin admin = Admin.create(settings)) {
-            admin.alterConsumerGroupOffsets(
-                            service,
-                            Map.of(new TopicPartition(topic, 0), new OffsetAndMetadata(next)))
-                    .all()
-                    .get();
-        }
+
+        admin.alterConsumerGroupOffsets(
+                        service, Map.of(new TopicPartition(topic, 0), new OffsetAndMetadata(next)))
+                .all()
+                .get();
     }
 
     /** Where a service reads on. */
     long next(String service, String topic) throws ExecutionException, InterruptedException {
-        try (Admin admin = Admin.create(settings)) {
-            return admin.listConsumerGroupOffsets(service)
-                    .partitionsToOffsetAndMetadata()
-                    .get()
-                    .get(new TopicPartition(topic, 0))
-                    .offset();
-        }
+
+        return admin.listConsumerGroupOffsets(service)
+                .partitionsToOffsetAndMetadata()
+                .get()
+                .get(new TopicPartition(topic, 0))
+                .offset();
+    }
+
+    @Override
+    public void close() {
+        admin.close();
     }
 }

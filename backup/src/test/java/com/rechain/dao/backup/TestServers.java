@@ -32,13 +32,19 @@ final class TestServers implements AutoCloseable {
 
     private final BackingServices backing;
     private final Path files;
+    private final Connection connection;
 
-    private TestServers(BackingServices backing, Path files) {
+    private TestServers(BackingServices backing, Path files) throws SQLException {
         this.backing = backing;
         this.files = files;
+        this.connection = backing.primary().connect();
+        // The tests create and drop thousands of tables. Each would get a file and stored
+        // statistics.
+        run("SET GLOBAL innodb_file_per_table = OFF, GLOBAL innodb_stats_persistent = OFF");
+        run("SET GLOBAL innodb_flush_log_at_trx_commit = 0, GLOBAL sync_binlog = 0");
     }
 
-    static TestServers start(Path folder) {
+    static TestServers start(Path folder) throws SQLException {
         BackingServices backing =
                 new EmbeddedBacking(
                         folder, BackingPorts.free(), new Binaries(Path.of("target/bin")));
@@ -91,6 +97,8 @@ final class TestServers implements AutoCloseable {
             variables.put(prefix + "_PASSWORD", owner.password());
         }
         variables.put("DAO_KAFKA_BOOTSTRAP", backing.kafka().address());
+        // Kafka's client waits this long in every description of a classic group; usually 100 ms.
+        variables.put("KAFKA_RETRY_BACKOFF_MS", "1");
         variables.put("DAO_REDIS_URL", "redis://" + backing.redis().address());
         variables.put("DAO_MEDIA_FOLDER", files.toString());
         return variables;
@@ -109,8 +117,7 @@ final class TestServers implements AutoCloseable {
     }
 
     void run(String sql) throws SQLException {
-        try (Connection connection = backing.primary().connect();
-                Statement statement = connection.createStatement()) {
+        try (Statement statement = connection.createStatement()) {
             statement.setEscapeProcessing(false);
             statement.execute(sql);
         }
@@ -118,8 +125,7 @@ final class TestServers implements AutoCloseable {
 
     List<String> column(String select) throws SQLException {
         List<String> values = new ArrayList<>();
-        try (Connection connection = backing.primary().connect();
-                Statement statement = connection.createStatement();
+        try (Statement statement = connection.createStatement();
                 ResultSet rows = statement.executeQuery(select)) {
             while (rows.next()) {
                 values.add(String.valueOf(rows.getString(1)));
@@ -146,8 +152,7 @@ final class TestServers implements AutoCloseable {
     Map<String, String> checksums(List<String> tables) throws SQLException {
         Map<String, String> checksums = new TreeMap<>();
         String select = "CHECKSUM TABLE " + String.join(", ", tables) + " EXTENDED";
-        try (Connection connection = backing.primary().connect();
-                Statement statement = connection.createStatement();
+        try (Statement statement = connection.createStatement();
                 ResultSet rows = statement.executeQuery(select)) {
             while (rows.next()) {
                 checksums.put(rows.getString(1), rows.getString(2));
@@ -157,7 +162,8 @@ final class TestServers implements AutoCloseable {
     }
 
     @Override
-    public void close() {
+    public void close() throws SQLException {
+        connection.close();
         backing.close();
     }
 }

@@ -41,10 +41,9 @@ public final class TestPictures {
     /** Red at the left; at the right blue that can't be seen. */
     public static byte[] transparentPng(int width, int height) {
         BufferedImage image = twoColours(width, height, BufferedImage.TYPE_4BYTE_ABGR);
-        for (int x = width / 2; x < width; x++) {
-            for (int y = 0; y < height; y++) {
-                image.setRGB(x, y, 0x000000ff);
-            }
+        int[] clear = new int[width - width / 2];
+        for (int y = 0; y < height; y++) {
+            image.getAlphaRaster().setSamples(width / 2, y, clear.length, 1, 0, clear);
         }
         return write(image, "png", false);
     }

@@ -15,6 +15,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Records the statements of this JVM in {@code target/statements.jsonl}, one line for each shape.
@@ -38,13 +39,19 @@ final class RecordedStatements {
     private static final Pattern SHARED_SQL_CODE =
             Pattern.compile(
                     "com\\.rechain\\.dao\\.(\\w+|platform\\.storage)\\.(database|sql)\\..*");
-    private static final StackWalker STACK = StackWalker.getInstance();
+    private static final Pattern GENERATED_SUFFIX =
+            Pattern.compile("(_Subclass|_ClientProxy|\\$.*)$");
+    private static final StackWalker STACK =
+            StackWalker.getInstance(StackWalker.Option.DROP_METHOD_INFO);
 
     private static boolean begun;
 
     private RecordedStatements() {}
 
-    static void seen(String whole, BindValue... all) {
+    static void seen(@Nullable String whole, BindValue... all) {
+        if (whole == null || SETTLED.contains(whole)) {
+            return;
+        }
         List<String> statements = StatementText.all(whole);
         int from = 0;
         for (String sql : statements) {
@@ -89,7 +96,7 @@ final class RecordedStatements {
                         .filter(name -> !name.startsWith(OURS + "test.statement."))
                         .filter(name -> !name.startsWith(OURS + "platform.runtime.measure."))
                         .filter(name -> !SHARED_SQL_CODE.matcher(name).matches())
-                        .map(name -> name.replaceAll("(_Subclass|_ClientProxy|\\$.*)$", ""))
+                        .map(name -> GENERATED_SUFFIX.matcher(name).replaceAll(""))
                         .findFirst());
     }
 

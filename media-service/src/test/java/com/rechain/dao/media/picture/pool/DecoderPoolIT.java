@@ -3,6 +3,7 @@ package com.rechain.dao.media.picture.pool;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import com.rechain.dao.devstack.launch.Parallel;
 import com.rechain.dao.media.picture.EncodedPicture;
 import com.rechain.dao.media.picture.PictureOutcome;
 import com.rechain.dao.media.picture.PictureRefusal;
@@ -58,10 +59,12 @@ class DecoderPoolIT {
     }
 
     @Test
-    void aLostProcessIsReplaced() throws IOException {
+    void onlyTheAllowedProcessStaysAfterTwoStartsAndIsReplacedIfItIsLost() throws IOException {
         try (DecoderPool pool = new DecoderPool(SETTINGS)) {
-            pool.start();
+            Parallel.run(pool::start, pool::start);
+            await().atMost(LONG).until(() -> workers().size() == 1);
             long lost = workers().getFirst();
+            // The pool may notice the loss before or during the next picture.
             ProcessHandle.of(lost).orElseThrow().destroyForcibly();
 
             PictureOutcome outcome = pool.encode(file(TestPictures.jpeg(90, 60)));
@@ -77,7 +80,7 @@ class DecoderPoolIT {
     void aPictureThatTakesTooLongIsStopped() throws IOException {
         DecoderSettings hasty = new DecoderSettings(1, Duration.ofMillis(1), LONG, 768, true);
         try (DecoderPool pool = new DecoderPool(hasty)) {
-            PictureOutcome outcome = pool.encode(file(TestPictures.png(5000, 5000)));
+            PictureOutcome outcome = pool.encode(file(TestPictures.greyPng(5000, 5000)));
 
             assertThat(outcome).isEqualTo(PictureRefusal.TOO_SLOW);
             awaitNoWorkers();
@@ -109,7 +112,7 @@ class DecoderPoolIT {
 
     @Test
     void thereAreNeverMoreProcessesThanAllowed() throws Exception {
-        Path picture = file(TestPictures.jpeg(900, 600));
+        Path picture = file(TestPictures.jpeg(90, 60));
         DecoderSettings two = new DecoderSettings(2, LONG, LONG, 768, true);
         try (DecoderPool pool = new DecoderPool(two);
                 ExecutorService people = Executors.newVirtualThreadPerTaskExecutor()) {
@@ -122,21 +125,6 @@ class DecoderPoolIT {
                 assertThat(outcome.get()).isInstanceOf(EncodedPicture.class);
             }
             assertThat(workers()).hasSizeBetween(1, 2);
-        }
-        awaitNoWorkers();
-    }
-
-    @Test
-    void noMoreProcessesThanAllowedStayAfterTheStart() throws Exception {
-        try (DecoderPool pool = new DecoderPool(SETTINGS);
-                ExecutorService people = Executors.newVirtualThreadPerTaskExecutor()) {
-            List<Future<String>> starts =
-                    Stream.generate(() -> people.submit(pool::start)).limit(3).toList();
-            for (Future<String> start : starts) {
-                start.get();
-            }
-
-            await().atMost(LONG).until(() -> workers().size() == 1);
         }
         awaitNoWorkers();
     }

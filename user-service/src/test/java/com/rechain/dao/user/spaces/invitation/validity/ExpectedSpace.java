@@ -5,6 +5,7 @@ import com.rechain.dao.user.spaces.roster.MembershipState;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -43,6 +44,12 @@ final class ExpectedSpace {
 
     Optional<SpaceRole> role() {
         return Optional.ofNullable(role).filter(_ -> state == MembershipState.ACTIVE);
+    }
+
+    /** Whether the step would send a request: some act only on invitations that were sent. */
+    boolean allows(Step step) {
+        return !sent.isEmpty()
+                || !Set.of(Step.RESEND, Step.TAKE_BACK, Step.ACCEPT, Step.DECLINE).contains(step);
     }
 
     void take(Step step) {

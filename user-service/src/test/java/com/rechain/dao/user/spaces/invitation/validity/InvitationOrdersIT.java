@@ -6,7 +6,9 @@ import com.rechain.dao.user.spaces.invitation.InvitationState;
 import io.quarkus.test.junit.QuarkusTest;
 import jakarta.inject.Inject;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.regex.Pattern;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -43,16 +45,32 @@ class InvitationOrdersIT {
         "LIST CONFIRM, DECLINE TAKE_BACK LIST INVITE_HANDLE",
     })
     void whatHasEndedDoesNotComeBack(String first, String inEveryOrder) {
+        Set<List<Step>> different = new HashSet<>();
         for (List<Step> order : Orders.of(steps(inEveryOrder))) {
             List<Step> steps = new ArrayList<>(steps(first));
             steps.addAll(order);
             steps.add(Step.ACCEPT);
-            compare(steps);
+            if (different.add(withRequests(steps))) {
+                compare(steps);
+            }
         }
     }
 
+    /** Orders that differ only in steps without a request are the same to the service. */
+    private static List<Step> withRequests(List<Step> steps) {
+        ExpectedSpace expected = new ExpectedSpace();
+        List<Step> taken = new ArrayList<>();
+        for (Step step : steps) {
+            if (expected.allows(step)) {
+                expected.take(step);
+                taken.add(step);
+            }
+        }
+        return taken;
+    }
+
     private void compare(List<Step> steps) {
-        RealSpace real = new RealSpace(stage);
+        RealSpace real = new RealSpace(stage, steps.contains(Step.OPEN_LINK));
         ExpectedSpace expected = new ExpectedSpace();
         List<Step> taken = new ArrayList<>();
         for (Step step : steps) {

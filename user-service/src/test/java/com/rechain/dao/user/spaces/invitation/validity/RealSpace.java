@@ -39,6 +39,10 @@ final class RealSpace {
     private final Set<Actor> lockedOut = new HashSet<>();
 
     RealSpace(Stage stage) {
+        this(stage, true);
+    }
+
+    RealSpace(Stage stage, boolean withOpenLink) {
         this.stage = stage;
         owner = stage.actor();
         sender = stage.actor();
@@ -47,14 +51,14 @@ final class RealSpace {
                 Map.of("slug", owner.handle(), "name", "Us", "joining", "REQUEST");
         id = UUID.fromString(stage.call(owner, "POST", "/spaces", space).required("id").asText());
         giveSender(SpaceRole.OWNER);
-        openLink =
-                stage.call(
-                                sender,
-                                "POST",
-                                "/spaces/" + id + "/invitations",
-                                Map.of("openLink", true))
-                        .required("token")
-                        .asText();
+        openLink = withOpenLink ? createOpenLink() : "";
+    }
+
+    private String createOpenLink() {
+        return stage.call(
+                        sender, "POST", "/spaces/" + id + "/invitations", Map.of("openLink", true))
+                .required("token")
+                .asText();
     }
 
     /** The invitations of the guest, oldest first. */
