@@ -100,6 +100,16 @@ class NotificationAddressIT {
     }
 
     @Test
+    void theRegisterOfAMeetingAsksForNoLetter() {
+        String register = "/internal/v1/spaces/" + holder.founds("PUBLIC") + "/register";
+        assertThat(mailbox.api().request().get(register).asString()).contains("\"byMail\":false");
+
+        confirm(email);
+
+        assertThat(mailbox.api().request().get(register).asString()).contains("\"byMail\":true");
+    }
+
+    @Test
     void theAccountDoesNotOwnTheAddress() {
         Person ordinary = mailbox.aConfirmedPerson();
         confirm(ordinary.email());

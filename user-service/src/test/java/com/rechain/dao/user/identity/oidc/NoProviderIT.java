@@ -1,11 +1,15 @@
 package com.rechain.dao.user.identity.oidc;
 
 import static io.restassured.RestAssured.given;
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.hamcrest.Matchers.equalTo;
 
 import com.rechain.dao.test.backing.SkippedInContainers;
+import com.rechain.dao.user.chain.TestChains;
+import com.rechain.dao.user.identity.oidc.provider.IdentityProvider;
 import io.quarkus.test.junit.QuarkusTest;
 import io.restassured.http.ContentType;
+import jakarta.inject.Inject;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
@@ -13,6 +17,16 @@ import org.junit.jupiter.api.Test;
 @QuarkusTest
 @SkippedInContainers
 class NoProviderIT {
+    @Inject IdentityProvider provider;
+
+    @Test
+    void withoutAChainNoWalletIsOffered() {
+        OidcResource resource =
+                new OidcResource(provider, null, null, null, null, null, TestChains.of(Map.of()));
+
+        assertThat(resource.offer().wallets()).isFalse();
+    }
+
     @Test
     void noSignInWithAProviderIsOffered() {
         given().get("/api/v1/auth/oidc")
