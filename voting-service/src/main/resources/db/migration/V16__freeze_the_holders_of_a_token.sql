@@ -1,6 +1,7 @@
--- All these columns are NULL unless the holders of a token vote. The block is set when the electorate is READY. Until
--- then, waiting_for says why the last attempt could not freeze it.
+-- of_holders marks a vote of token holders; only these fill the other columns. The block is set when the electorate is
+-- READY. Until then, waiting_for says why the last attempt could not freeze it.
 ALTER TABLE electorate
+    ADD COLUMN of_holders   BOOLEAN     NOT NULL DEFAULT FALSE,
     ADD COLUMN block_number BIGINT      NULL,
     ADD COLUMN block_hash   CHAR(66)    CHARACTER SET ascii COLLATE ascii_bin NULL,
     ADD COLUMN block_time   DATETIME(6) NULL,

@@ -42,6 +42,7 @@ public final class FakeToken {
     private volatile long minimum = 1;
     private volatile String delegation = "TOKEN";
     private volatile boolean nodesFail;
+    private volatile boolean endless;
     private volatile FakeService.@Nullable Reply refusal;
     private volatile @Nullable String problem;
 
@@ -122,7 +123,13 @@ public final class FakeToken {
         refusal = FakeService.problem(422, "too-many-holders");
     }
 
+    /** Answers with empty pages that have a next one, until {@link #completeReading}. */
+    public void serveEndlessPages() {
+        endless = true;
+    }
+
     public void completeReading() {
+        endless = false;
         refusal = null;
     }
 
@@ -166,6 +173,11 @@ public final class FakeToken {
         if (refused != null) {
             return refused;
         }
+        Map<String, ?> block =
+                Map.of("number", BLOCK_NUMBER, "hash", BLOCK_HASH, "time", BLOCK_TIME.toString());
+        if (endless) {
+            return new Page(block, List.of(), new UUID(0, 0).toString());
+        }
         List<Entry> rest =
                 balances.keySet().stream()
                         .filter(address -> !excluded.contains(address))
@@ -176,10 +188,7 @@ public final class FakeToken {
                         .sorted(Comparator.comparing(Entry::userId))
                         .toList();
         List<Entry> page = rest.stream().limit(question.path("limit").asInt()).toList();
-        return new Page(
-                Map.of("number", BLOCK_NUMBER, "hash", BLOCK_HASH, "time", BLOCK_TIME.toString()),
-                page,
-                page.size() == rest.size() ? null : page.getLast().userId());
+        return new Page(block, page, page.size() == rest.size() ? null : page.getLast().userId());
     }
 
     Object balance(JsonNode question) {

@@ -20,8 +20,8 @@ import java.util.List;
 public final class BoxCreation {
     private static final String AWAIT_ELECTORATE =
             """
-            INSERT IGNORE INTO electorate (proposal_id, space_id, taken_at, state, next_attempt_at, weight_decimals)
-            VALUES (?, ?, ?, 'WAITING', ?, ?)\
+            INSERT IGNORE INTO electorate (proposal_id, space_id, taken_at, state, next_attempt_at, weight_decimals, of_holders)
+            VALUES (?, ?, ?, 'WAITING', ?, ?, ?)\
             """;
 
     private BoxCreation() {}
@@ -77,7 +77,8 @@ public final class BoxCreation {
                                         box.spaceId(),
                                         box.startsAt(),
                                         box.startsAt(),
-                                        published.weightDecimals())
+                                        published.weightDecimals(),
+                                        box.rules().token() != null)
                                 .update(connection)
                         == 1;
         String title = published.title();

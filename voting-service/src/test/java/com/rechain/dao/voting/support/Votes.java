@@ -7,6 +7,7 @@ import com.rechain.dao.platform.id.Ids;
 import com.rechain.dao.voting.box.BoxState;
 import com.rechain.dao.voting.box.electorate.ElectorateReads;
 import com.rechain.dao.voting.box.electorate.freeze.ElectorateFreezer;
+import com.rechain.dao.voting.box.electorate.freeze.lease.FreezeLane;
 import com.rechain.dao.voting.box.electorate.store.Electorate;
 import com.rechain.dao.voting.counting.closing.VoteCloser;
 import jakarta.inject.Singleton;
@@ -70,7 +71,7 @@ public class Votes {
 
     public void awaitElectorate(UUID proposalId) {
         await(() -> {
-            freezer.freezeSome();
+            EnumSet.allOf(FreezeLane.class).forEach(freezer::freezeSome);
             return electorates.find(proposalId).filter(Electorate::isReady).isPresent();
         });
     }

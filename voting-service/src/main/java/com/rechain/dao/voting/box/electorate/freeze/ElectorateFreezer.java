@@ -13,6 +13,7 @@ import com.rechain.dao.voting.box.BoxCancellation.Failure;
 import com.rechain.dao.voting.box.BoxPublished;
 import com.rechain.dao.voting.box.Boxes;
 import com.rechain.dao.voting.box.VoteChanges;
+import com.rechain.dao.voting.box.electorate.freeze.lease.FreezeLane;
 import com.rechain.dao.voting.box.electorate.freeze.lease.Lease;
 import com.rechain.dao.voting.box.electorate.freeze.lease.LeaseLostException;
 import com.rechain.dao.voting.box.electorate.freeze.lease.LeaseRows;
@@ -27,8 +28,8 @@ import org.jboss.logging.Logger;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Freezes one electorate at a time, and decides what follows if that fails. Any number of instances
- * may do this at once, because only the holder of the lease can write.
+ * Freezes an electorate, and decides what follows if that fails. Any number of instances may do
+ * this at once, because only the holder of the lease can write.
  */
 @ApplicationScoped
 public class ElectorateFreezer {
@@ -70,8 +71,9 @@ public class ElectorateFreezer {
     /**
      * Tries to freeze the electorates that have been due longest; returns whether more may be due.
      */
-    public boolean freezeSome() {
-        List<Lease> due = primary.call(connection -> LeaseRows.due(connection, clock.instant()));
+    public boolean freezeSome(FreezeLane lane) {
+        List<Lease> due =
+                primary.call(connection -> LeaseRows.due(connection, lane, clock.instant()));
         for (Lease lease : due) {
             if (take(lease)) {
                 attempt(lease);
@@ -108,6 +110,8 @@ public class ElectorateFreezer {
             Box box = box(lease);
             if (box.rules().token() == null) {
                 freeze(lease, box);
+            } else if (ReadingWait.of(box, config).isOver(clock.instant())) {
+                cancel(lease, box, Failure.NODES_FAILED);
             } else {
                 freezeHolders(lease, box);
             }
@@ -134,25 +138,17 @@ public class ElectorateFreezer {
             cancel(lease, box, Failure.TOO_MANY_HOLDERS);
         } catch (ReadingIncompleteException e) {
             count("waiting");
-            waitOrCancel(lease, box, e.waitingFor());
+            waitFor(lease, box, e.waitingFor());
         } catch (LeaseLostException e) {
             throw e;
         } catch (RuntimeException e) {
             failed(lease, e);
-            waitOrCancel(lease, box, WaitingFor.HOLDERS);
+            waitFor(lease, box, WaitingFor.HOLDERS);
         }
     }
 
-    private void waitOrCancel(Lease lease, Box box, WaitingFor reason) {
-        new ReadingWait(
-                        box.startsAt(),
-                        box.scheduledEnd(),
-                        config.firstPause(),
-                        config.longestPause())
-                .pauseAt(clock.instant())
-                .ifPresentOrElse(
-                        wait -> giveBack(lease, wait, reason),
-                        () -> cancel(lease, box, Failure.NODES_FAILED));
+    private void waitFor(Lease lease, Box box, WaitingFor reason) {
+        giveBack(lease, ReadingWait.of(box, config).pauseAt(clock.instant()), reason);
     }
 
     private void cancel(Lease lease, Box box, Failure failure) {

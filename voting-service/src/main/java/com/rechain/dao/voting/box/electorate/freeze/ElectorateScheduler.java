@@ -3,6 +3,7 @@ package com.rechain.dao.voting.box.electorate.freeze;
 import com.rechain.dao.platform.background.schedule.DueWork;
 import com.rechain.dao.platform.runtime.failure.RetryLog;
 import com.rechain.dao.voting.box.BoxPublished;
+import com.rechain.dao.voting.box.electorate.freeze.lease.FreezeLane;
 import com.rechain.dao.voting.box.electorate.freeze.lease.LeaseRows;
 import io.quarkus.scheduler.Scheduled;
 import io.quarkus.scheduler.Scheduled.ConcurrentExecution;
@@ -15,15 +16,19 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
 import org.jboss.logging.Logger;
 
-/** Freezes the electorates of votes that have started. Runs on every instance. */
+/**
+ * Freezes the electorates of votes that have started. Each instance freezes one at a time in each
+ * lane.
+ */
 @ApplicationScoped
 public class ElectorateScheduler {
     private static final Logger LOG = Logger.getLogger(ElectorateScheduler.class);
 
     private final DueWork work;
-    private final AtomicBoolean running = new AtomicBoolean();
+
     private final ElectorateFreezer freezer;
-    private final BooleanSupplier isDue;
+    private final Worker members;
+    private final Worker holders;
 
     private final Clock clock;
 
@@ -32,7 +37,8 @@ public class ElectorateScheduler {
         this.freezer = freezer;
 
         this.clock = clock;
-        isDue = work.watch("electorates", LeaseRows::anyDue);
+        members = new Worker(FreezeLane.MEMBERS);
+        holders = new Worker(FreezeLane.HOLDERS);
     }
 
     @Scheduled(
@@ -41,27 +47,52 @@ public class ElectorateScheduler {
             concurrentExecution = ConcurrentExecution.SKIP)
     @RunOnVirtualThread
     void tick() {
-        if (!running.get() && isDue.getAsBoolean()) {
-            alone(() -> work.drain(freezer::freezeSome));
+        if (holders.hasWork()) {
+            Thread.startVirtualThread(holders::drain);
+        }
+        if (members.hasWork()) {
+            members.drain();
         }
     }
 
     /** A vote that starts when it is published does not wait for the next tick. */
     void published(@Observes(during = TransactionPhase.AFTER_SUCCESS) BoxPublished published) {
         if (published.box().startsAt().isBefore(clock.instant())) {
-            Thread.startVirtualThread(() -> alone(() -> freezer.freezeNew(published)));
+            Worker worker = published.box().rules().token() == null ? members : holders;
+            Thread.startVirtualThread(() -> worker.alone(() -> freezer.freezeNew(published)));
         }
     }
 
-    /** Does nothing while this instance freezes another electorate. A later tick finds the work. */
-    private void alone(Runnable freeze) {
-        if (running.compareAndSet(false, true)) {
-            try {
-                freeze.run();
-            } catch (RuntimeException e) {
-                RetryLog.failedTo("freeze electorates", LOG, e);
-            } finally {
-                running.set(false);
+    private final class Worker {
+        private final AtomicBoolean running = new AtomicBoolean();
+        private final FreezeLane lane;
+        private final BooleanSupplier isDue;
+
+        Worker(FreezeLane lane) {
+            this.lane = lane;
+            isDue = work.watch("electorates of " + lane, now -> LeaseRows.anyDue(lane, now));
+        }
+
+        boolean hasWork() {
+            return !running.get() && isDue.getAsBoolean();
+        }
+
+        void drain() {
+            alone(() -> work.drain(() -> freezer.freezeSome(lane)));
+        }
+
+        /**
+         * Does nothing while this worker freezes another electorate. A later tick finds the work.
+         */
+        void alone(Runnable freeze) {
+            if (running.compareAndSet(false, true)) {
+                try {
+                    freeze.run();
+                } catch (RuntimeException e) {
+                    RetryLog.failedTo("freeze electorates", LOG, e);
+                } finally {
+                    running.set(false);
+                }
             }
         }
     }

@@ -77,10 +77,7 @@ final class ElectorateWriter implements ElectorateSink {
                 (connection, chunk) -> FrozenInviteeRows.insert(connection, proposalId, chunk));
         boolean secret = box.rules().isSecret();
         Optional<Failure> failure = secret ? whyNotSecret() : Optional.empty();
-        if (failure.isEmpty()) {
-            finish(source, listed, secret ? election() : _ -> 0);
-        }
-        return failure;
+        return failure.or(() -> finish(source, listed, secret ? election() : _ -> 0));
     }
 
     /** Deletes the rows of all attempts, and cancels the vote. */
@@ -160,9 +157,12 @@ final class ElectorateWriter implements ElectorateSink {
         return election.complete(HexFormat.of().formatHex(totals.merkleRoot()));
     }
 
-    private void finish(
+    private Optional<Failure> finish(
             ElectorateSource source, boolean votersListed, SqlFunction<Connection, ?> election) {
         Instant now = context.clock().instant();
+        if (box.rules().token() != null && ReadingWait.of(box, context.config()).isOver(now)) {
+            return Optional.of(Failure.NODES_FAILED);
+        }
         ElectorateReady ready = ElectorateReady.of(lease, totals, source.scale(), now);
         VoteRecord record =
                 ready.logRecord(source.invitees().size()).with("proxies", totals.proxies());
@@ -175,6 +175,7 @@ final class ElectorateWriter implements ElectorateSink {
                     election.apply(connection);
                     return now;
                 });
+        return Optional.empty();
     }
 
     private void openBox(Connection connection, ElectorateSource source, boolean votersListed)

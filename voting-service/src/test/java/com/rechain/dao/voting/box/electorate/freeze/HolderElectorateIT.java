@@ -19,6 +19,8 @@ import com.rechain.dao.test.event.KafkaProbe;
 import com.rechain.dao.test.fake.FakeSpace;
 import com.rechain.dao.test.fake.FakeToken;
 import com.rechain.dao.test.fake.FakeUserService;
+import com.rechain.dao.test.fake.MovableClock;
+import com.rechain.dao.voting.box.electorate.freeze.lease.FreezeLane;
 import com.rechain.dao.voting.log.store.LogRecordRows;
 import com.rechain.dao.voting.support.Ledger;
 import com.rechain.dao.voting.support.Proposal;
@@ -32,8 +34,6 @@ import java.util.HexFormat;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** Freezes the holders of a token, waits for their reading, and gives up. */
 @QuarkusTest
@@ -44,6 +44,7 @@ class HolderElectorateIT {
     @Inject Votes votes;
     @Inject Ledger ledger;
     @Inject Primary primary;
+    @Inject MovableClock clock;
     @Inject ElectorateFreezer freezer;
 
     private final String ada = anAddress();
@@ -108,6 +109,8 @@ class HolderElectorateIT {
         token.waitFor("FINALITY");
         votes.publish(proposal);
         awaitElectorate(proposal, "waitingFor", "FINALITY");
+        token.waitFor("an error without a known reason");
+        awaitElectorate(proposal, "waitingFor", "HOLDERS");
         token.waitFor("NODES");
         awaitElectorate(proposal, "waitingFor", "NODES");
 
@@ -120,10 +123,28 @@ class HolderElectorateIT {
         get(proposal, "/electorate").body("voters", equalTo(1)).body("waitingFor", nullValue());
     }
 
-    @ParameterizedTest
-    @ValueSource(strings = {"NODES", "an error without a known reason"})
-    void afterAQuarterOfItsTimeTheVoteIsCanceled(String reason) {
-        token.waitFor(reason);
+    @Test
+    void aLongFreezeDelaysNoMembersAndCannotOpenAfterAQuarter() {
+        Proposal ofHolders = proposal();
+        Proposal ofMembers = Proposal.running(users.aSpace().id());
+        token.serveEndlessPages();
+        try {
+            votes.publish(ofHolders);
+            Votes.await(() -> !token.askedAt().isEmpty());
+            votes.publish(ofMembers);
+            Votes.await(() -> ledger.state(ofMembers.id()).equals("OPEN"));
+            clock.stopAt(ofHolders.startsAt().plusSeconds(152));
+        } finally {
+            token.completeReading();
+        }
+
+        Votes.await(() -> !ledger.state(ofHolders.id()).equals("WAITING"));
+        assertThat(ledger.state(ofHolders.id())).isEqualTo("CANCELED");
+    }
+
+    @Test
+    void afterAQuarterOfItsTimeTheVoteIsCanceled() {
+        token.waitFor("NODES");
         Proposal proposal = proposal();
 
         assertFails(
@@ -161,7 +182,7 @@ class HolderElectorateIT {
 
     private void awaitElectorate(Proposal proposal, String field, String value) {
         Votes.await(() -> {
-            freezer.freezeSome();
+            freezer.freezeSome(FreezeLane.HOLDERS);
             return value.equals(get(proposal, "/electorate").extract().path(field));
         });
     }

@@ -21,12 +21,12 @@ class ReadingWaitTest {
     @ParameterizedTest
     @CsvSource({"0, 250", "20, 1000", "999, 10000"})
     void aPauseAddsLittleToTheWait(long seconds, long millis) {
-        assertThat(wait.pauseAt(START.plusSeconds(seconds))).contains(Duration.ofMillis(millis));
+        assertThat(wait.pauseAt(START.plusSeconds(seconds))).isEqualTo(Duration.ofMillis(millis));
     }
 
     @Test
     void theWaitEndsAfterAQuarter() {
-        assertThat(wait.pauseAt(START.plusSeconds(1_000).minusNanos(1))).isPresent();
-        assertThat(wait.pauseAt(START.plusSeconds(1_000))).isEmpty();
+        assertThat(wait.isOver(START.plusSeconds(1_000).minusNanos(1))).isFalse();
+        assertThat(wait.isOver(START.plusSeconds(1_000))).isTrue();
     }
 }

@@ -18,9 +18,10 @@ public final class LeaseRows {
     public static final int AT_ONCE = 8;
 
     private static final String DUE =
-            "SELECT proposal_id, space_id, taken_at, attempts, weight_decimals FROM electorate WHERE %s ORDER BY next_attempt_at LIMIT ?"
+            "SELECT proposal_id, space_id, taken_at, attempts, weight_decimals FROM electorate WHERE %s AND of_holders = ? ORDER BY next_attempt_at LIMIT ?"
                     .formatted(FREE);
-    private static final String ANY_DUE = "SELECT 1 FROM electorate WHERE %s".formatted(FREE);
+    private static final String ANY_DUE =
+            "SELECT 1 FROM electorate WHERE %s AND of_holders = ?".formatted(FREE);
     private static final String TAKE =
             "UPDATE electorate SET lease_owner = ?, lease_until = ?, attempts = attempts + 1 WHERE proposal_id = ? AND attempts = ? AND %s"
                     .formatted(FREE);
@@ -41,9 +42,10 @@ public final class LeaseRows {
      * The leases that could be taken of some electorates that are due, longest due first. Their
      * instant is strictly past. Takes no locks, because they may be in several shards.
      */
-    public static List<Lease> due(Connection connection, Instant now) throws SQLException {
+    public static List<Lease> due(Connection connection, FreezeLane lane, Instant now)
+            throws SQLException {
         return Sql.of(DUE)
-                .with(now, now, AT_ONCE)
+                .with(now, now, lane == FreezeLane.HOLDERS, AT_ONCE)
                 .list(
                         connection,
                         row ->
@@ -57,8 +59,8 @@ public final class LeaseRows {
     }
 
     /** Finds a row if {@link #due} would. */
-    public static List<Sql> anyDue(Instant now) {
-        return List.of(Sql.of(ANY_DUE).with(now, now));
+    public static List<Sql> anyDue(FreezeLane lane, Instant now) {
+        return List.of(Sql.of(ANY_DUE).with(now, now, lane == FreezeLane.HOLDERS));
     }
 
     /** Takes a lease; returns false if another instance was quicker. */
