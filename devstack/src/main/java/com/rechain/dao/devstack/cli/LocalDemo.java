@@ -2,6 +2,7 @@ package com.rechain.dao.devstack.cli;
 
 import com.rechain.dao.devstack.demo.DemoData;
 import com.rechain.dao.devstack.demo.DemoScript;
+import com.rechain.dao.devstack.demo.token.DemoHolders;
 import com.rechain.dao.devstack.demo.token.TokenDemo;
 import com.rechain.dao.devstack.launch.LaunchException;
 import com.rechain.dao.devstack.launch.Parallel;
@@ -89,7 +90,7 @@ final class LocalDemo {
         }
         return begin(
                 "token community",
-                new TokenDemo(URI.create(url))::begin,
+                new TokenDemo(URI.create(url), DemoHolders.TOKEN)::begin,
                 workspace.tokenDemoMarker(),
                 console);
     }

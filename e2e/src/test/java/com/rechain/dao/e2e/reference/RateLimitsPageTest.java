@@ -15,9 +15,11 @@ import org.junit.jupiter.params.provider.CsvSource;
 class RateLimitsPageTest {
     private static final SettingsPage SETTINGS = SettingsPageTest.PAGE;
 
-    /** Without the aliases, which have MOST in their names. */
+    /**
+     * Without the aliases, which have MOST in their names, and the platform's own calls of nodes.
+     */
     private static final Pattern LIMIT =
-            Pattern.compile("(?!.*_MOST_).*_PER_(ACCOUNT|ADDRESS|CLIENT|DAY).*");
+            Pattern.compile("(?!.*_MOST_|DAO_CHAINS_).*_PER_(ACCOUNT|ADDRESS|CLIENT|DAY).*");
 
     private static final List<Row> ROWS =
             ProjectFiles.text(ProjectFiles.ROOT.resolve("docs/rate-limits.md"))
@@ -39,7 +41,7 @@ class RateLimitsPageTest {
 
         assertThat(setBy("DAO_"))
                 .map(row -> row.setBy() + " " + row.most())
-                .containsExactlyInAnyOrderElementsOf(shipped);
+                .hasSameElementsAs(shipped);
     }
 
     @Test

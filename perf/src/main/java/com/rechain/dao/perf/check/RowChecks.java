@@ -15,7 +15,8 @@ final class RowChecks {
                         "account",
                         """
                         SELECT a.handle FROM account a LEFT JOIN credential c ON c.account_id = a.id
-                        WHERE c.id IS NULL AND a.status <> 'DELETED' AND a.home_space_id IS NULL\
+                        WHERE c.id IS NULL AND a.status <> 'DELETED' AND a.home_space_id IS NULL
+                            AND a.wallet_address IS NULL\
                         """),
                 check(
                         users,

@@ -35,12 +35,13 @@ public final class DemoHolders {
         }
         DemoToken token = new DemoToken(chain, TOKEN);
         if (token.totalSupply().signum() == 0) {
-            distribute(token, TokenScript.shipped().delegates());
+            distribute(token);
         }
     }
 
-    /** Holders with an even number delegate. */
-    private static void distribute(DemoToken token, List<String> delegates) {
+    /** Mints a token for the demo's holders. Holders with an even number delegate. */
+    public static void distribute(DemoToken token) {
+        List<String> delegates = TokenScript.shipped().delegates();
         Map<String, BigInteger> balances = new HashMap<>(Map.of(TREASURY, whole(400_000)));
         Map<String, String> delegations = new HashMap<>();
         for (int i = 0; i < WELL_KNOWN_ACCOUNTS; i++) {

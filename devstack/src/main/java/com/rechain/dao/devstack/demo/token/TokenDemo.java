@@ -20,16 +20,19 @@ import java.util.Map;
 /** Creates a community of {@link DemoHolders} on a running platform. Keeps what already exists. */
 public final class TokenDemo {
 
-    private static final String TOKEN =
-            "/api/v1/chains/%d/tokens/%s".formatted(LocalChain.ID, DemoHolders.TOKEN);
     private static final String PROPOSALS = "/api/v1/proposals";
     private static final Duration WAIT_LIMIT = Duration.ofMinutes(2);
     private static final int CONFLICT = 409;
 
     private final TokenScript script = TokenScript.shipped();
     private final ApiClient anyone;
+    private final String contract;
+    private final String tokenPath;
 
-    public TokenDemo(URI gateway) {
+    public TokenDemo(URI gateway, String contract) {
+        this.contract = contract;
+        this.tokenPath = "/api/v1/chains/%d/tokens/%s".formatted(LocalChain.ID, contract);
+
         // With retries, because services that have just started may refuse some requests.
         this.anyone = ApiClient.of(gateway).withAttempts(5);
     }
@@ -46,7 +49,7 @@ public final class TokenDemo {
      */
     public Runnable begin() {
         ApiClient founder = signIn(DemoHolders.FOUNDER, "Tidewatch stewards");
-        founder.put(TOKEN, Map.of()).orFail();
+        founder.put(tokenPath, Map.of()).orFail();
         Map<String, Object> founding = new HashMap<>(script.founding());
         founding.put(
                 "token",
@@ -54,7 +57,7 @@ public final class TokenDemo {
                         "chainId",
                         LocalChain.ID,
                         "contract",
-                        DemoHolders.TOKEN,
+                        contract,
                         "excluded",
                         List.of(DemoHolders.TREASURY),
                         "delegation",
@@ -72,7 +75,7 @@ public final class TokenDemo {
                     .post("/api/v1/spaces/" + space + "/join", Map.of())
                     .orFail();
         }
-        awaitState(founder, TOKEN, "READY");
+        awaitState(founder, tokenPath, "READY");
         List<String> present =
                 anyone.get(PROPOSALS + "?limit=100&spaceId=" + space)
                         .orFail()
