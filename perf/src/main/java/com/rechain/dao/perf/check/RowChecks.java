@@ -32,8 +32,8 @@ final class RowChecks {
                         "every member's weight is on the ledger",
                         "membership",
                         """
-                        SELECT HEX(m.account_id) FROM membership m
-                        WHERE NOT EXISTS (SELECT 1 FROM weight_checkpoint w
+                        SELECT HEX(m.account_id) FROM membership m JOIN space s ON s.id = m.space_id
+                        WHERE s.token_contract IS NULL AND NOT EXISTS (SELECT 1 FROM weight_checkpoint w
                             WHERE w.space_id = m.space_id AND w.account_id = m.account_id)\
                         """),
                 check(
