@@ -38,6 +38,20 @@ it("a member reads how a proxy holder has voted, and goes on to give a proxy", a
   expect(await page.getByRole("link", { name: "Give a proxy" }).getAttribute("href")).toContain(idOf("grace"));
 });
 
+it("a follower of a token space is offered its delegates, and neither a proxy nor a member's weight", async () => {
+  const { data } = mock();
+  giveToken(
+    data,
+    data.spaces.find(({ slug }) => slug === "harbour"),
+  );
+  const page = await open("/me/delegations", { as: "ada" });
+  await page.locator("section", { hasText: "Harbour Collective" }).getByRole("link", { name: "Delegates" }).waitFor();
+
+  await page.goto(new URL("/u/mei?space=harbour", page.url()).href);
+  await page.getByRole("link", { name: "Voting record" }).waitFor();
+  expect(await page.locator(".in-space").innerText()).not.toMatch(/Weight|proxy/);
+});
+
 describe("a holder who is not signed in", () => {
   function visit(path: string, wallet: ReturnType<typeof testWallet>) {
     const { data } = mock();

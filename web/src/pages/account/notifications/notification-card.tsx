@@ -6,6 +6,7 @@ import { intlFormatter } from "../../../i18n/intl-cache";
 import { messages } from "../../../i18n/messages";
 import { formatAmount } from "../../../i18n/weights";
 import { linkOf } from "./link";
+import { reasonOf } from "./reason";
 
 const text = messages<typeof import("../../../i18n/notifications.en.json")>("notifications");
 
@@ -46,7 +47,7 @@ export function NotificationCard({ of, onOpen }: { of: Notification; onOpen(): v
         </h3>
         {reason && !isWithdrawal && (
           <p class="quiet" dir="auto">
-            {reason}
+            {reasonOf(of)}
           </p>
         )}
         <div class="facts">

@@ -5,6 +5,8 @@ import static org.hamcrest.Matchers.contains;
 import static org.hamcrest.Matchers.equalTo;
 import static org.hamcrest.Matchers.hasSize;
 
+import com.rechain.dao.notification.mail.phrase.Language;
+import com.rechain.dao.notification.mail.phrase.Phrases;
 import com.rechain.dao.notification.support.Events;
 import com.rechain.dao.notification.support.Inbox;
 import com.rechain.dao.notification.webhook.FakeChat.State;
@@ -133,6 +135,18 @@ class ChatWebhookIT {
         awaitPostponed(inAnHour);
         deliveries().body("items", hasSize(2), "items[0].attempts", hasSize(0));
         assertThat(chat.requests()).isEqualTo(1);
+    }
+
+    @Test
+    void aChatLearnsWhyAVoteHasFailed() {
+        chat = new FakeChat(WebhookFormat.SLACK);
+        post(Map.of("format", "SLACK", "events", List.of("proposal.canceled.v1"))).statusCode(201);
+        String cause = new Phrases().text(Language.EN, "failure.nodes");
+
+        events.publishedByToken(proposal, space.id(), admin.userId(), "A grant");
+        events.canceled(proposal, space.id(), new UUID(0, 0), cause);
+
+        assertThat(chat.await("Canceled: A grant").text()).contains(cause);
     }
 
     @Test

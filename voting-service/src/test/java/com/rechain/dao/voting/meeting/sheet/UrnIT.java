@@ -104,6 +104,10 @@ class UrnIT {
                 .then()
                 .body("scores.score", contains(scores.split(" ")), "ballots", equalTo(3));
         ben.get("/ballot", vote).then().body("choice.keySet()", contains("paper"));
+        // The replica has the urn once it has the outcome.
+        String outcome = ledger.row(vote.id()).nameAt(clock.instant());
+        Votes.await(() -> statesOnProfile(ada, vote).contains(outcome));
+        assertThat(statesOnProfile(ben, vote)).isEmpty();
         JsonNode certified = StrictJson.parse(result).orElseThrow().path("result");
         ApiSchemas.assertFits("ResultDocument", certified);
         JsonNode counted =
@@ -288,6 +292,12 @@ class UrnIT {
     private void assertTooFewOnline(Proposal vote, boolean expected) {
         hall.get(hall.chair, "").body("vote.tooFewOnline", equalTo(expected));
         hall.get(hall.secretary, sheet(vote)).body("tooFewOnline", equalTo(expected));
+    }
+
+    private static List<String> statesOnProfile(VoterClient voter, Proposal vote) {
+        return voter.with()
+                .get("/api/v1/voters/{id}/ballots?spaceId={space}", voter.userId(), vote.spaceId())
+                .path("items.state");
     }
 
     private Proposal open(SystemName system, String rules) {
