@@ -5,6 +5,7 @@ import com.rechain.dao.tally.chain.Address;
 import com.rechain.dao.tally.chain.Hex;
 import java.math.BigInteger;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -42,6 +43,7 @@ public final class Multicall {
         return run(nodes, block, calls, Map.of());
     }
 
+    /** The same with fixed gas. If the calls use it up, they have all failed. */
     public static List<Answer> run(Nodes nodes, Block block, List<Call> calls, long gas) {
         return run(nodes, block, calls, Map.of("gas", Hex.quantity(gas)));
     }
@@ -56,10 +58,20 @@ public final class Multicall {
         request.put("to", ADDRESS.hex());
         request.put("data", Hex.of(Abi.call(AGGREGATE, mayFail)));
         return nodes.read(
-                result -> answers(Hex.bytes(result.asText()), calls.size()),
+                result ->
+                        result.equals(NodeClient.OUT_OF_GAS)
+                                ? outOfGas(calls.size(), limits)
+                                : answers(Hex.bytes(result.asText()), calls.size()),
                 "eth_call",
                 request,
                 Map.of("blockHash", block.hash()));
+    }
+
+    private static List<Answer> outOfGas(int calls, Map<String, String> limits) {
+        if (limits.isEmpty()) {
+            throw new NodeException("allows too little gas for a call");
+        }
+        return Collections.nCopies(calls, new Answer(false, new byte[0]));
     }
 
     private static List<Answer> answers(byte[] data, int expected) {

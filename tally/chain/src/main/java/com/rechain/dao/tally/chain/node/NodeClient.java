@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.TextNode;
 import com.rechain.dao.tally.chain.Hex;
 import com.rechain.dao.tally.chain.node.NodeException.Failure;
 import java.io.IOException;
@@ -30,7 +31,16 @@ final class NodeClient {
     /** Twice the size of 10,000 logs, which is the usual limit of providers. */
     static final int MOST_BYTES = 16 << 20;
 
+    /**
+     * The result of a call that has used up its gas. Nodes report an error, but the fault is the
+     * contract's.
+     */
+    static final JsonNode OUT_OF_GAS = TextNode.valueOf("out of gas");
+
+    private static final Pattern NO_GAS = Pattern.compile("(?i)out ?of ?gas");
     private static final ObjectMapper JSON = new ObjectMapper();
+    private static final Pattern RATE_LIMIT =
+            Pattern.compile("(?i)rate.?limit|rate exceeded|too many requests|request limit");
     private static final Pattern PRUNED =
             Pattern.compile("missing trie node|pruned|historical state|archive|BlockOutOfRange");
 
@@ -83,24 +93,38 @@ final class NodeClient {
                                         params)));
         int status = response.statusCode();
         if (status != 200) {
-            throw new NodeException(
-                    status == 429 ? Failure.BUSY : Failure.REFUSED,
-                    "answered with HTTP status " + status);
+            throw new NodeException(failureOf(status), "answered with HTTP status " + status);
         }
         JsonNode answer = JSON.readTree(response.body());
+        if (method.equals("eth_call")
+                && NO_GAS.matcher(answer.at("/error/message").asText()).find()) {
+            return OUT_OF_GAS;
+        }
         if (answer.hasNonNull("error")) {
             throw refusal(answer.get("error"));
         }
         return answer.required("result");
     }
 
+    /** Other statuses may stand for a limit on the size of a request. */
+    private static Failure failureOf(int status) {
+        return switch (status) {
+            case 401, 404 -> Failure.UNREACHABLE;
+            case 429 -> Failure.RATE_LIMITED;
+            case 502, 503, 504 -> Failure.BUSY;
+            default -> Failure.REFUSED;
+        };
+    }
+
     private static NodeException refusal(JsonNode error) {
         int code = error.path("code").asInt();
-        return PRUNED.matcher(error.path("message").asText()).find()
+        String message = error.path("message").asText();
+        if (code == 429 || RATE_LIMIT.matcher(message).find()) {
+            return new NodeException(Failure.RATE_LIMITED, "limits the rate of calls");
+        }
+        return PRUNED.matcher(message).find()
                 ? new NodeException("lacks the state of that block, which an archive node keeps")
-                : new NodeException(
-                        code == 429 ? Failure.BUSY : Failure.REFUSED,
-                        "answered with error " + code);
+                : new NodeException("answered with error " + code);
     }
 
     private HttpResponse<byte[]> post(byte[] body) {

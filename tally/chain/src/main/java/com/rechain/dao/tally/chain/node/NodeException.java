@@ -14,8 +14,10 @@ public class NodeException extends RuntimeException {
     public enum Failure {
         /** There is no connection to a node of this chain. */
         UNREACHABLE,
-        /** A rate limit or a timeout: a later request may succeed. */
+        /** A timeout or an overloaded provider: a later request may succeed. */
         BUSY,
+        /** A rate limit: the same request may succeed in a moment. */
+        RATE_LIMITED,
         /** An error or an unusable answer: a smaller request may succeed. */
         REFUSED
     }
@@ -33,6 +35,10 @@ public class NodeException extends RuntimeException {
 
     public Failure failure() {
         return failure;
+    }
+
+    public boolean isTemporary() {
+        return failure == Failure.BUSY || failure == Failure.RATE_LIMITED;
     }
 
     public boolean isRefusal() {

@@ -18,6 +18,8 @@ public final class Nodes implements AutoCloseable {
     private static final Duration TIMEOUT = Duration.ofSeconds(30);
     private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(5);
 
+    private static final int RETRIES_AT_RATE_LIMIT = 2;
+
     /** Hears of each call of a node, which is counted from 0. */
     @FunctionalInterface
     public interface Observer {
@@ -28,6 +30,7 @@ public final class Nodes implements AutoCloseable {
     private final HttpClient http;
     private final List<NodeClient> clients;
     private final Observer observer;
+    private final Duration pause;
     private volatile int preferred;
 
     public Nodes(long chainId, List<URI> urls) {
@@ -46,6 +49,8 @@ public final class Nodes implements AutoCloseable {
         }
         this.chainId = chainId;
         this.observer = observer;
+        // A second with the usual timeout, and less for callers that cannot wait.
+        pause = timeout.dividedBy(TIMEOUT.toSeconds());
         HttpClient client =
                 HttpClient.newBuilder()
                         .version(HttpClient.Version.HTTP_1_1)
@@ -71,13 +76,37 @@ public final class Nodes implements AutoCloseable {
     }
 
     /**
-     * Calls a method and reads its result.
+     * Calls a method and reads its result. It waits briefly at a rate limit, or a search of many
+     * calls would never get past a limit for each second.
      *
      * @param reader throws {@link IllegalArgumentException} for a malformed result, so that the
      *     next node is tried
      * @throws NodeException if all nodes fail
      */
     public <T> T read(Function<JsonNode, T> reader, String method, Object... params) {
+        for (int retries = 0; ; retries++) {
+            try {
+                return readInTurn(reader, method, params);
+            } catch (NodeException e) {
+                if (e.failure() != NodeException.Failure.RATE_LIMITED
+                        || retries == RETRIES_AT_RATE_LIMIT) {
+                    throw e;
+                }
+                pauseAfter(e);
+            }
+        }
+    }
+
+    private void pauseAfter(NodeException limit) {
+        try {
+            Thread.sleep(pause);
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+            throw limit;
+        }
+    }
+
+    private <T> T readInTurn(Function<JsonNode, T> reader, String method, Object... params) {
         List<String> reasons = new ArrayList<>();
         List<NodeException.Failure> failures = new ArrayList<>();
         int first = preferred;

@@ -116,7 +116,9 @@ public final class Erc20 {
                 }
             }
         } catch (NodeException e) {
-            if (!e.isRefusal()) {
+            // An outage also fails for the newer block, and must not start a scan of the whole
+            // chain.
+            if (!e.isRefusal() || !hasCode(deployed.number())) {
                 throw e;
             }
         }

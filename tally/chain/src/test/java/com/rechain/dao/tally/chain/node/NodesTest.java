@@ -84,6 +84,26 @@ class NodesTest {
         }
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "429, '', RATE_LIMITED, 3",
+        "200, Rate limit reached, RATE_LIMITED, 3",
+        "502, '', BUSY, 1",
+        "401, '', UNREACHABLE, 1",
+        "413, '', REFUSED, 1",
+        "200, limited to a 5 range, REFUSED, 1"
+    })
+    void onlyARateLimitRepeatsACall(
+            int status, String message, NodeException.Failure kind, int calls) {
+        URI url = node("/", answering(status, "{\"error\":{\"message\":\"" + message + "\"}}"));
+        try (Nodes nodes = new Nodes(1, List.of(url), Duration.ofSeconds(9))) {
+            assertThatThrownBy(() -> Blocks.latest(nodes))
+                    .isInstanceOfSatisfying(
+                            NodeException.class, e -> assertThat(e.failure()).isEqualTo(kind));
+        }
+        assertThat(asked).hasSize(calls);
+    }
+
     @Test
     void anAnswerIsBounded() {
         URI wordy =

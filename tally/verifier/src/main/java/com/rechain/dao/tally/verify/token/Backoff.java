@@ -21,7 +21,7 @@ record Backoff(Pause pause) {
             try {
                 return call.get();
             } catch (NodeException e) {
-                if (e.failure() != NodeException.Failure.BUSY || seconds > LONGEST_PAUSE_SECONDS) {
+                if (!e.isTemporary() || seconds > LONGEST_PAUSE_SECONDS) {
                     throw e;
                 }
                 pause.take(Duration.ofSeconds(seconds));

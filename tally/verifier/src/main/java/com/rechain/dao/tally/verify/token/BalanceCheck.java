@@ -82,6 +82,8 @@ final class BalanceCheck {
         scan(new HolderScanner(nodes, contract), first);
         for (int attempt = 1; attempt <= RESCANS && found.compareTo(supply) < 0; attempt++) {
             nodes.preferNext();
+            // A node without old state may have shown no code, and so a later deployment.
+            first = Math.min(first, backoff.call(() -> token.deploymentBlock(vote.block)));
             scan(HolderScanner.again(nodes, contract, attempt), first);
         }
     }

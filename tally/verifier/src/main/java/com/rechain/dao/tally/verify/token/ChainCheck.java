@@ -54,6 +54,7 @@ public final class ChainCheck {
 
     private void run(boolean scans) throws InterruptedException {
         findings.progress("Checking the chain");
+        // Without backoff, so that the auditor learns at once of a node that does not work.
         Block latest = Blocks.latest(nodes);
         if (checkBlock() && checkDecimals()) {
             for (SignatureCheck.ContractBallot ballot : vote.contractBallots) {

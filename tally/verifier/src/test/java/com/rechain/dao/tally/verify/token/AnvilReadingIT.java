@@ -8,6 +8,7 @@ import com.rechain.dao.devstack.chain.LocalChain;
 import com.rechain.dao.devstack.chain.Signer;
 import com.rechain.dao.devstack.chain.contract.ContractWallet;
 import com.rechain.dao.devstack.chain.contract.DemoToken;
+import com.rechain.dao.tally.chain.Abi;
 import com.rechain.dao.tally.chain.Address;
 import com.rechain.dao.tally.chain.Hex;
 import com.rechain.dao.tally.chain.Keccak;
@@ -146,7 +147,9 @@ class AnvilReadingIT {
         assertThat(token.totalSupply(before)).isZero();
         assertThat(token.deploymentBlock(after)).isEqualTo(deployed);
         provider.keepStates(3);
-        assertThat(token.deploymentBlock(after)).isZero();
+        assertThat(token.deploymentBlock(Blocks.latest(nodes))).isZero();
+        provider.down();
+        assertThatThrownBy(() -> token.deploymentBlock(after)).isInstanceOf(NodeException.class);
     }
 
     @Test
@@ -207,6 +210,19 @@ class AnvilReadingIT {
     @Test
     void anEchoIsNoApproval() {
         assertThat(accepts("0x%040x".formatted(4), "0x")).isFalse();
+    }
+
+    @Test
+    void aContractThatBurnsAllGasApprovesNothingAndHasNoBalances() {
+        Address burner = address(666);
+        chain.rpc("anvil_setCode", burner.hex(), "0xfe");
+        chain.mine(1);
+
+        assertThat(accepts(burner.hex(), Hex.of(Abi.encode(burner, "", "")) + "6492".repeat(16)))
+                .isFalse();
+        assertThatThrownBy(() ->
+                        new Erc20(nodes, burner).holdings(Blocks.latest(nodes), HOLDERS, false))
+                .isInstanceOf(NodeException.class);
     }
 
     private boolean accepts(String wallet, String signature) {

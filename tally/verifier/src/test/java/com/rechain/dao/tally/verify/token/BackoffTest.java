@@ -26,7 +26,7 @@ class BackoffTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"BUSY, 6", "REFUSED, 0", "UNREACHABLE, 0"})
+    @CsvSource({"BUSY, 6", "RATE_LIMITED, 6", "REFUSED, 0", "UNREACHABLE, 0"})
     void aLastingFailureIsPassedOn(NodeException.Failure failure, int waits) {
         assertThatThrownBy(() -> backoff.call(() -> fail(failure)))
                 .isInstanceOf(NodeException.class);
