@@ -12,11 +12,11 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The options {@code --rpc} and {@code --scan}.
+ * The options {@code --rpc}, {@code --scan} and {@code --token}.
  *
  * @param nodes empty if the chain is not checked
  */
-record ChainOptions(List<URI> nodes, boolean scans) {
+record ChainOptions(List<URI> nodes, boolean scans, Optional<String> token) {
 
     static ChainOptions of(Arguments given) throws CannotVerifyException {
         List<URI> nodes = new ArrayList<>();
@@ -32,12 +32,18 @@ record ChainOptions(List<URI> nodes, boolean scans) {
         if (scans && nodes.isEmpty()) {
             throw new CannotVerifyException("--scan needs a node. Add --rpc with its URL.");
         }
-        return new ChainOptions(nodes, scans);
+        Optional<String> token = given.one("--token");
+        if (token.isPresent() && !token.get().matches("[1-9][0-9]*:0x\\p{XDigit}{40}")) {
+            throw new CannotVerifyException(
+                    "--token needs the id of a chain, a colon and the address of a contract.");
+        }
+        return new ChainOptions(nodes, scans, token);
     }
 
     /** Checks the chain if a node is named. Naming one says that the reader expects a token. */
     void check(Optional<TokenVote> vote, Findings findings)
             throws CannotVerifyException, InterruptedException {
+        checkToken(vote.map(TokenVote::token), findings);
         if (nodes.isEmpty()) {
             return;
         }
@@ -49,6 +55,23 @@ record ChainOptions(List<URI> nodes, boolean scans) {
             ChainCheck.run(vote.get(), nodes, scans, findings);
         } catch (NodeException e) {
             throw new CannotVerifyException("Cannot verify against the chain. " + e.getMessage());
+        }
+    }
+
+    /** An operator can hold a flawless vote on a token of its own. */
+    private void checkToken(Optional<String> shown, Findings findings) {
+        if (token.isPresent()) {
+            String actual = shown.orElse("no token");
+            findings.require(
+                    token.get().equalsIgnoreCase(actual),
+                    "You expect the token %s, but this vote has %s.",
+                    token.get(),
+                    actual);
+        } else {
+            shown.ifPresent(actual ->
+                    findings.caveat(
+                            "Make sure that %s is your token, or name yours with --token."
+                                    .formatted(actual)));
         }
     }
 

@@ -43,6 +43,7 @@ record VerifyOptions(
               --witness <key>       requires the cosignature of this witness
               --rpc <url>           checks a vote of token holders against this node of its chain
               --scan                with --rpc: searches the chain for holders who were left out
+              --token <chain:0x...> requires a vote of the holders of this token
               --strict              exits with 4 if the verdict is UNCONFIRMED, or has limits
             With an address, the log is always searched. For a private space, use an auditor's link,
             or put an access token in DAO_TOKEN.
@@ -50,7 +51,7 @@ record VerifyOptions(
             or its chain is not checked.\
             """;
     private static final Set<String> NAMES =
-            Set.of("--receipt", "--checkpoint", "--key", "--witness", "--log", "--rpc");
+            Set.of("--receipt", "--checkpoint", "--key", "--witness", "--log", "--rpc", "--token");
     private static final int MAX_FILE = 1 << 20;
 
     static VerifyOptions parse(String[] arguments) throws CannotVerifyException {

@@ -38,6 +38,7 @@ class VerifyMainTest {
                 "a.zip --checkpoint pom.xml | pom.xml is no checkpoint",
                 "a.zip --witness w | w is no verifier key",
                 "a.zip --log example.org | example.org is no address",
+                "a.zip --token 0xab | --token needs the id of a chain",
                 "a.zip --scan | --scan needs a node",
                 "a.zip --rpc wss:key | --rpc needs the URL of a node",
                 "a.zip --rpc=key | --rpc=... is not an option",

@@ -83,6 +83,11 @@ public final class TokenVote {
                         rule, vote.frame(), block, List.copyOf(holders.values()), contractBallots));
     }
 
+    /** The chain's id and the contract, as {@code --token} takes them. */
+    public String token() {
+        return rule.chainId() + ":" + Address.of(rule.contract()).checksummed();
+    }
+
     private static Block block(JsonNode frozen) {
         return new Block(
                 Fields.block(frozen, "blockNumber"),
@@ -102,8 +107,5 @@ public final class TokenVote {
                         .toPlainString(),
                 rule.delegation() == TokenRule.Delegation.TOKEN ? "count" : "do not count",
                 rule.excluded().isEmpty() ? "no address" : String.join(", ", rule.excluded()));
-        findings.caveat(
-                "Make sure that %s on chain %s is your token."
-                        .formatted(Address.of(rule.contract()).checksummed(), rule.chainId()));
     }
 }

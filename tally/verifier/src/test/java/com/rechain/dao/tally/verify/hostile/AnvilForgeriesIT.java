@@ -3,10 +3,14 @@ package com.rechain.dao.tally.verify.hostile;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.rechain.dao.tally.chain.Address;
+import com.rechain.dao.tally.secret.group.Messages;
+import com.rechain.dao.tally.verify.SecretMain;
 import com.rechain.dao.test.chain.ProviderProxy;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Clock;
+import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
@@ -88,7 +92,7 @@ class AnvilForgeriesIT {
                 "\nVERIFIED: ",
                 "102 of the supply of 200.9",
                 "your receipt was counted",
-                Address.of(community.token.address()).checksummed() + " on chain 31337");
+                "31337:" + Address.of(community.token.address()).checksummed());
         record(name, "CHAIN NOT CHECKED: ");
     }
 
@@ -205,6 +209,48 @@ class AnvilForgeriesIT {
         show(ForgedArchives.voted(new OperatedVote(vote.log, "{}")).certify().files());
 
         assertNoVerdict("--rpc is for a vote of token holders");
+        assertEnds(verify("--token", "31337:" + community.token.address()), 1, "has no token");
+    }
+
+    @Test
+    void anAuditorCanNameTheToken() throws Exception {
+        show(vote.hold());
+
+        assertEnds(verify("--token", "31337:" + community.token.address()), 3, "CHAIN NOT CHECKED");
+        assertEnds(verify("--token", "1:" + community.token.address()), 1, "You expect the token");
+        assertEnds(verify("--token", "31337:" + community.treasury), 1, "You expect the token");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aTrusteeWithANodeOpensOnlyAnHonestVote(boolean isHonest, @TempDir Path memory)
+            throws Exception {
+        vote.signAsContract(
+                community.sold,
+                isHonest ? community.ada : community.operator,
+                community.duringVote);
+        KeyCeremony group = KeyCeremony.under(vote.log.key().fingerprint());
+        show(vote.closeInSecret(group).files());
+        shown.answering(
+                        HostileCase.PROPOSAL + "/ballots/export/encrypted-archive",
+                        shown.answers().get(HostileCase.ARCHIVE))
+                .answering(
+                        HostileCase.PROPOSAL + "/secret/share",
+                        Messages.object().put("share", group.encryptedShares().getFirst()));
+        Path sheet = Files.writeString(memory.resolve("sheet"), group.seeds().getFirst().text());
+        var device =
+                new SecretMain.Device(memory, Clock.fixed(vote.end, ZoneOffset.UTC), _ -> true);
+
+        StandIn.Ran ran =
+                StandIn.secret(
+                        device,
+                        "open",
+                        platform.serve(shown.answers()),
+                        sheet,
+                        "--rpc",
+                        node.url());
+
+        assertThat(platform.sent).as(ran.output()).hasSize(isHonest ? 1 : 0);
     }
 
     private void show(Map<String, String> archive) {

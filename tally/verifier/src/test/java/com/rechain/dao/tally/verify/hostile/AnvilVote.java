@@ -120,15 +120,16 @@ final class AnvilVote extends OperatedVote {
     }
 
     Map<String, String> holdInSecret() {
+        return closeInSecret(KeyCeremony.under(log.key().fingerprint())).decrypt().files();
+    }
+
+    OperatedElection closeInSecret(KeyCeremony group) {
         givenRules.put("secret", "belenios-3.3.0");
-        return new OperatedElection(
-                        this, KeyCeremony.under(log.key().fingerprint()), Scalars.random())
+        return new OperatedElection(this, group, Scalars.random())
                 .cast(idOf(community.ada), 2)
                 .cast(idOf(community.ada), 1)
                 .cast(idOf(community.sold), 2)
-                .close()
-                .decrypt()
-                .files();
+                .close();
     }
 
     UUID idOf(Wallet wallet) {
