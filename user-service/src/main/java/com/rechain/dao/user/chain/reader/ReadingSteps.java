@@ -41,6 +41,7 @@ final class ReadingSteps {
     static final int MAX_RESCANS = 3;
 
     private static final int PARALLEL_CALLS = 4;
+    private static final int FAILURES_PER_BLOCK = 5;
 
     private final Primary primary;
     private final ReadingLease lease;
@@ -87,10 +88,20 @@ final class ReadingSteps {
 
     StepOutcome next() {
         Progress at = progress;
-        if (at == null || (failures > 0 && isReplaced(at.block()))) {
+        if (at == null || isStuck(at) || (failures > 0 && isReplaced(at.block()))) {
             return begin();
         }
         return at.scannedBlock() < at.block().number() ? scan(at) : read(at);
+    }
+
+    /**
+     * After a long scan, nodes may have dropped the state of the block. A daily reading can take a
+     * newer one.
+     */
+    private boolean isStuck(Progress at) {
+        return reading.readAt() == null
+                && failures >= FAILURES_PER_BLOCK
+                && at.scannedBlock() >= at.block().number();
     }
 
     /** A node on a wrong fork can have called a block final that the others never serve. */
@@ -118,12 +129,22 @@ final class ReadingSteps {
             return new StepOutcome.Unfit(TokenProblem.NO_SUPPLY);
         }
         if (deployment == null) {
-            Block first = Blocks.byNumber(nodes, contract.deploymentBlock(block));
-            primary.call(c -> TokenRows.deployed(c, token.id(), first));
-            deployment = new Token.Deployment(first.number(), first.time());
+            findDeployment(block);
         }
         return save(
                 Progress.begin(block, Math.max(token.scannedBlock(), firstBlock() - 1), 0), _ -> 0);
+    }
+
+    /**
+     * Keeps the earliest answer, because a node may report no code for blocks whose state it lacks.
+     */
+    private void findDeployment(Block deployed) {
+        long number = contract.deploymentBlock(deployed);
+        if (deployment == null || number < deployment.block()) {
+            Block first = Blocks.byNumber(nodes, number);
+            primary.call(c -> TokenRows.deployed(c, token.id(), first));
+            deployment = new Token.Deployment(number, first.time());
+        }
     }
 
     private StepOutcome scan(Progress at) {
@@ -197,6 +218,9 @@ final class ReadingSteps {
                                 .map(earlier -> earlier.result().block().number())
                                 .orElse(-1L)
                         : block;
+        if (proven < 0) {
+            findDeployment(at.block());
+        }
         StepOutcome saved =
                 save(
                         Progress.begin(

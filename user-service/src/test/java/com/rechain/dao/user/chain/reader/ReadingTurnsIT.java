@@ -5,10 +5,12 @@ import static com.rechain.dao.user.support.TokenApi.until;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.rechain.dao.devstack.chain.LocalChain;
+import com.rechain.dao.devstack.chain.contract.DemoToken;
 import com.rechain.dao.platform.background.schedule.DueWork;
 import com.rechain.dao.platform.storage.sql.Primary;
 import com.rechain.dao.tally.chain.node.Block;
 import com.rechain.dao.test.backing.SkippedInContainers;
+import com.rechain.dao.test.chain.SharedChain;
 import com.rechain.dao.user.chain.Chains;
 import com.rechain.dao.user.chain.NodeBudget;
 import com.rechain.dao.user.chain.TestChains;
@@ -26,6 +28,7 @@ import com.rechain.dao.user.support.TokenApi;
 import io.quarkus.test.junit.QuarkusMock;
 import io.quarkus.test.junit.QuarkusTest;
 import jakarta.inject.Inject;
+import java.math.BigInteger;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -142,6 +145,43 @@ class ReadingTurnsIT {
                                 .result()
                                 .holders())
                 .isOne();
+    }
+
+    @Test
+    void aDailyReadingLeavesABlockWhoseStateIsGone() {
+        Reading daily = daily(ready(TokenApi.minted(Map.of(ADA, 1))));
+        LocalChain.Block old = SharedChain.get().finalized();
+        Progress scanned =
+                Progress.begin(new Block(old.number(), old.hash(), old.time()), old.number(), 0);
+        ReadingLease lease = claim(daily).orElseThrow();
+        primary.call(c ->
+                lease.save(c, scanned, WaitingFor.HOLDERS)
+                        && lease.release(c, daily.dueAt(), WaitingFor.NODES, 5, "No state."));
+        SharedChain.get().mine(10);
+        SharedChain.provider(0).keepStates(6);
+
+        assertThat(
+                        afterTurn(stored(daily), TestChains.anvilAs(LocalChain.ID), Duration.ZERO)
+                                .result()
+                                .holders())
+                .isOne();
+    }
+
+    @Test
+    void aDeploymentThatANodeDatedTooLateIsCorrected() {
+        TokenApi api = new TokenApi(DemoToken.deployPlain(SharedChain.get()));
+        api.token().mint(ADA, BigInteger.ONE);
+        api.track(Person.create());
+        api.awaitShown("/problem/code", "not-final");
+        LocalChain.Block minted = SharedChain.get().latest();
+        Block late = new Block(minted.number() + 1, minted.hash(), minted.time());
+        primary.call(
+                c -> TokenRows.deployed(c, TokenRows.find(c, api.rule()).orElseThrow().id(), late));
+
+        SharedChain.get().mine(3);
+
+        assertThat(api.awaitShown("/state", "READY").at("/progress/fromBlock").asLong())
+                .isEqualTo(minted.number() - 1);
     }
 
     @Test
