@@ -36,10 +36,11 @@ export function spaceSentences(
   };
 }
 
-function proposing({ proposing: rule, signOffs }: Settings, scale: WeightScale): string[] {
+function proposing({ proposing: rule, signOffs, token }: Settings, scale: WeightScale): string[] {
   return compact(
     rule.role === "MEMBER" ? text("propose.all") : text("propose.some", { roles: formatRolesFrom(rule.role) }),
-    BigInt(rule.threshold) > 0n && text("propose.weight", { weight: formatWeight(rule.threshold, scale) }),
+    BigInt(rule.threshold) > 0n &&
+      text(token ? "propose.token" : "propose.weight", { weight: formatWeight(rule.threshold, scale) }),
     rule.openPerAuthor && text("propose.open", { count: rule.openPerAuthor }),
     rule.perAuthorPerDay && text("propose.daily", { count: rule.perAuthorPerDay }),
     signOffs.count > 0 && text("sign", { count: signOffs.count }),

@@ -52,7 +52,7 @@ it("lets admins choose which holders vote, and offers no weights", async () => {
   giveToken(mock().data, spaceOf("harbour"));
   const page = await open("/s/harbour/settings/rules", { as: "ada" });
   const save = page.getByRole("button", { name: /^Save/ });
-  await page.getByLabel("Least balance that votes").fill("1.5");
+  await page.getByLabel("Minimum balance").fill("1.5");
   await page.getByLabel("Delegations on the chain").selectOption("NONE");
   await page.getByLabel("Addresses without a vote").fill(`${TREASURY}\npool.eth`);
   await save.click();

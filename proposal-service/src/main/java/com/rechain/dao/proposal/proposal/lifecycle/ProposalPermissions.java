@@ -149,7 +149,7 @@ public class ProposalPermissions {
         if (tooHeavy.isPresent()) {
             return tooHeavy;
         }
-        BigInteger least = facts.settings().settings().proposing().leastWeight();
+        BigInteger least = facts.leastWeight();
         if (facts.ownWeight().compareTo(least) < 0) {
             return Optional.of(belowThreshold(least, facts.ownWeight(), facts.scale()));
         }

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  * What proposal-service needs to know to decide whether a user may publish a proposal.
  *
  * @param role null if the user is not a member
- * @param weight null if the settings require none
+ * @param weight null if the settings require none of this user
  * @param refusedChanges the changes of settings that would be refused now
  * @param closedReason why operators have closed the space; null if it is open
  * @param mostOpenProposals how many proposals of the space can be undecided at the same time

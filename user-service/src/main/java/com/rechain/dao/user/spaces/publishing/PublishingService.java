@@ -1,6 +1,7 @@
 package com.rechain.dao.user.spaces.publishing;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.rechain.dao.platform.domain.space.SpaceRole;
 import com.rechain.dao.platform.domain.weight.WeightScale;
 import com.rechain.dao.platform.storage.sql.Primary;
 import com.rechain.dao.user.spaces.electorate.ElectorateService;
@@ -81,9 +82,10 @@ public class PublishingService {
         UUID spaceId = present.spaceId();
         boolean isSecret = Boolean.TRUE.equals(question.secret());
         TokenSettings token = present.settings().token();
+        SpaceRole role = memberships.role(spaceId, question.userId()).orElse(null);
         return new PublishingFacts(
-                memberships.role(spaceId, question.userId()).orElse(null),
-                weight(present, question),
+                role,
+                weight(present, role, question),
                 present,
                 refused(spaceId, question.changes()),
                 terms.closedReason(),
@@ -99,14 +101,20 @@ public class PublishingService {
         return token == null ? electorates.leastTotal(spaceId) : tokens.total(token.rule());
     }
 
-    private @Nullable Weight weight(SettingsView present, PublishingQuestion question) {
+    private @Nullable Weight weight(
+            SettingsView present, @Nullable SpaceRole role, PublishingQuestion question) {
         if (present.settings().proposing().threshold().equals(NO_THRESHOLD)) {
             return null;
         }
         TokenSettings token = present.settings().token();
-        return token != null
-                ? tokens.weight(token.rule(), question.userId())
-                : electorates.weightBefore(present.spaceId(), question.userId(), question.before());
+        if (token == null) {
+            return electorates.weightBefore(
+                    present.spaceId(), question.userId(), question.before());
+        }
+        // Founders and appointed authors need no wallet.
+        return role != null && role != SpaceRole.MEMBER
+                ? null
+                : tokens.weight(token.rule(), question.userId());
     }
 
     private List<RefusedChange> refused(UUID spaceId, List<ObjectNode> changes) {

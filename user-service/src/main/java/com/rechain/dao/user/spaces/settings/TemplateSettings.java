@@ -1,5 +1,6 @@
 package com.rechain.dao.user.spaces.settings;
 
+import com.rechain.dao.platform.domain.space.SpaceRole;
 import com.rechain.dao.user.identity.account.AccountService;
 import com.rechain.dao.user.identity.account.lookup.AccountView;
 import com.rechain.dao.user.spaces.settings.content.Settings;
@@ -20,6 +21,10 @@ import java.util.UUID;
 @ApplicationScoped
 class TemplateSettings implements FoundingSettings {
     private static final String UTC = "UTC";
+
+    // Anyone can follow with a new wallet, and each vote costs calls to the nodes.
+    private static final Settings.Proposing BY_HOLDERS =
+            new Settings.Proposing(SpaceRole.MEMBER, SpaceRole.OWNER, "1", null, null);
 
     private final SettingsVersions versions;
     private final AccountService accounts;
@@ -46,7 +51,7 @@ class TemplateSettings implements FoundingSettings {
         }
         Settings usual = Settings.DEFAULT;
         return new Settings(
-                usual.proposing(),
+                values.token() == null ? usual.proposing() : BY_HOLDERS,
                 usual.signOffs(),
                 usual.timelock(),
                 rules,

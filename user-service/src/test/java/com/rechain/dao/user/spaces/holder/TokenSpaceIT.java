@@ -190,12 +190,23 @@ class TokenSpaceIT {
                         Map.of("defaultRules", Map.of("oneMemberOneVote", true)),
                         "No holder would",
                         Map.of("token", Map.of("minimum", "101")),
-                        "No member would",
-                        Map.of("proposing", Map.of("threshold", "101")),
-                        "the role and the weight",
-                        Map.of("proposing", Map.of("threshold", "1", "role", "OWNER")))
+                        "too few other members",
+                        Map.of("signOffs", Map.of("count", 2)))
                 .forEach((cause, change) ->
                         assertThat(internal.preview(space, change).asString()).contains(cause));
+        // A holder can follow and publish, and the owner can sign.
+        internal.preview(space, Map.of("signOffs", Map.of("count", 1, "role", "OWNER")))
+                .then()
+                .statusCode(204);
+        internal.preview(
+                        space,
+                        Map.of(
+                                "signOffs",
+                                Map.of("count", 1, "role", "OWNER"),
+                                "proposing",
+                                Map.of("threshold", "101")))
+                .then()
+                .statusCode(409);
         set(ada.founds("PUBLIC"), settings -> settings.set("token", api.rule().toJson()))
                 .then()
                 .statusCode(400);
@@ -206,6 +217,11 @@ class TokenSpaceIT {
         UUID space = api.space(ada, Map.of());
         Person ben = Person.create();
         ben.joins(space).then().body("weight", equalTo("0"));
+        internal.publishing(space, ben.id(), Instant.now(), List.of())
+                .then()
+                .body("weight", equalTo("0"))
+                .body("settings.settings.proposing.threshold", equalTo("1"));
+        assertThat(facts(space).hasNonNull("weight")).isFalse();
         ada.puts(space, ben, Map.of("role", "MODERATOR", "weight", "0")).then().statusCode(200);
 
         assertRefused(ada.puts(space, ben, Map.of("weight", "1")));

@@ -169,10 +169,12 @@ public class SettingsCheck {
 
     private boolean hasAuthor(UUID spaceId, SpaceRole role, Settings wanted) {
         BigInteger threshold = new BigInteger(wanted.proposing().threshold());
-        if (wanted.token() != null && threshold.signum() > 0) {
-            return tokens.hasAuthor(spaceId, wanted.token().rule(), role, threshold);
+        if (wanted.token() != null && role == SpaceRole.MEMBER) {
+            return tokens.hasHolderOf(wanted.token().rule(), threshold);
         }
-        Sql author = Sql.of(AUTHOR).with(spaceId).with(role).with(threshold);
+        // In a token space, the other roles need no weight.
+        BigInteger least = wanted.token() == null ? threshold : BigInteger.ZERO;
+        Sql author = Sql.of(AUTHOR).with(spaceId).with(role).with(least);
         return primary.call(c -> author.first(c, _ -> role)).isPresent();
     }
 

@@ -1,11 +1,9 @@
 package com.rechain.dao.user.spaces.settings.content;
 
-import com.rechain.dao.platform.domain.space.SpaceRole;
 import com.rechain.dao.platform.problem.FieldError;
 import com.rechain.dao.platform.problem.PlatformProblem;
 import com.rechain.dao.platform.problem.Problem;
 import com.rechain.dao.platform.storage.sql.Primary;
-import com.rechain.dao.platform.storage.sql.Sql;
 import com.rechain.dao.tally.rules.TokenRule;
 import com.rechain.dao.user.chain.listing.Listing;
 import com.rechain.dao.user.chain.listing.Listings;
@@ -14,14 +12,11 @@ import jakarta.enterprise.context.ApplicationScoped;
 import java.math.BigInteger;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /** The parts of {@link SettingsCheck} that depend on a token and its newest reading. */
 @ApplicationScoped
 public class TokenSettingsCheck {
-    private static final String MEMBERS =
-            "SELECT account_id FROM membership WHERE space_id = ? AND role = ? AND state = 'ACTIVE' LIMIT 1000";
 
     private final Listings listings;
     private final Primary primary;
@@ -76,21 +71,13 @@ public class TokenSettingsCheck {
                 : Optional.empty();
     }
 
-    /**
-     * Whether a holder with this role has the weight. Every holder can become a member. True while
-     * the holders are not known.
-     */
-    boolean hasAuthor(UUID spaceId, TokenRule rule, SpaceRole role, BigInteger threshold) {
-        Listing listing = listings.current(rule).orElse(null);
-        if (listing == null) {
-            return true;
-        }
-        if (role == SpaceRole.MEMBER) {
-            return listings.totals(listing).most().compareTo(threshold) >= 0;
-        }
-        return listings
-                .entries(listing, primary.call(Sql.of(MEMBERS).with(spaceId, role)::ids))
-                .stream()
-                .anyMatch(entry -> entry.weight().compareTo(threshold) >= 0);
+    /** Whether a holder has this weight. Every holder can become a member. */
+    boolean hasHolderOf(TokenRule rule, BigInteger weight) {
+        return listings.current(rule)
+                        .map(listings::totals)
+                        .orElse(Listing.Totals.NONE)
+                        .most()
+                        .compareTo(weight)
+                >= 0;
     }
 }
