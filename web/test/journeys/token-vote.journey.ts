@@ -88,6 +88,36 @@ describe("a ballot without a sign-in", () => {
     await page.getByText("changed, version 2").waitFor();
   });
 
+  it("is no longer shown once another device has replaced it", async () => {
+    const wallet = testWallet();
+    const [first, second] = [await openVote([wallet]), await openVote([wallet])];
+    await vote(first);
+    await stored(first);
+    await vote(second, "Highlands");
+    await stored(second);
+
+    await first.reload();
+    await first.getByText("has voted again on another device").waitFor();
+    await vote(first);
+
+    await first.getByText("changed, version 3").waitFor();
+  });
+
+  it("is not signed if the platform hands out that of another vote", async () => {
+    const wallet = testWallet();
+    const page = await openVote([wallet]);
+    await page.route("**/typed-data", async (route) => {
+      const json = await (await route.fetch()).json();
+      json.typedData.message.proposal = crypto.randomUUID();
+      await route.fulfill({ json });
+    });
+
+    await vote(page);
+
+    await page.locator(".my-vote .error").waitFor();
+    expect(asked(wallet)).toEqual([CONNECT]);
+  });
+
   it("is kept while no node can check it, and needs no second signature", async () => {
     const wallet = testWallet();
     const page = await openVote([wallet]);

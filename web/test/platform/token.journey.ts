@@ -8,7 +8,6 @@ import { newAccount, testWallet } from "../injected-wallet";
 import { expectAccessible, journeyOnPlatform } from "../journeys/harness";
 import { deployToken, fund, mint, NODE, pastLead, signIn, until, verify } from "./chain";
 import { newHandle, PHONE, Phone } from "./mailbox";
-import { picture } from "./picture";
 
 const { open } = journeyOnPlatform();
 const TITLE = "Fund the “Ærø” regatta?";
@@ -109,7 +108,6 @@ it("founds, delegates, votes and checks", async () => {
   await known.page.goto(`/p/${id}#vote`);
   await known.sees(`Your delegate is ${short(delegate)}.`);
   await expectAccessible(known.page);
-  await picture(known.page, "token-ballot", "h1");
   expect(await vote(known, "Abstain")).toBe(3);
   await known.page.reload();
   await known.tap("button", "Change my vote");

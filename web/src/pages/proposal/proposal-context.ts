@@ -10,6 +10,8 @@ import type { Viewer } from "./stop-actions";
 export interface ProposalContext extends Viewer {
   isAuthor: boolean;
   canPropose: boolean;
+  /** Whether the space has a token, so that joining it is called following. */
+  hasToken: boolean;
   /** Whether they may hide comments and close the discussion. */
   canModerate: boolean;
   /** Null for non-members, undefined while loading. */
@@ -35,6 +37,7 @@ export function useProposalContext(
     member: isKnown ? member : undefined,
     isAuthor: id === authorId,
     canPropose: !!settings && isAtLeast(member?.role, settings.proposing.role),
+    hasToken: !!settings?.token,
     canModerate: canModerate(member?.role),
     vetoRoles: settings?.timelock.vetoRoles ?? NO_ROLES,
     zone: settings ? (settings.voting?.timeZone ?? null) : problem ? null : undefined,

@@ -72,7 +72,7 @@ function CommentFormOrHint({
     );
   }
   if (context.member === null) {
-    return <p class="quiet">{text("members")}</p>;
+    return <p class="quiet">{text(context.hasToken ? "members.token" : "members")}</p>;
   }
   return <CommentForm id={id} onSent={onSent} />;
 }

@@ -7,6 +7,7 @@ import type { Schemas } from "../../../api/types";
 import { ActionButton } from "../../../components/form/action-button";
 import { ErrorNotice } from "../../../components/loading/error-notice";
 import { Skeleton } from "../../../components/loading/skeleton";
+import { Notice } from "../../../components/page/notice";
 import { messages } from "../../../i18n/messages";
 import { shortAddress } from "../../../i18n/names";
 import { useStore } from "../../../store";
@@ -15,6 +16,7 @@ import type { BallotStepsProps } from "../vote/cast/ballot-steps";
 import { type CastBallot, signedBallots } from "../vote/cast/send-ballot";
 import { useElectorate, WaitNotice } from "./chain-wait";
 import { HolderWeight, NoVote } from "./holder-facts";
+import { useIsReplaced } from "./use-is-replaced";
 import { hasVote, useSigner } from "./use-signer";
 
 const text = messages<typeof import("../../../i18n/token-vote.en.json")>("token-vote");
@@ -79,16 +81,20 @@ function WalletBallot({
     path: { id, address: address ?? "" },
   }).data;
   const signer = useSigner(proposal, !!session?.voter);
-  const ballot = newer(
+  const known = newer(
     kept.find(({ voter }) => voter === address),
     session?.voter?.address === address ? session.ballot : null,
   );
+  const [hasCast, setHasCast] = useState(false);
+  const isReplaced = useIsReplaced(proposal, address, hasCast ? null : known);
+  const ballot = isReplaced ? null : known;
   const leave = () => {
     disconnect();
     setLastAddress(null);
   };
   return (
     <>
+      {isReplaced && <Notice>{text("replaced")}</Notice>}
       {holder && !hasVote(holder) && ballot === null ? (
         <>
           <NoVote proposal={proposal} holder={holder} />
@@ -98,14 +104,16 @@ function WalletBallot({
         <Steps
           proposal={proposal}
           ballot={ballot}
-          weight={holder && <HolderWeight proposal={proposal} holder={holder} hasVoted={ballot !== null} />}
           signer={signer}
           onStored={({ receipt }) => {
+            setHasCast(true);
             setKept(signedBallots(id));
             onCast(receipt.revision);
           }}
         />
       )}
+      {/* The weight comes late, and must not move the options under a finger. */}
+      {holder && hasVote(holder) && <HolderWeight proposal={proposal} holder={holder} hasVoted={known !== null} />}
       <p class="row quiet small">
         {address ? (
           <>

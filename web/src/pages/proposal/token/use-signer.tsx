@@ -66,6 +66,14 @@ async function sign(
   const { choice, reason, encrypted } = ballot;
   const body = encrypted === undefined ? { voter, choice, reason } : { voter, encrypted };
   const { typedData } = (await api.post("/api/v1/proposals/{id}/ballot/typed-data", { path: { id }, body })).data;
+  // Other typed data, such as a permit, could give the holder's tokens away.
+  if (
+    typedData.primaryType !== "Ballot" ||
+    typedData.domain.name !== "REChain DAO" ||
+    typedData.message.proposal !== id
+  ) {
+    throw new Error("The answer is no ballot of this vote");
+  }
   // While ballots are hidden, the platform tells only the sender of a valid signature that a wallet has voted.
   const last = signedBallots(id).find((kept) => kept.voter === voter)?.receipt.revision ?? 0;
   const revision =

@@ -24,7 +24,7 @@ export default function DelegatedVotes({ proposal }: { proposal: Schemas["Propos
       {({ items }) =>
         items.length === 0 ? null : (
           <div class="stack">
-            <h3>{text("delegated")}</h3>
+            <h3>{text(proposal.rules?.token ? "delegated.token" : "delegated")}</h3>
             {items.map(({ userId }) => (
               <DelegateVote key={userId} proposal={proposal} userId={userId} ballots={ballots.data?.items ?? []} />
             ))}

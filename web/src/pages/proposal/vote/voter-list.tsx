@@ -14,7 +14,9 @@ export default function VoterList({ proposal }: { proposal: Schemas["Proposal"] 
   const voters = useList("/api/v1/proposals/{id}/electorate/voters", { path: { id: proposal.id } });
   const weightOf = (own: string, received: string) =>
     formatWeight(own, proposal) +
-    (received === "0" ? "" : ` ${text("voters.received", { weight: formatWeight(received, proposal) })}`);
+    (received === "0"
+      ? ""
+      : ` ${text(proposal.rules?.token ? "voters.received.token" : "voters.received", { weight: formatWeight(received, proposal) })}`);
   return (
     <PagedList
       of={voters}

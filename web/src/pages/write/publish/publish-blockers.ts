@@ -63,7 +63,9 @@ export function describePublishError(
     case "token-not-ready":
     case "token-rules-unfit":
       // Only the server's own sentence names the cause.
-      return `${describeError(problem as Error)} ${extensions["detail"]}`;
+      return `${extensions["detail"]}`.includes("still being found")
+        ? text("not.holders")
+        : `${describeError(problem as Error)} ${extensions["detail"]}`;
     case "forbidden":
       return text("not.any-more");
     default:

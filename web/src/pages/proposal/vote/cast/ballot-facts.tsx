@@ -57,7 +57,7 @@ export function BallotFacts({ proposal, weight, children }: Props) {
       ) : (
         <li>
           <Icon name="people" />
-          <span>{text(`fact.${when}.${space?.visibility ?? "PUBLIC"}`)}</span>
+          <span>{text(`fact.${when}.${rules?.token ? "token" : (space?.visibility ?? "PUBLIC")}`)}</span>
         </li>
       )}
       <li>

@@ -24,7 +24,7 @@ export interface BallotStepsProps {
   /** The voter's newest ballot; null if there is none. */
   ballot: CastBallot | null;
   /** Explains the voter's weight. */
-  weight: ComponentChildren;
+  weight?: ComponentChildren;
   signer?: BallotSigner;
   onStored(ballot: CastBallot): void;
 }
