@@ -22,6 +22,9 @@ import com.rechain.dao.voting.box.electorate.store.AddressColumn;
 final class ArchiveRows {
     static final int PAGE = 5_000;
 
+    /** The signature of a contract makes a line up to 16 KB longer. */
+    static final int SIGNED_PAGE = 200;
+
     private static final String ENTRIES =
             """
             SELECT position, record_hash FROM log_entry FORCE INDEX (ix_log_entry_proposal_position)
@@ -159,10 +162,10 @@ final class ArchiveRows {
                                                         row.getString(4))));
     }
 
-    static List<Line<UUID>> ballots(Connection connection, UUID proposalId, UUID after)
+    static List<Line<UUID>> ballots(Connection connection, UUID proposalId, UUID after, int limit)
             throws SQLException {
         return Sql.of(BALLOTS)
-                .with(proposalId, after, PAGE)
+                .with(proposalId, after, limit)
                 .list(
                         connection,
                         row -> {

@@ -25,7 +25,12 @@ record ArchiveWriter(VoteArchives.Content content, ArchiveZip zip) {
         zip.begin(ArchiveFile.FLOWS);
         zip.lines(-1, ArchiveRows::flows);
         zip.begin(ArchiveFile.BALLOTS);
-        zip.lines(Ids.BEFORE_ALL, ArchiveRows::ballots);
+        int page =
+                content.box().rules().token() == null ? ArchiveRows.PAGE : ArchiveRows.SIGNED_PAGE;
+        zip.lines(
+                Ids.BEFORE_ALL,
+                page,
+                (connection, id, after) -> ArchiveRows.ballots(connection, id, after, page));
         if (content.box().rules().isSecret()) {
             writeElection();
         }

@@ -96,7 +96,11 @@ final class ArchiveZip {
 
     /** Appends the lines of all pages to the current file. */
     <K> void lines(K beforeAll, Pages<K> pages) {
-        each(beforeAll, pages, line -> println(line.text()));
+        lines(beforeAll, ArchiveRows.PAGE, pages);
+    }
+
+    <K> void lines(K beforeAll, int pageSize, Pages<K> pages) {
+        each(beforeAll, pageSize, pages, line -> println(line.text()));
     }
 
     /** Returns the records other than labels. */
@@ -151,12 +155,16 @@ final class ArchiveZip {
     }
 
     private <K> void each(K beforeAll, Pages<K> pages, Consumer<Line<K>> reader) {
+        each(beforeAll, ArchiveRows.PAGE, pages, reader);
+    }
+
+    private <K> void each(K beforeAll, int pageSize, Pages<K> pages, Consumer<Line<K>> reader) {
         List<Line<K>> page = List.of();
         do {
             K after = page.isEmpty() ? beforeAll : page.getLast().key();
             page = read(connection -> pages.after(connection, id, after));
             page.forEach(reader);
-        } while (page.size() == ArchiveRows.PAGE);
+        } while (page.size() == pageSize);
     }
 
     void file(ArchiveFile file, String text) throws IOException {

@@ -1,5 +1,6 @@
 package com.rechain.dao.voting.casting.signed;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.rechain.dao.voting.counting.archive.ArchiveFixture;
 import org.junit.jupiter.api.BeforeEach;
 import com.rechain.dao.voting.box.BoxState;
@@ -84,6 +85,26 @@ class SignedArchiveIT {
             archives.close(proposal, reader);
             assertChecked(proposal);
         }
+    }
+
+    @Test
+    void moreBallotsThanAPageAreAllInTheArchive() {
+        List<WalletClient> holders =
+                Stream.generate(() -> WalletClient.holding(token, 1)).limit(201).toList();
+        Proposal proposal = open(SystemName.BASIC);
+        JsonNode typed = typedData(proposal, ada.ballot("1"));
+        for (WalletClient holder : holders) {
+            typed.withObject("/message").put("voter", holder.address());
+            ObjectNode ballot =
+                    holder.ballot("1")
+                            .put("revision", 1)
+                            .put("signature", holder.key().signTypedData(typed));
+            assertThat(put(proposal, ballot).statusCode()).isEqualTo(201);
+        }
+
+        archives.close(proposal, ada.signedIn());
+
+        assertChecked(proposal);
     }
 
     @Test

@@ -60,17 +60,26 @@ public final class BallotRules {
         if (current == null) {
             return weight.signum() == 0 ? new NoWeightLeft() : new First(weight);
         }
-        if (current.says(cast)) {
+        boolean mayChange =
+                switch (cast.box().rules().changeOfVote()) {
+                    case NONE -> false;
+                    case UNTIL_CLOSE -> true;
+                    case UNTIL_LAST -> mayStillChange(cast, box);
+                };
+        if (current.says(cast) && !(mayChange && usesUpItsRevision(cast))) {
             return new Repeat(current);
         }
-        return switch (cast.box().rules().changeOfVote()) {
-            case NONE -> new AlreadyVoted(current.revision(), current.castAt());
-            case UNTIL_CLOSE -> new Replace(current, weight);
-            case UNTIL_LAST ->
-                    mayStillChange(cast, box)
-                            ? new Replace(current, weight)
-                            : new AlreadyVoted(current.revision(), current.castAt());
-        };
+        return mayChange
+                ? new Replace(current, weight)
+                : new AlreadyVoted(current.revision(), current.castAt());
+    }
+
+    /**
+     * Signing the same choice again voids any other ballot that the holder has signed for that
+     * revision. A secret choice must be encrypted anew for that.
+     */
+    private static boolean usesUpItsRevision(SubmittedBallot cast) {
+        return cast.signature() != null && cast.encrypted() == null;
     }
 
     /** The last minutes begin at an exact instant; from that instant on, nothing can be changed. */
