@@ -3,20 +3,27 @@ package com.rechain.dao.voting.box.electorate.freeze;
 import com.rechain.dao.voting.box.Box;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Collections;
+import java.util.List;
 
 /** How long a vote waits for the reading of its token, and how often it asks for it. */
 record ReadingWait(Instant startsAt, Instant endsAt, Duration minPause, Duration maxPause) {
     /** A pause is a twentieth of the wait so far. Doubling pauses could double the delay. */
     private static final int PAUSE_DIVISOR = 20;
 
+    /** Even a healthy reading can take more than a quarter of a very short vote. */
+    private static final Duration MIN_WAIT = Duration.ofMinutes(1);
+
     static ReadingWait of(Box box, ElectorateConfig config) {
         return new ReadingWait(
                 box.startsAt(), box.scheduledEnd(), config.firstPause(), config.longestPause());
     }
 
-    /** Whether a quarter of the vote's time has passed, so that it must not open any more. */
+    /** Whether the vote must not open any more: it has ended, or lost a quarter of its time. */
     boolean isOver(Instant now) {
-        return !now.isBefore(startsAt.plus(Duration.between(startsAt, endsAt).dividedBy(4)));
+        Duration quarter = Duration.between(startsAt, endsAt).dividedBy(4);
+        Instant deadline = startsAt.plus(Collections.max(List.of(quarter, MIN_WAIT)));
+        return !now.isBefore(deadline) || !now.isBefore(endsAt);
     }
 
     /** The pause before the next attempt. */

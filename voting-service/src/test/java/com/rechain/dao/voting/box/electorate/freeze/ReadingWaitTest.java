@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Duration;
 import java.time.Instant;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -24,9 +23,13 @@ class ReadingWaitTest {
         assertThat(wait.pauseAt(START.plusSeconds(seconds))).isEqualTo(Duration.ofMillis(millis));
     }
 
-    @Test
-    void theWaitEndsAfterAQuarter() {
-        assertThat(wait.isOver(START.plusSeconds(1_000).minusNanos(1))).isFalse();
-        assertThat(wait.isOver(START.plusSeconds(1_000))).isTrue();
+    @ParameterizedTest
+    @CsvSource({"4000, 1000", "120, 60", "30, 30"})
+    void theWaitIsAQuarterButAtLeastAMinuteAndEndsWithTheVote(long lasts, long waits) {
+        ReadingWait vote =
+                new ReadingWait(START, START.plusSeconds(lasts), Duration.ZERO, Duration.ZERO);
+
+        assertThat(vote.isOver(START.plusSeconds(waits).minusNanos(1))).isFalse();
+        assertThat(vote.isOver(START.plusSeconds(waits))).isTrue();
     }
 }
