@@ -43,6 +43,9 @@ final class BalanceCheck {
     /** The part of that sum that gives weight. */
     private BigInteger listed = BigInteger.ZERO;
 
+    private BigInteger excluded = BigInteger.ZERO;
+    private BigInteger belowMinimum = BigInteger.ZERO;
+
     BalanceCheck(TokenVote vote, Nodes nodes, Backoff backoff, Findings findings) {
         this.vote = vote;
         this.nodes = nodes;
@@ -58,9 +61,7 @@ final class BalanceCheck {
         compare(vote.holders);
         compareUnlisted(
                 Stream.concat(Stream.of(Address.ZERO), rule.excluded().stream().map(Address::of)));
-        findings.note(
-                "%s of the supply of %s tokens are not listed.",
-                tokens(supply.subtract(listed)), tokens(supply));
+
         if (scans) {
             scanUntilComplete(supply);
         }
@@ -70,10 +71,25 @@ final class BalanceCheck {
                     "The balances add up to %s tokens, but the supply is %s. The node may lose logs: try another."
                             .formatted(tokens(found), tokens(supply)));
         }
+        describe(supply, rest);
         if (rule.weightOf(rest).compareTo(rule.minimum().max(BigInteger.ONE)) >= 0) {
             findings.cannotProve(
                     "that no holder is missing: %s tokens belong to unknown addresses, which --scan finds",
                     tokens(rest));
+        }
+    }
+
+    private void describe(BigInteger supply, BigInteger unknown) {
+        findings.note(
+                "Of the supply of %s tokens, the voters held %s.", tokens(supply), tokens(listed));
+        describePart(excluded, "addresses that the rules exclude");
+        describePart(belowMinimum, "holders below the minimum");
+        describePart(unknown, "addresses that only --scan finds");
+    }
+
+    private void describePart(BigInteger amount, String owners) {
+        if (amount.signum() > 0) {
+            findings.note("%s tokens had no vote: they belonged to %s.", tokens(amount), owners);
         }
     }
 
@@ -133,6 +149,11 @@ final class BalanceCheck {
         BigInteger weight = rule.listedWeight(address.hex(), actual.balance());
         if (asked.add(address)) {
             found = found.add(actual.balance());
+            if (rule.excludes(address.hex())) {
+                excluded = excluded.add(actual.balance());
+            } else if (weight.signum() == 0) {
+                belowMinimum = belowMinimum.add(actual.balance());
+            }
         }
         if (claim.weight().signum() == 0) {
             findings.require(

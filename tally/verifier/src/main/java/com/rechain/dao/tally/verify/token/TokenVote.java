@@ -98,7 +98,7 @@ public final class TokenVote {
     /** Only the reader knows whether these are the rules of the community. */
     private static void describe(TokenRule rule, Block block, Findings findings) {
         findings.note(
-                "The balances are those of block %d, from %s. The rules take them %,d seconds before the start.",
+                "The balances are those of block %d, from %s. The rules take them %,d s before the start.",
                 block.number(), block.time(), rule.leadSeconds());
         findings.note(
                 "A holder needs %s tokens. Delegations %s. Excluded: %s.",

@@ -90,7 +90,9 @@ class AnvilForgeriesIT {
                 verify("--rpc", node.url(), "--scan", "--strict", "--receipt", receipt),
                 0,
                 "\nVERIFIED: ",
-                "102 of the supply of 200.9",
+                "the voters held 98.9",
+                " 100 tokens had no vote: they belonged to addresses that the rules exclude",
+                " 2 tokens had no vote: they belonged to holders below the minimum",
                 "your receipt was counted",
                 "31337:" + Address.of(community.token.address()).checksummed());
         record(name, "CHAIN NOT CHECKED: ");
