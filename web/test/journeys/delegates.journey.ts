@@ -76,6 +76,10 @@ describe("a holder who is not signed in", () => {
     const wallet = testWallet({ chainId: TOKEN.chainId });
     const page = await visit("", wallet);
     await page.getByRole("link", { name: "Delegates" }).click();
+    await page.getByText("A delegate votes with your weight").waitFor();
+    await page.getByRole("button", { name: "Show my delegate" }).waitFor();
+    expect(await page.getByText("Take my delegation back").count()).toBe(0);
+    await page.locator('.people .avatar [data-name="wallet"]').waitFor();
     await press(page, "Delegate to 0xdddd…dddd");
 
     await status(page, "Waiting for the chain");
@@ -118,7 +122,7 @@ describe("a holder who is not signed in", () => {
     const wallet = testWallet({ chainId: TOKEN.chainId });
     hasVoted(walletIdOf(TOKEN.chainId, DELEGATE));
     const page = await visit(`/delegates/${DELEGATE}`, wallet);
-    await page.getByText("Delegating holders: 1 · Their weight: 2.5").waitFor();
+    await page.getByText("Delegating holders: 1 · Delegated weight: 2.5").waitFor();
     await page.getByText("<b>Too windy</b>").waitFor();
 
     wallet.declineNext();
@@ -128,5 +132,10 @@ describe("a holder who is not signed in", () => {
     await status(page, "Waiting for the chain");
     expect(wallet.prompts.at(-1)).toMatchObject(delegating(DELEGATE));
     await expectAccessible(page);
+
+    const { people } = mock().data;
+    people.push({ ...people[0], id: walletIdOf(TOKEN.chainId, DELEGATE), handle: "dora", displayName: "Dora" });
+    await page.reload();
+    await page.getByRole("heading", { name: "Dora · 0xdddd…dddd" }).waitFor();
   });
 });

@@ -278,7 +278,9 @@ it("webhooks are added, paused, removed, and send again what did not arrive", as
 });
 
 it("a chat takes a paste and one tap, hides its address, and says what became of the test", async () => {
-  const page = await open(`${SETTINGS}/webhooks`, { as: "ada" });
+  const page = await open(SETTINGS, { as: "ada" });
+  await page.getByRole("link", { name: "Discord, Slack, webhooks" }).click();
+  await page.getByText("Copy it from Discord").waitFor();
   await page.getByLabel("Address").fill("https://hooks.slack.com/services/made-up-gone");
   await page.getByText("Everyone in the channel").waitFor();
   await page.getByRole("button", { name: "Add", exact: true }).click();

@@ -1,5 +1,6 @@
 // A person's avatar, alone or with their name.
 import { isAddress, shortAddress } from "../../i18n/names";
+import { Icon } from "./icon";
 
 /** As many colours as the style sheet has for avatars. */
 const COLOURS = 6;
@@ -13,11 +14,11 @@ interface Props {
   size?: "small" | "large";
 }
 
-/** The picture, over initials in a colour that follows from the id. It is hidden from screen readers. */
+/** The picture, over initials or a wallet in a colour that follows from the id. It is hidden from screen readers. */
 export function Avatar({ id, name, picture, size = "small" }: Props) {
   return (
     <span class={`avatar ${size} tone-${colourOf(id)}`} aria-hidden="true">
-      {isAddress(name) ? name.slice(2, 4) : initials(name ?? "")}
+      {name?.startsWith("0x") ? <Icon name="wallet" /> : initials(name ?? "")}
       {picture && <img alt="" loading="lazy" width="56" height="56" src={`/images/${picture}-400`} />}
     </span>
   );

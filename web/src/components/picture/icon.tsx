@@ -35,6 +35,7 @@ const SHAPES = {
   talk: "M4 5h16v11h-8.5L7 20v-4H4ZM8 9.5h8M8 12.5h5",
   up: "m6 15 6-6 6 6",
   vote: "m8.5 8.5 2.5 2.5 4.5-5M5 14H3.5v6h17v-6H19M6 3.5h12V14H6zM7 17h10",
+  wallet: "M3 7h18v13H3zM3 7l14-3.5V7M21 11h-6v5h6",
 } as const;
 
 export type IconName = keyof typeof SHAPES;

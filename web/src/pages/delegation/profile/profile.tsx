@@ -1,3 +1,4 @@
+import { useState } from "preact/hooks";
 import { account } from "../../../api/account/session";
 import { usePerson } from "../../../api/lookups";
 import { useSpaceOverview } from "../../../api/space-overview";
@@ -25,21 +26,24 @@ const TokenProfile = lazy(
 export default function DelegateProfilePage({ params: { slug = "", who = "" } }: PageProps) {
   const overview = useSpaceOverview(slug);
   const isId = /^[\da-f-]{36}$/i.test(who);
-  const person = usePerson(isId ? who : null);
+  const [holderId, setHolderId] = useState<string | null>(null);
+  const person = usePerson(isId ? who : holderId);
   const space = overview.data?.space;
   const back = space && (
     <a href={`/s/${slug}/${space.token ? "delegates" : "members"}`} dir="auto">
       {space.name}
     </a>
   );
-  const title = shortAddress(person?.displayName ?? (isAddress(who) ? who : text("title")));
   const address = isId ? person?.wallet?.address : who;
+  // Anyone can choose any name, so a wallet is named by its address too.
+  const names = [!isAddress(person?.displayName) && person?.displayName, isAddress(address) && shortAddress(address)];
+  const title = names.filter(Boolean).join(" · ") || text("title");
   return (
     <Page title={title} above={back ?? "\u00a0"} narrow>
       <Await of={overview} fallback={<Skeleton rows={6} lines={3} />}>
         {({ space, membership, settings: { settings } }) => {
           if (settings.token && address) {
-            return <TokenProfile space={space} token={settings.token} address={address} />;
+            return <TokenProfile space={space} token={settings.token} address={address} onFound={setHolderId} />;
           }
           return isId ? (
             <VotingRecord space={space} userId={who}>

@@ -6,6 +6,7 @@ import { formatTime } from "../../../i18n/dates";
 import { formatDuration } from "../../../i18n/durations";
 import { messages } from "../../../i18n/messages";
 import { shortAddress } from "../../../i18n/names";
+import { connect } from "../../../wallet/wallet";
 import { type Token, ZERO_ADDRESS } from "./token-calls";
 import type { Delegation } from "./use-delegation";
 
@@ -30,6 +31,7 @@ export function MyDelegation({ space, token, delegation: { holder, current, sent
   useEffect(() => void (sent?.hash && status.current?.focus()), [sent?.hash]);
   return (
     <div class="card stack">
+      {!holder && <p>{text("intro")}</p>}
       <div ref={status} role="status" tabIndex={-1}>
         {sent && sent.state !== "done" ? (
           <p class={sent.state === "failed" ? "error" : undefined}>
@@ -56,7 +58,14 @@ export function MyDelegation({ space, token, delegation: { holder, current, sent
         <p>{text("effect", { lead: formatDuration(token.leadSeconds) })}</p>
       </div>
       <p class="quiet">{text("terms")}</p>
-      {!(current && isOwn(current)) && (
+      {!holder && (
+        <p class="row">
+          <ActionButton kind="small" onPress={connect}>
+            {text("connect")}
+          </ActionButton>
+        </p>
+      )}
+      {holder && !(current && isOwn(current)) && (
         <p class="row">
           <ActionButton kind="small" onPress={() => delegate()}>
             {text("take-back")}

@@ -1,4 +1,4 @@
-import { usePerson } from "../../../api/lookups";
+import { useEffect } from "preact/hooks";
 import { useGet } from "../../../api/queries";
 import type { Schemas } from "../../../api/types";
 import { ActionButton } from "../../../components/form/action-button";
@@ -7,7 +7,6 @@ import { Skeleton } from "../../../components/loading/skeleton";
 import { CopyButton } from "../../../components/text/copy-button";
 import type { DisplayError } from "../../../i18n/errors";
 import { messages } from "../../../i18n/messages";
-import { isAddress } from "../../../i18n/names";
 import { VotingRecord } from "../profile/voting-record";
 import { MyDelegation } from "./my-delegation";
 import { canVote, type Token } from "./token-calls";
@@ -19,14 +18,17 @@ interface Props {
   space: Schemas["Space"];
   token: Token;
   address: string;
+  /** Gets the id of the address's account; null until it is known. */
+  onFound(userId: string | null): void;
 }
 
 /** The profile of an address in a token space, with the button that delegates to it. It needs no account. */
-export default function TokenProfile({ space, token, address: typed }: Props) {
+export default function TokenProfile({ space, token, address: typed, onFound }: Props) {
   const holder = useGet("/api/v1/spaces/{idOrSlug}/holders/{address}", {
     path: { idOrSlug: space.id, address: typed },
   });
-  const person = usePerson(holder.data?.userId ?? null);
+  const id = holder.data?.userId ?? null;
+  useEffect(() => onFound(id), [id, onFound]);
   const delegation = useDelegation(token);
   const code = (holder.problem as DisplayError | null)?.code;
   if (code === "malformed-request" || code === "state-conflict") {
@@ -39,11 +41,6 @@ export default function TokenProfile({ space, token, address: typed }: Props) {
           <p class="row">
             <code dir="ltr">{address}</code>
             <CopyButton value={address} />
-            {person && !isAddress(person.displayName) && (
-              <a href={`/u/${person.handle}`} dir="auto">
-                {person.displayName}
-              </a>
-            )}
           </p>
           {token.delegation === "TOKEN" && canVote(token, address) && (
             <>

@@ -48,6 +48,7 @@ export function WebhookFields({ webhook }: { webhook?: Schemas["Webhook"] }) {
         type="url"
         name="url"
         label={text("url")}
+        hint={text("url.hint")}
         title={text("url.form")}
         value={url}
         onInput={(event) => setUrl(event.currentTarget.value)}
