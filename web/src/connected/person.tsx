@@ -2,12 +2,14 @@
 
 import { usePerson } from "../api/lookups";
 import { Person } from "../components/picture/avatar";
-import { shortAddress } from "../i18n/names";
+import { isAddress, shortAddress } from "../i18n/names";
 
-/** Avatar and name. The holder of a token is named by its `address`, since most holders have no account. */
+/** Avatar and name. A holder's `address` comes first: most have no account, and anyone can choose any name. */
 export function PersonById({ id, address }: { id: string; address?: string | null | undefined }) {
-  const person = usePerson(address ? null : id);
-  return <Person id={id} name={address ?? person?.displayName ?? null} picture={person?.avatar} />;
+  const person = usePerson(id);
+  const chosen = person?.displayName ?? null;
+  const name = address && chosen && !isAddress(chosen) ? `${shortAddress(address)} · ${chosen}` : (address ?? chosen);
+  return <Person id={id} name={name} picture={person?.avatar} />;
 }
 
 /** Only the name, for use in a sentence. */

@@ -50,6 +50,8 @@ describe("a ballot without a sign-in", () => {
     const wallet = testWallet({ name: null });
     const page = await openVote([wallet], { rules: { visibility: "HIDDEN_UNTIL_CLOSE" } });
     await page.getByText("A contract wallet, such as a Safe, must be on Anvil.").waitFor();
+    await page.getByText("After the end, your address and choice are public.").waitFor();
+    expect(await page.getByText("Voting needs a wallet").count()).toBe(0);
     await page.locator("aside summary").click();
     await page.getByText("vote with their balance from 30 minutes before the start").waitFor();
     await expectAccessible(page);
@@ -101,6 +103,11 @@ describe("a ballot without a sign-in", () => {
     await vote(first);
 
     await first.getByText("changed, version 3").waitFor();
+    await first.getByText("Who voted how").click();
+    const choices = first.locator(".public-ballot .chosen li");
+    await choices.first().waitFor();
+    const ends = await choices.evaluateAll((all) => all.map((one) => Math.round(one.getBoundingClientRect().right)));
+    expect(new Set(ends).size, "choices end at one edge").toBe(1);
   });
 
   it("is not signed if the platform hands out that of another vote", async () => {
@@ -178,6 +185,7 @@ it.each([
 describe("a wallet", () => {
   it("is missing", async () => {
     const page = await openVote([]);
+    await page.getByRole("button", { name: "Copy the link" }).waitFor();
     await vote(page);
     await page.getByText("This browser has no wallet.").waitFor();
   });

@@ -10,7 +10,7 @@ import { newAccount } from "../injected-wallet";
 import { call } from "./mailbox";
 
 export const NODE = "http://127.0.0.1:8545";
-const SITE = process.env.DAO_URL ?? "http://localhost:8080";
+export const SITE = process.env.DAO_URL ?? "http://localhost:8080";
 const TOKEN_CODE = new URL("../../../devstack/src/main/resources/chain/DemoToken.hex", import.meta.url);
 const TOKEN_ABI = parseAbi(["constructor(string, string, uint8)", "function mint(address[], uint256[])"]);
 
@@ -83,13 +83,13 @@ export const until = (path: string, expected: object) =>
   expect.poll(async () => (await attempt(`GET ${path}`)).json, { interval: 500 }).toMatchObject(expected);
 
 /** Runs the program of `./dao verify`, as the platform offers it to auditors. */
-export async function verify(proposalId: string, ...options: string[]): Promise<{ status: number; output: string }> {
+export async function verify(...options: string[]): Promise<{ status: number; output: string }> {
   const folder = await mkdtemp(join(tmpdir(), "verifier-"));
   onTestFinished(() => rm(folder, { recursive: true }));
   const jar = join(folder, "dao-verify.jar");
   await writeFile(jar, (await fetch(`${SITE}/downloads/dao-verify.jar`)).body);
   const java = process.env.JAVA_HOME ? join(process.env.JAVA_HOME, "bin/java") : "java";
-  const words = ["-XX:TieredStopAtLevel=1", "-jar", jar, `${SITE}/p/${proposalId}`, ...options];
+  const words = ["-XX:TieredStopAtLevel=1", "-jar", jar, ...options];
   return new Promise((done) =>
     execFile(java, words, (error, out, err) => done({ status: error ? error.code : 0, output: out + err })),
   );

@@ -5,7 +5,7 @@ import { concat, encodeFunctionData, hashMessage, hashTypedData, serializeErc649
 import { anvil } from "viem/chains";
 import { expect, it } from "vitest";
 import { newAccount } from "../injected-wallet";
-import { attempt, chain, deploy, deployToken, mined, NODE, pastLead, signIn, until, verify } from "./chain";
+import { attempt, chain, deploy, deployToken, mined, NODE, pastLead, SITE, signIn, until, verify } from "./chain";
 import { call, newHandle } from "./mailbox";
 
 const ARTIFACTS = new URL(
@@ -145,7 +145,7 @@ it("counts the ballot of two of three owners, also after the Safe has raised its
   await admin.send(`POST ${path}/close`, {});
   await until(path, { state: "COMPLETED" });
   expect((await call(`GET ${path}/result`)).result.winners).toEqual([2]);
-  expect(await verify(proposal.id)).toEqual({ status: 3, output: expect.stringContaining("CHAIN NOT CHECKED") });
-  const { status, output } = await verify(proposal.id, "--rpc", NODE, "--scan");
+  expect(await verify(`${SITE}/p/${proposal.id}`)).toEqual({ status: 3, output: expect.stringContaining("CHAIN NOT CHECKED") });
+  const { status, output } = await verify(`${SITE}/p/${proposal.id}`, "--rpc", NODE, "--scan");
   expect(status, output).toBe(0);
 });

@@ -115,14 +115,20 @@ it("founds, delegates, votes and checks", async () => {
 
   const late = await phoneOf(latecomer, `/p/${id}#vote`);
   await vote(late, "Against", "It held 0 OAR then.");
+  await late.sees("select that account in your wallet");
 
   const hidden = await phoneOf(loyal, `/p/${secretId}#vote`);
   await hidden.sees("Large holders are not hidden");
+  await hidden.sees("shows only a code");
   expect(await vote(hidden, "Against")).toBe(5);
   expect(hidden.wallet.lastSigned().choice).toMatch(/^[\da-f]{64}$/);
   await hidden.tap("button", "Change my vote");
   expect(await vote(hidden, "For", "changed, version 2")).toBe(3);
+  await hidden.page.getByRole("contentinfo").scrollIntoViewIfNeeded();
+  await hidden.tap("button", "Follow this space to comment");
+  await hidden.page.getByRole("textbox").waitFor();
 
+  await (await signIn(delegate)).send("PATCH /users/me", { displayName: "Ines" });
   const chair = await signIn(founder);
   await Promise.all([id, secretId].map((one) => chair.send(`POST /proposals/${one}/close`, {})));
   await Promise.all([id, secretId].map((one) => until(`/proposals/${one}`, { state: "COMPLETED" })));
@@ -134,7 +140,8 @@ it("founds, delegates, votes and checks", async () => {
       .getByRole("row")
       .filter({ hasText: short(account) })
       .filter({ hasText: weight });
-  await row(delegate, "320.5 OAR").waitFor();
+  const profile = row(delegate, "320.5 OAR").getByRole("link", { name: `${short(delegate)} · Ines` });
+  expect(await profile.getAttribute("href")).toBe(`/s/${slug}/delegates/${delegate.address.toLowerCase()}`);
   await row(rebel, "40 OAR").waitFor();
   await known.page.getByRole("figure").getByText(short(rebel)).waitFor();
   await known.page.getByText("Who could vote").tap();
@@ -162,7 +169,9 @@ it("founds, delegates, votes and checks", async () => {
     await phone.tap("button", "Check my stored ballot");
     await phone.sees("The ballot on this receipt was counted.");
     expect(await phone.page.getByText(/verified/i).count()).toBe(0);
-    const { status, output } = await verify(one, "--rpc", NODE, "--scan");
+    await phone.page.getByRole("link", { name: /^The verifier for Java/ }).waitFor();
+    const command = await phone.page.getByText(/^java -jar dao-verify.jar/).textContent();
+    const { status, output } = await verify(...command.replace("NODE_URL", NODE).split(" ").slice(3));
     expect(status, output).toBe(0);
   }
   await expectAccessible(known.page);

@@ -1,4 +1,5 @@
 // Derives what the sections of a proposal's page share: the user's role and rights, and the space's time zone.
+import { api } from "../../api/client";
 import { account } from "../../api/account/session";
 import { memberOf } from "../../api/space-overview";
 import type { Schemas } from "../../api/types";
@@ -10,8 +11,8 @@ import type { Viewer } from "./stop-actions";
 export interface ProposalContext extends Viewer {
   isAuthor: boolean;
   canPropose: boolean;
-  /** Whether the space has a token, so that joining it is called following. */
-  hasToken: boolean;
+  /** Joins an open token space, whose holders come to a vote without having done so; null in other spaces. */
+  follow: (() => Promise<void>) | null;
   /** Whether they may hide comments and close the discussion. */
   canModerate: boolean;
   /** Null for non-members, undefined while loading. */
@@ -24,7 +25,7 @@ const NO_ROLES: readonly Role[] = [];
 
 export function useProposalContext(
   { authorId }: Schemas["Proposal"],
-  { data, problem }: Loaded<Schemas["SpaceOverview"]>,
+  { data, problem, reload }: Loaded<Schemas["SpaceOverview"]>,
 ): ProposalContext {
   const id = useStore(account)?.id ?? null;
   // If the request fails, the page is shown as to a non-member.
@@ -37,7 +38,7 @@ export function useProposalContext(
     member: isKnown ? member : undefined,
     isAuthor: id === authorId,
     canPropose: !!settings && isAtLeast(member?.role, settings.proposing.role),
-    hasToken: !!settings?.token,
+    follow: data?.space.token && data.space.joining === "OPEN" ? () => api.post("/api/v1/spaces/{idOrSlug}/join", { path: { idOrSlug: data.space.id } }).then(reload) : null,
     canModerate: canModerate(member?.role),
     vetoRoles: settings?.timelock.vetoRoles ?? NO_ROLES,
     zone: settings ? (settings.voting?.timeZone ?? null) : problem ? null : undefined,

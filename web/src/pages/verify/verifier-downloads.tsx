@@ -19,6 +19,7 @@ export function VerifierDownloads() {
           ))}
         </div>
         <code class="hash" dir="ltr">{`java -jar dao-verify.jar "archive-….zip" --log ${location.origin}`}</code>
+        <p class="quiet small">{text("tools.token")} <code dir="ltr">--rpc NODE_URL --scan</code></p>
       </div>
     </Section>
   );

@@ -1,3 +1,4 @@
+import { ActionButton } from "../../../components/form/action-button";
 import { useState } from "preact/hooks";
 import { api } from "../../../api/client";
 import { useGet, usePages } from "../../../api/queries";
@@ -72,7 +73,7 @@ function CommentFormOrHint({
     );
   }
   if (context.member === null) {
-    return <p class="quiet">{text(context.hasToken ? "members.token" : "members")}</p>;
+    return context.follow ? <p class="row"><ActionButton onPress={context.follow}>{text("members.token")}</ActionButton></p> : <p class="quiet">{text("members")}</p>;
   }
   return <CommentForm id={id} onSent={onSent} />;
 }

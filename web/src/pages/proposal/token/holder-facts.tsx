@@ -38,6 +38,7 @@ export function NoVote({ proposal, holder: { block, balance, reason } }: Props) 
           text("balance", { balance: formatWeight(balance, { ...proposal, weightDecimals: Number(decimals) }) })}{" "}
         {text(`reason.${reason ?? "NO_WEIGHT"}`, { minimum: formatWeight(minimum === "0" ? "1" : minimum, proposal) })}
       </p>
+      <p>{text("no-vote.other")}</p>
     </Notice>
   );
 }
@@ -56,7 +57,7 @@ export function SigningFacts({ proposal: { rules } }: Pick<Props, "proposal">) {
       )}
       <li>
         <Icon name="vote" />
-        <span>{text("fact.signing", { chain: chain ?? text("chain", { id: `${chainId}` }) })}</span>
+        <span>{rules?.secret && `${text("fact.code")} `}{text("fact.signing", { chain: chain ?? text("chain", { id: `${chainId}` }) })}</span>
       </li>
     </>
   );

@@ -1,4 +1,5 @@
 import "../../chunks/ballot";
+import { NoWalletNotice } from "./no-wallet-notice";
 import type { ComponentChildren, ComponentType } from "preact";
 import { useEffect, useState } from "preact/hooks";
 import { account } from "../../../api/account/session";
@@ -94,6 +95,7 @@ function WalletBallot({
   };
   return (
     <>
+      {address === null && <NoWalletNotice proposalId={id} />}
       {isReplaced && <Notice>{text("replaced")}</Notice>}
       {holder && !hasVote(holder) && ballot === null ? (
         <>

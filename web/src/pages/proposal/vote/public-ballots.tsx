@@ -1,4 +1,5 @@
 import "../../chunks/ballot";
+import { useVoter } from "./voter-context";
 import { useList } from "../../../api/queries";
 import type { Schemas } from "../../../api/types";
 import { ChoiceSummary } from "../../../ballots/choice-summary";
@@ -14,6 +15,7 @@ const text = messages<typeof import("../../../i18n/vote.en.json")>("vote");
 /** Lists the public ballots of a vote: voter, weight, choice and reason. */
 export default function PublicBallots({ proposal }: { proposal: Schemas["Proposal"] }) {
   const ballots = useList("/api/v1/proposals/{id}/ballots", { path: { id: proposal.id } });
+  const slug = useVoter().space?.slug;
   const spec = ballotSpecOf(proposal);
   const columns = [text("weight"), ...(spec.rules.secret ? [] : [text("choice")])];
   return (
@@ -24,6 +26,7 @@ export default function PublicBallots({ proposal }: { proposal: Schemas["Proposa
       frame={(rows) => <PeopleTable columns={columns}>{rows}</PeopleTable>}
     >
       {({ voterId, address, choice, weight, reason, castAt }) => {
+        const person = <PersonById id={voterId} address={address} />;
         const ballot = (
           <div class="public-ballot">
             <ChoiceSummary {...spec} choice={choice} />
@@ -33,7 +36,7 @@ export default function PublicBallots({ proposal }: { proposal: Schemas["Proposa
         );
         return (
           <PersonRow
-            person={<PersonById id={voterId} address={address} />}
+            person={address && slug ? <a href={`/s/${slug}/delegates/${address}`}>{person}</a> : person}
             cells={[formatWeight(weight, proposal), ballot].slice(0, columns.length)}
           />
         );
