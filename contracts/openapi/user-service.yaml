@@ -3592,6 +3592,7 @@ components:
       - address
       - userId
       - weight
+      - balance
       - delegate
       - block
       properties:
@@ -3608,6 +3609,9 @@ components:
           examples:
           - "250"
           description: The own weight; 0 if the address is excluded or below the minimum
+        balance:
+          type: string
+          description: In the smallest unit of the token
         delegate:
           type:
           - string

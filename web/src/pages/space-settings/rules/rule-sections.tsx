@@ -39,7 +39,8 @@ export function VotingSection({ settings, chosen }: Props) {
   const quorum = quorumChoiceOf(settings);
   const hasPercent = PERCENT_QUORUMS.some((kind) => kind === quorumChoiceOf(chosen).kind);
   const kinds = ([...PERCENT_QUORUMS, "NONE", "OTHER"] as const).filter(
-    (kind) => kind !== "OTHER" || quorum.kind === kind,
+    // One holder can have any number of wallets, so a token space counts weight.
+(kind) => quorum.kind === kind || (settings.token ? kind === "CAST" || kind === "NONE" : kind !== "OTHER"),
   );
   const depth = delegationDepthOf(settings);
   const isTransitive = depth !== "0" && depth !== "1";

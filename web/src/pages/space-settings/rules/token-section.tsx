@@ -3,18 +3,24 @@ import type { Schemas } from "../../../api/types";
 import { TextArea } from "../../../components/form/field";
 import { WeightField } from "../../../components/form/weight-field";
 import { messages } from "../../../i18n/messages";
-import type { WeightScale } from "../../../i18n/weights";
+import { isAddress, shortAddress } from "../../../i18n/names";
+import { formatWeight } from "../../../i18n/weights";
 import { RuleSelect } from "./rule-inputs";
 
 const text = messages<typeof import("../../../i18n/token-space.en.json")>("token-space");
 
+/** Each balance takes a request, so only those of the last addresses are shown. */
+const MAX_BALANCES = 20;
+
+interface Props { space: Schemas["Space"]; token: Schemas["TokenSettings"]; }
+
 /** The fields of the rules form that say which holders vote. */
-export default function TokenSection({ token, scale }: { token: Schemas["TokenSettings"]; scale: WeightScale }) {
+export default function TokenSection({ space, token, excluded }: Props & { excluded: readonly string[] }) {
   const path = { chainId: Number(token.chainId), contract: token.contract };
   const facts = useGet("/api/v1/chains/{chainId}/tokens/{contract}", { path }).data;
   return (
     <>
-      <WeightField name="settings.token.minimum" label={text("minimum")} weight={token.minimum} scale={scale} />
+      <WeightField name="settings.token.minimum" label={text("minimum")} weight={token.minimum} scale={space} />
       <TextArea
         name="settings.token.excluded"
         label={text("excluded")}
@@ -24,7 +30,8 @@ export default function TokenSection({ token, scale }: { token: Schemas["TokenSe
         autocapitalize="none"
         spellcheck={false}
       />
-      <div hidden={token.delegation === "NONE" && !facts?.delegates}>
+      <div role="status">{[...new Set(excluded)].filter(isAddress).slice(-MAX_BALANCES).map((address) => <Balance key={address} address={address} space={space} token={token} />)}</div>
+<div hidden={token.delegation === "NONE" && !facts?.delegates}>
         <RuleSelect
           name="settings.token.delegation"
           label={text("delegation")}
@@ -34,4 +41,11 @@ export default function TokenSection({ token, scale }: { token: Schemas["TokenSe
       </div>
     </>
   );
+}
+
+function Balance({ address, space, token }: Props & { address: string }) {
+  const { data } = useGet("/api/v1/spaces/{idOrSlug}/holders/{address}", { path: { idOrSlug: space.id, address } });
+  if (data === null) { return null; }
+  const weight = BigInt(data.balance) / 10n ** (BigInt(token.decimals) - BigInt(token.weightDecimals));
+  return <p class="hint">{text.with("holds", { address: <bdi dir="ltr">{shortAddress(address)}</bdi>, amount: formatWeight(weight, space) })}</p>;
 }

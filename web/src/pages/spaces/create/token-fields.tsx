@@ -55,7 +55,9 @@ export default function TokenFields({ draft }: { draft: FormValues }) {
                 required
                 onInput={(event) => setTyped(event.currentTarget.value)}
               />
-              {isAddress(contract) && <Lookup key={chain.id + contract} chainId={chain.id} contract={contract} />}
+              {/* Shown while typing: on leaving the field, it would move the button under the finger. */}
+{contract !== "" && !isAddress(contract) && <p role="status">{text("contract.form")}</p>}
+{isAddress(contract) && <Lookup key={chain.id + contract} chainId={chain.id} contract={contract} />}
             </>
           )
         );

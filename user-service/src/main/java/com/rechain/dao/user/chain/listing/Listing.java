@@ -59,13 +59,15 @@ public record Listing(UUID readingId, Block block, long holders, TokenRule rule)
                 .toList();
     }
 
-    private Entry entry(Holding holding) {
+    /** The entry of a holding; without weight and delegate if it is not listed. */
+public Entry entry(Holding holding) {
         String address = holding.address().hex();
-        Address delegate = holding.delegate();
+        BigInteger weight = rule.listedWeight(address, holding.balance());
+Address delegate = weight.signum() == 0 ? null : holding.delegate();
         return new Entry(
                 WalletId.of(rule.chainId(), holding.address()),
                 address,
-                rule.listedWeight(address, holding.balance()),
+                weight,
                 rule.delegateOf(address, delegate == null ? null : delegate.hex()).orElse(null));
     }
 }

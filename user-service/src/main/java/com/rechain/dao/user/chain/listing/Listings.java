@@ -5,6 +5,9 @@ import com.github.benmanes.caffeine.cache.Caffeine;
 import com.rechain.dao.platform.storage.replica.ReplicaReads;
 import com.rechain.dao.platform.storage.sql.Primary;
 import com.rechain.dao.platform.storage.sql.SqlFunction;
+import com.rechain.dao.tally.chain.Address;
+import com.rechain.dao.tally.chain.WalletId;
+import com.rechain.dao.tally.chain.token.Holding;
 import com.rechain.dao.tally.rules.TokenRule;
 import com.rechain.dao.user.chain.reading.HoldingRows;
 import com.rechain.dao.user.chain.reading.Reading;
@@ -60,7 +63,13 @@ public class Listings {
                 read(listing, c -> HoldingRows.find(c, listing.readingId(), accountIds)));
     }
 
-    /** The own weight of an account; 0 if it is not listed. */
+    /** The holding of an address, listed or not. */
+public Holding holding(Listing listing, Address address) {
+List<UUID> id = List.of(WalletId.of(listing.rule().chainId(), address));
+return read(listing, c -> HoldingRows.find(c, listing.readingId(), id)).stream().findFirst().orElseGet(() -> new Holding(address, BigInteger.ZERO, null));
+}
+
+/** The own weight of an account; 0 if it is not listed. */
     public BigInteger weight(Listing listing, UUID accountId) {
         return entries(listing, List.of(accountId)).stream()
                 .map(Listing.Entry::weight)

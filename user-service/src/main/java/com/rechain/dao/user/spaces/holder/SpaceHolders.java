@@ -1,7 +1,7 @@
 package com.rechain.dao.user.spaces.holder;
 
 import com.rechain.dao.tally.chain.Address;
-import com.rechain.dao.tally.chain.WalletId;
+import com.rechain.dao.tally.chain.token.Holding;
 import com.rechain.dao.user.chain.BlockView;
 import com.rechain.dao.user.chain.listing.Listing;
 import com.rechain.dao.user.chain.listing.Listings;
@@ -9,7 +9,6 @@ import com.rechain.dao.user.spaces.settings.SettingsReads;
 import com.rechain.dao.user.spaces.space.lookup.SpaceView;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.math.BigInteger;
-import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 
@@ -43,19 +42,7 @@ public class SpaceHolders {
     Optional<HolderView> holder(SpaceView space, Address address) {
         return listing(space)
                 .map(listing -> {
-                    UUID id = WalletId.of(listing.rule().chainId(), address);
-                    Listing.Entry entry =
-                            listings.entries(listing, List.of(id)).stream()
-                                    .findFirst()
-                                    .orElseGet(() ->
-                                            new Listing.Entry(
-                                                    id, address.hex(), BigInteger.ZERO, null));
-                    return new HolderView(
-                            entry.address(),
-                            id,
-                            entry.weight().toString(),
-                            entry.delegate(),
-                            BlockView.of(listing.block()));
-                });
-    }
-}
+                    Holding holding = listings.holding(listing, address);
+Listing.Entry entry = listing.entry(holding);
+return new HolderView(entry.address(), entry.userId(), entry.weight().toString(), holding.balance().toString(), entry.delegate(), BlockView.of(listing.block()));
+});}}

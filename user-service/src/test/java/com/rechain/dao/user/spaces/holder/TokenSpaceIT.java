@@ -9,6 +9,7 @@ import static org.hamcrest.Matchers.contains;
 import static org.hamcrest.Matchers.containsString;
 import static org.hamcrest.Matchers.empty;
 import static org.hamcrest.Matchers.equalTo;
+import static org.hamcrest.Matchers.nullValue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -133,7 +134,7 @@ class TokenSpaceIT {
                 .then()
                 .body("weight", equalTo("100"))
                 .body("delegate", equalTo(DELEGATE));
-        fresh().get(SPACE + "/holders/" + TREASURY, space).then().body("weight", equalTo("0"));
+        fresh().get(SPACE + "/holders/" + TREASURY, space).then().body("weight", equalTo("0")).body("balance", equalTo("1000")).body("delegate", nullValue());
         fresh().get(SPACE + "/power/" + idOf(SMALL), space).then().body("weight", equalTo("3"));
         fresh(ada.asks())
                 .get(SPACE + "/electorate", space)
