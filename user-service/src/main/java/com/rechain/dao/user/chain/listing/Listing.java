@@ -60,10 +60,10 @@ public record Listing(UUID readingId, Block block, long holders, TokenRule rule)
     }
 
     /** The entry of a holding; without weight and delegate if it is not listed. */
-public Entry entry(Holding holding) {
+    public Entry entry(Holding holding) {
         String address = holding.address().hex();
         BigInteger weight = rule.listedWeight(address, holding.balance());
-Address delegate = weight.signum() == 0 ? null : holding.delegate();
+        Address delegate = weight.signum() == 0 ? null : holding.delegate();
         return new Entry(
                 WalletId.of(rule.chainId(), holding.address()),
                 address,

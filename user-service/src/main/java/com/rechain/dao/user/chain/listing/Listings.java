@@ -64,12 +64,14 @@ public class Listings {
     }
 
     /** The holding of an address, listed or not. */
-public Holding holding(Listing listing, Address address) {
-List<UUID> id = List.of(WalletId.of(listing.rule().chainId(), address));
-return read(listing, c -> HoldingRows.find(c, listing.readingId(), id)).stream().findFirst().orElseGet(() -> new Holding(address, BigInteger.ZERO, null));
-}
+    public Holding holding(Listing listing, Address address) {
+        List<UUID> id = List.of(WalletId.of(listing.rule().chainId(), address));
+        return read(listing, c -> HoldingRows.find(c, listing.readingId(), id)).stream()
+                .findFirst()
+                .orElseGet(() -> new Holding(address, BigInteger.ZERO, null));
+    }
 
-/** The own weight of an account; 0 if it is not listed. */
+    /** The own weight of an account; 0 if it is not listed. */
     public BigInteger weight(Listing listing, UUID accountId) {
         return entries(listing, List.of(accountId)).stream()
                 .map(Listing.Entry::weight)

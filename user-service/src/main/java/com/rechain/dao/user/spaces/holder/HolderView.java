@@ -15,6 +15,7 @@ record HolderView(
                         examples = "250",
                         description =
                                 "The own weight; 0 if the address is excluded or below the minimum")
-                String weight, @Schema(description = "In the smallest unit of the token") String balance,
+                String weight,
+        @Schema(description = "In the smallest unit of the token") String balance,
         @Schema(description = "The address that this weight flows to") @Nullable String delegate,
         BlockView block) {}

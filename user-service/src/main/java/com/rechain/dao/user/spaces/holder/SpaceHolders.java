@@ -43,6 +43,14 @@ public class SpaceHolders {
         return listing(space)
                 .map(listing -> {
                     Holding holding = listings.holding(listing, address);
-Listing.Entry entry = listing.entry(holding);
-return new HolderView(entry.address(), entry.userId(), entry.weight().toString(), holding.balance().toString(), entry.delegate(), BlockView.of(listing.block()));
-});}}
+                    Listing.Entry entry = listing.entry(holding);
+                    return new HolderView(
+                            entry.address(),
+                            entry.userId(),
+                            entry.weight().toString(),
+                            holding.balance().toString(),
+                            entry.delegate(),
+                            BlockView.of(listing.block()));
+                });
+    }
+}

@@ -134,7 +134,11 @@ class TokenSpaceIT {
                 .then()
                 .body("weight", equalTo("100"))
                 .body("delegate", equalTo(DELEGATE));
-        fresh().get(SPACE + "/holders/" + TREASURY, space).then().body("weight", equalTo("0")).body("balance", equalTo("1000")).body("delegate", nullValue());
+        fresh().get(SPACE + "/holders/" + TREASURY, space)
+                .then()
+                .body("weight", equalTo("0"))
+                .body("balance", equalTo("1000"))
+                .body("delegate", nullValue());
         fresh().get(SPACE + "/power/" + idOf(SMALL), space).then().body("weight", equalTo("3"));
         fresh(ada.asks())
                 .get(SPACE + "/electorate", space)
