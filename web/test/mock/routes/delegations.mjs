@@ -72,7 +72,15 @@ export default (data) => {
       const address = asked.params.address.toLowerCase();
       const block = { number: 100, hash: `0x${"b".repeat(64)}`, time: data.at(-3) };
       const listed = data.delegatingHolders.find((one) => one.address === address);
-      return { address, userId: walletIdOf(token.chainId, address), weight: "0", delegate: null, block, ...listed };
+      return {
+        address,
+        userId: walletIdOf(token.chainId, address),
+        weight: "0",
+        balance: "0",
+        delegate: null,
+        block,
+        ...listed,
+      };
     },
     [`GET ${SPACE}/delegations`]: (asked) => given(spaceOf(data, asked).id, signedIn(asked)),
     [`PUT ${SPACE}/delegations`]: (asked) => {
