@@ -18,8 +18,8 @@ it("shows the token and the progress while founding, and says why a token is ref
   await page.getByLabel("Name").fill("Rowers");
   await page.getByRole("radio", { name: "Token community" }).check();
   await page.getByLabel("Token contract").fill(TREASURY.slice(0, -1));
-await page.getByText("An address has 0x and 40").waitFor();
-await page.getByLabel("Token contract").fill(TREASURY);
+  await page.getByText("An address has 0x and 40").waitFor();
+  await page.getByLabel("Token contract").fill(TREASURY);
   await page.getByText("Copy the address of the token, not of a wallet").waitFor();
 
   await page.getByLabel("Token contract").fill(` ${TOKEN.contract} `);
@@ -52,16 +52,23 @@ it("lets people follow, and offers no meetings or proxies", async () => {
 
 it("lets admins choose which holders vote, and offers no weights", async () => {
   giveToken(mock().data, spaceOf("harbour"));
-  mock().data.settings.get(spaceOf("harbour").id).at(-1).defaultRules.quorum = { base: "CAST", comparison: "GE", amount: "0" };
-mock().data.delegatingHolders.unshift({ address: TREASURY, balance: `${25n * 10n ** 17n}` });
-const page = await open("/s/harbour/settings/rules", { as: "ada" });
+  mock().data.settings.get(spaceOf("harbour").id).at(-1).defaultRules.quorum = {
+    base: "CAST",
+    comparison: "GE",
+    amount: "0",
+  };
+  mock().data.delegatingHolders.unshift({ address: TREASURY, balance: `${25n * 10n ** 17n}` });
+  const page = await open("/s/harbour/settings/rules", { as: "ada" });
   const save = page.getByRole("button", { name: /^Save/ });
   await page.getByLabel("Minimum balance").fill("1.5");
   await page.getByLabel("Delegations on the chain").selectOption("NONE");
   await page.getByLabel("Addresses without a vote").fill(`${TREASURY}\npool.eth`);
   await page.getByText(/holds .?2\.5/).waitFor();
-expect(await page.getByLabel("Quorum", { exact: true }).locator("option").allTextContents()).toEqual(["By weight", "None"]);
-await save.click();
+  expect(await page.getByLabel("Quorum", { exact: true }).locator("option").allTextContents()).toEqual([
+    "By weight",
+    "None",
+  ]);
+  await save.click();
   await page.getByRole("link", { name: /pool\.eth: An address has/ }).waitFor();
   await expectAccessible(page);
 

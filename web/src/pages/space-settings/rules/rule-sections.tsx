@@ -40,7 +40,7 @@ export function VotingSection({ settings, chosen }: Props) {
   const hasPercent = PERCENT_QUORUMS.some((kind) => kind === quorumChoiceOf(chosen).kind);
   const kinds = ([...PERCENT_QUORUMS, "NONE", "OTHER"] as const).filter(
     // One holder can have any number of wallets, so a token space counts weight.
-(kind) => quorum.kind === kind || (settings.token ? kind === "CAST" || kind === "NONE" : kind !== "OTHER"),
+    (kind) => quorum.kind === kind || (settings.token ? kind === "CAST" || kind === "NONE" : kind !== "OTHER"),
   );
   const depth = delegationDepthOf(settings);
   const isTransitive = depth !== "0" && depth !== "1";

@@ -63,7 +63,9 @@ export function RulesForm({ space, settings, onSave }: Props) {
     <Form action={text("save")} onSubmit={save}>
       <div class="stack rules-form" onInput={updatePreview}>
         <p class="quiet">{text("from-when")}</p>
-        {settings.token && <TokenSection token={settings.token} excluded={chosen.token?.excluded ?? []} space={space} />}
+        {settings.token && (
+          <TokenSection token={settings.token} excluded={chosen.token?.excluded ?? []} space={space} />
+        )}
         <VotingSection {...fields} />
         <ProposingSection {...fields} />
         <ExecutionSection {...fields} />

@@ -12,7 +12,10 @@ const text = messages<typeof import("../../../i18n/token-space.en.json")>("token
 /** Each balance takes a request, so only those of the last addresses are shown. */
 const MAX_BALANCES = 20;
 
-interface Props { space: Schemas["Space"]; token: Schemas["TokenSettings"]; }
+interface Props {
+  space: Schemas["Space"];
+  token: Schemas["TokenSettings"];
+}
 
 /** The fields of the rules form that say which holders vote. */
 export default function TokenSection({ space, token, excluded }: Props & { excluded: readonly string[] }) {
@@ -30,8 +33,15 @@ export default function TokenSection({ space, token, excluded }: Props & { exclu
         autocapitalize="none"
         spellcheck={false}
       />
-      <div role="status">{[...new Set(excluded)].filter(isAddress).slice(-MAX_BALANCES).map((address) => <Balance key={address} address={address} space={space} token={token} />)}</div>
-<div hidden={token.delegation === "NONE" && !facts?.delegates}>
+      <div role="status">
+        {[...new Set(excluded)]
+          .filter(isAddress)
+          .slice(-MAX_BALANCES)
+          .map((address) => (
+            <Balance key={address} address={address} space={space} token={token} />
+          ))}
+      </div>
+      <div hidden={token.delegation === "NONE" && !facts?.delegates}>
         <RuleSelect
           name="settings.token.delegation"
           label={text("delegation")}
@@ -45,7 +55,16 @@ export default function TokenSection({ space, token, excluded }: Props & { exclu
 
 function Balance({ address, space, token }: Props & { address: string }) {
   const { data } = useGet("/api/v1/spaces/{idOrSlug}/holders/{address}", { path: { idOrSlug: space.id, address } });
-  if (data === null) { return null; }
+  if (data === null) {
+    return null;
+  }
   const weight = BigInt(data.balance) / 10n ** (BigInt(token.decimals) - BigInt(token.weightDecimals));
-  return <p class="hint">{text.with("holds", { address: <bdi dir="ltr">{shortAddress(address)}</bdi>, amount: formatWeight(weight, space) })}</p>;
+  return (
+    <p class="hint">
+      {text.with("holds", {
+        address: <bdi dir="ltr">{shortAddress(address)}</bdi>,
+        amount: formatWeight(weight, space),
+      })}
+    </p>
+  );
 }

@@ -56,8 +56,8 @@ export default function TokenFields({ draft }: { draft: FormValues }) {
                 onInput={(event) => setTyped(event.currentTarget.value)}
               />
               {/* Shown while typing: on leaving the field, it would move the button under the finger. */}
-{contract !== "" && !isAddress(contract) && <p role="status">{text("contract.form")}</p>}
-{isAddress(contract) && <Lookup key={chain.id + contract} chainId={chain.id} contract={contract} />}
+              {contract !== "" && !isAddress(contract) && <p role="status">{text("contract.form")}</p>}
+              {isAddress(contract) && <Lookup key={chain.id + contract} chainId={chain.id} contract={contract} />}
             </>
           )
         );
