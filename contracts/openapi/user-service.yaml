@@ -715,7 +715,6 @@ components:
       - userId
       - delegators
       - received
-      - address
       properties:
         userId:
           $ref: "#/components/schemas/UUID"
