@@ -104,9 +104,15 @@ describe("a ballot without a sign-in", () => {
 
     await first.getByText("changed, version 3").waitFor();
     await first.getByText("Who voted how").click();
-    const choices = first.locator(".public-ballot .chosen li");
+    const choices = first.locator(".public-ballot .chosen");
     await choices.first().waitFor();
-    const ends = await choices.evaluateAll((all) => all.map((one) => Math.round(one.getBoundingClientRect().right)));
+    const ends = await choices.evaluateAll((all) =>
+      all.map((one) => {
+        const words = new Range();
+        words.selectNodeContents(one);
+        return Math.round(words.getBoundingClientRect().right);
+      }),
+    );
     expect(new Set(ends).size, "choices end at one edge").toBe(1);
   });
 

@@ -145,7 +145,10 @@ it("counts the ballot of two of three owners, also after the Safe has raised its
   await admin.send(`POST ${path}/close`, {});
   await until(path, { state: "COMPLETED" });
   expect((await call(`GET ${path}/result`)).result.winners).toEqual([2]);
-  expect(await verify(`${SITE}/p/${proposal.id}`)).toEqual({ status: 3, output: expect.stringContaining("CHAIN NOT CHECKED") });
+  expect(await verify(`${SITE}/p/${proposal.id}`)).toEqual({
+    status: 3,
+    output: expect.stringContaining("CHAIN NOT CHECKED"),
+  });
   const { status, output } = await verify(`${SITE}/p/${proposal.id}`, "--rpc", NODE, "--scan");
   expect(status, output).toBe(0);
 });

@@ -1,6 +1,7 @@
 // Derives what the sections of a proposal's page share: the user's role and rights, and the space's time zone.
-import { api } from "../../api/client";
+
 import { account } from "../../api/account/session";
+import { api } from "../../api/client";
 import { memberOf } from "../../api/space-overview";
 import type { Schemas } from "../../api/types";
 import type { Loaded } from "../../loaded";
@@ -38,7 +39,10 @@ export function useProposalContext(
     member: isKnown ? member : undefined,
     isAuthor: id === authorId,
     canPropose: !!settings && isAtLeast(member?.role, settings.proposing.role),
-    follow: data?.space.token && data.space.joining === "OPEN" ? () => api.post("/api/v1/spaces/{idOrSlug}/join", { path: { idOrSlug: data.space.id } }).then(reload) : null,
+    follow:
+      data?.space.token && data.space.joining === "OPEN"
+        ? () => api.post("/api/v1/spaces/{idOrSlug}/join", { path: { idOrSlug: data.space.id } }).then(reload)
+        : null,
     canModerate: canModerate(member?.role),
     vetoRoles: settings?.timelock.vetoRoles ?? NO_ROLES,
     zone: settings ? (settings.voting?.timeZone ?? null) : problem ? null : undefined,

@@ -19,7 +19,9 @@ export function VerifierDownloads() {
           ))}
         </div>
         <code class="hash" dir="ltr">{`java -jar dao-verify.jar "archive-….zip" --log ${location.origin}`}</code>
-        <p class="quiet small">{text("tools.token")} <code dir="ltr">--rpc NODE_URL --scan</code></p>
+        <p class="quiet small">
+          {text("tools.token")} <code dir="ltr">--rpc NODE_URL --scan</code>
+        </p>
       </div>
     </Section>
   );

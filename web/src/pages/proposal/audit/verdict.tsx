@@ -51,7 +51,9 @@ export function Verdict({ result, findings, read, anchor }: Verification & { res
         {limits.map((limit) => (
           <p key={limit}>{text(`limit.${limit}`)}</p>
         ))}
-        {limits.includes("token") && <ChainCommand id={result.proposalId} isOfThisPlatform={anchor === "log" || anchor === "part-of-log"} />}
+        {limits.includes("token") && (
+          <ChainCommand id={result.proposalId} isOfThisPlatform={anchor === "log" || anchor === "part-of-log"} />
+        )}
         {((isLogged && anchor === "key") || anchor === "part-of-log") && <p>{text(`anchor.${anchor}`)}</p>}
         {read.ofMeeting && (
           <>
@@ -77,13 +79,17 @@ export function Verdict({ result, findings, read, anchor }: Verification & { res
 
 /** The command that completes the check of a token's vote. Without the platform's log, it needs the reader's key. */
 function ChainCommand({ id, isOfThisPlatform }: { id: string; isOfThisPlatform: boolean }) {
-  const source = isOfThisPlatform ? `${location.origin}/p/${encodeURIComponent(id)}` : '"archive-….zip" --key FINGERPRINT';
+  const source = isOfThisPlatform
+    ? `${location.origin}/p/${encodeURIComponent(id)}`
+    : '"archive-….zip" --key FINGERPRINT';
   return (
     <>
       <code class="hash" dir="ltr">{`java -jar dao-verify.jar ${source} --rpc NODE_URL --scan`}</code>
       {isOfThisPlatform && (
         <p>
-          <a href="/downloads/dao-verify.jar" download="dao-verify.jar">{text("tools.jar")}</a>
+          <a href="/downloads/dao-verify.jar" download="dao-verify.jar">
+            {text("tools.jar")}
+          </a>
         </p>
       )}
     </>

@@ -1,8 +1,8 @@
-import { ActionButton } from "../../../components/form/action-button";
 import { useState } from "preact/hooks";
 import { api } from "../../../api/client";
 import { useGet, usePages } from "../../../api/queries";
 import type { Schemas } from "../../../api/types";
+import { ActionButton } from "../../../components/form/action-button";
 import { FormButton } from "../../../components/form/form-button";
 import { PagedList } from "../../../components/list/paged-list";
 import { Section } from "../../../components/page/page";
@@ -73,7 +73,13 @@ function CommentFormOrHint({
     );
   }
   if (context.member === null) {
-    return context.follow ? <p class="row"><ActionButton onPress={context.follow}>{text("members.token")}</ActionButton></p> : <p class="quiet">{text("members")}</p>;
+    return context.follow ? (
+      <p class="row">
+        <ActionButton onPress={context.follow}>{text("members.token")}</ActionButton>
+      </p>
+    ) : (
+      <p class="quiet">{text("members")}</p>
+    );
   }
   return <CommentForm id={id} onSent={onSent} />;
 }

@@ -57,7 +57,10 @@ export function SigningFacts({ proposal: { rules } }: Pick<Props, "proposal">) {
       )}
       <li>
         <Icon name="vote" />
-        <span>{rules?.secret && `${text("fact.code")} `}{text("fact.signing", { chain: chain ?? text("chain", { id: `${chainId}` }) })}</span>
+        <span>
+          {rules?.secret && `${text("fact.code")} `}
+          {text("fact.signing", { chain: chain ?? text("chain", { id: `${chainId}` }) })}
+        </span>
       </li>
     </>
   );

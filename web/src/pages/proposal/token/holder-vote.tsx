@@ -1,5 +1,4 @@
 import "../../chunks/ballot";
-import { NoWalletNotice } from "./no-wallet-notice";
 import type { ComponentChildren, ComponentType } from "preact";
 import { useEffect, useState } from "preact/hooks";
 import { account } from "../../../api/account/session";
@@ -17,6 +16,7 @@ import type { BallotStepsProps } from "../vote/cast/ballot-steps";
 import { type CastBallot, signedBallots } from "../vote/cast/send-ballot";
 import { useElectorate, WaitNotice } from "./chain-wait";
 import { HolderWeight, NoVote } from "./holder-facts";
+import { NoWalletNotice } from "./no-wallet-notice";
 import { useIsReplaced } from "./use-is-replaced";
 import { hasVote, useSigner } from "./use-signer";
 

@@ -1,5 +1,4 @@
 import "../../chunks/ballot";
-import { useVoter } from "./voter-context";
 import { useList } from "../../../api/queries";
 import type { Schemas } from "../../../api/types";
 import { ChoiceSummary } from "../../../ballots/choice-summary";
@@ -9,6 +8,7 @@ import { PersonById } from "../../../connected/person";
 import { messages } from "../../../i18n/messages";
 import { formatWeight } from "../../../i18n/weights";
 import { ballotSpecOf, isOnPaper } from "./ballot-spec";
+import { useVoter } from "./voter-context";
 
 const text = messages<typeof import("../../../i18n/vote.en.json")>("vote");
 
