@@ -24,7 +24,7 @@ public final class MaxRateSearch {
     private final double limitMillis;
     private final LongFunction<PlannedRequest> plan;
     private final Search search;
-    private Duration loadTime = LOAD_TIME;
+
     private LongConsumer preparation = _ -> {};
     private long sent;
     private @Nullable MeasuredLoad best;
@@ -46,12 +46,6 @@ public final class MaxRateSearch {
         this.limitMillis = limitMillis;
         this.plan = plan;
         search = new Search(first);
-    }
-
-    /** Tests each rate for another time than 4 s. */
-    public MaxRateSearch withLoadsOf(Duration time) {
-        loadTime = time;
-        return this;
     }
 
     /** Tells {@code prepare} before each load how many requests it needs at most. */
@@ -79,9 +73,10 @@ public final class MaxRateSearch {
     }
 
     private boolean holds(double rate) {
-        preparation.accept((long) (rate * loadTime.toMillis() / 1_000) + 1);
+        preparation.accept((long) (rate * LOAD_TIME.toSeconds()) + 1);
         long offset = sent;
-        MeasuredLoad loaded = trial.load(name, target, rate, loadTime, n -> plan.apply(offset + n));
+        MeasuredLoad loaded =
+                trial.load(name, target, rate, LOAD_TIME, n -> plan.apply(offset + n));
         sent += loaded.result().sent();
         boolean holds = loaded.result().held() && loaded.result().millis(99) <= limitMillis;
         if (holds) {

@@ -2,6 +2,7 @@ package com.rechain.dao.perf.bench.suite.token;
 
 import com.rechain.dao.devstack.client.ApiClient;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.stream.IntStream;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.util.List;
@@ -14,16 +15,24 @@ import java.util.stream.Stream;
 import java.util.UUID;
 
 /**
- * First ballots of holders, signed ahead of a load. None is a change, because a ballot that an
- * overloaded platform refuses would make all later revisions wrong.
+ * Ballots that are signed ahead of a load, in the order of ordinary ones: each holder votes once on
+ * each proposal, then changes the ballots. A revision is signed once the one before is stored.
  */
 final class SignedBallots {
     private static final Map<String, String> HEADERS = Map.of("Content-Type", "application/json");
 
     private final Queue<PlannedRequest> signed = new ArrayDeque<>();
+    private final List<Ballot> unsigned = new ArrayList<>();
     private final Space space;
     private final ApiClient anyone;
     private final List<Signer> holders;
+
+    /**
+     * @param typedData one for each option
+     */
+    private record Vote(String path, List<JsonNode> typedData) {}
+
+    private record Ballot(Vote vote, int holder, int revision) {}
 
     SignedBallots(Space space, ApiClient anyone, List<Signer> holders) {
         this.space = space;
@@ -31,42 +40,52 @@ final class SignedBallots {
         this.holders = holders;
     }
 
-    /** Opens further votes and signs their ballots, until that many are ready. */
+    /** Makes sure that this many are signed. Opens votes if the present ones have too few. */
     void prepare(long ballots) {
-        int votes = (int) Math.ceilDiv(Math.max(0, ballots - signed.size()), holders.size());
-        if (votes > 0) {
-            space.openProposals(votes).forEach(this::signAll);
+        if (signed.size() >= ballots) {
+            return;
         }
+        long missing = ballots - signed.size() - unsigned.size();
+        if (missing > 0) {
+            space.openProposals((int) Math.ceilDiv(missing, holders.size())).forEach(this::add);
+        }
+        signed.addAll(unsigned.parallelStream().map(this::sign).toList());
+        unsigned.clear();
     }
 
     PlannedRequest next(long ignored) {
         return signed.remove();
     }
 
-    private void signAll(UUID proposal) {
+    private void add(UUID proposal) {
         String path = "/api/v1/proposals/" + proposal + "/ballot";
-        List<JsonNode> byChoice =
-                Stream.of(1, 2, 3)
-                        .map(choice ->
-                                Map.of("voter", holders.getFirst().address(), "choice", choice))
-                        .map(ballot ->
-                                anyone.post(path + "/typed-data", ballot)
-                                        .orFail()
-                                        .json()
-                                        .path("typedData"))
-                        .toList();
-        signed.addAll(
-                IntStream.range(0, holders.size())
-                        .parallel()
-                        .mapToObj(n -> body(holders.get(n), n % 3 + 1, byChoice.get(n % 3)))
-                        .map(body -> new PlannedRequest("PUT", path, HEADERS, body))
-                        .toList());
+        Vote vote =
+                new Vote(path, Stream.of(1, 2, 3).map(choice -> typedData(path, choice)).toList());
+        IntStream.range(0, holders.size()).forEach(n -> unsigned.add(new Ballot(vote, n, 1)));
     }
 
-    private static String body(Signer holder, int choice, JsonNode typedData) {
-        JsonNode own = typedData.deepCopy();
-        own.withObject("/message").put("voter", holder.address());
-        return "{\"voter\":\"%s\",\"choice\":%d,\"revision\":1,\"signature\":\"%s\"}"
-                .formatted(holder.address(), choice, holder.signTypedData(own));
+    private JsonNode typedData(String path, int choice) {
+        Map<String, Object> ballot =
+                Map.of("voter", holders.getFirst().address(), "choice", choice);
+        return anyone.post(path + "/typed-data", ballot).orFail().json().path("typedData");
+    }
+
+    private PlannedRequest sign(Ballot ballot) {
+        Signer holder = holders.get(ballot.holder());
+        int option = (ballot.holder() + ballot.revision()) % 3;
+        JsonNode typed = ballot.vote().typedData().get(option).deepCopy();
+        typed.withObject("/message")
+                .put("voter", holder.address())
+                .put("revision", ballot.revision());
+        String body =
+                "{\"voter\":\"%s\",\"choice\":%d,\"revision\":%d,\"signature\":\"%s\"}"
+                        .formatted(
+                                holder.address(),
+                                option + 1,
+                                ballot.revision(),
+                                holder.signTypedData(typed));
+        Ballot change = new Ballot(ballot.vote(), ballot.holder(), ballot.revision() + 1);
+        return new PlannedRequest("PUT", ballot.vote().path(), HEADERS, body)
+                .andThen(response -> unsigned.add(response.status() / 100 == 2 ? change : ballot));
     }
 }
