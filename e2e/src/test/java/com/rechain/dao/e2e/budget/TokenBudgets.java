@@ -1,20 +1,20 @@
 package com.rechain.dao.e2e.budget;
 
+import com.rechain.dao.test.folder.DaoRoot;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.Comparator;
-import com.rechain.dao.test.folder.DaoRoot;
-import java.nio.file.Files;
 import java.util.HashMap;
-import java.io.IOException;
-import java.util.stream.IntStream;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.nio.file.Path;
-import java.util.regex.Pattern;
-import java.sql.SQLException;
-import org.assertj.core.api.SoftAssertions;
 import java.util.function.IntConsumer;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+import org.assertj.core.api.SoftAssertions;
 
 /**
  * Holds the requests of token communities to their table in {@code docs/budgets.md}. The counts go

@@ -1,35 +1,36 @@
 package com.rechain.dao.e2e.token;
 
-import com.rechain.dao.devstack.client.ApiClient;
-import java.util.ArrayList;
-import java.math.BigInteger;
-import com.rechain.dao.e2e.support.Community;
+import static com.rechain.dao.devstack.chain.contract.DemoToken.whole;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.rechain.dao.devstack.chain.LocalChain;
+import com.rechain.dao.devstack.chain.Signer;
+import com.rechain.dao.devstack.chain.Wallet;
 import com.rechain.dao.devstack.chain.contract.ContractWallet;
 import com.rechain.dao.devstack.chain.contract.DemoToken;
-import java.time.Duration;
-import java.util.HashMap;
-import java.time.Instant;
-import org.junit.jupiter.api.parallel.Isolated;
-import com.fasterxml.jackson.databind.JsonNode;
-import java.util.List;
-import com.rechain.dao.devstack.chain.LocalChain;
-import java.util.Map;
-import com.rechain.dao.e2e.support.Platform;
+import com.rechain.dao.devstack.client.ApiClient;
 import com.rechain.dao.devstack.client.Reply;
 import com.rechain.dao.devstack.client.SignedIn;
-import com.rechain.dao.devstack.chain.Signer;
-import org.assertj.core.api.SoftAssertions;
-import java.util.stream.Stream;
-import com.rechain.dao.e2e.support.Suite;
-import org.junit.jupiter.api.Test;
 import com.rechain.dao.e2e.budget.TokenBudgets;
-import java.util.UUID;
+import com.rechain.dao.e2e.support.Community;
+import com.rechain.dao.e2e.support.Platform;
+import com.rechain.dao.e2e.support.Suite;
 import com.rechain.dao.e2e.support.Verifier;
 import com.rechain.dao.e2e.support.Vote;
 import com.rechain.dao.e2e.support.Waiting;
-import com.rechain.dao.devstack.chain.Wallet;
-import static org.assertj.core.api.Assertions.assertThat;
-import static com.rechain.dao.devstack.chain.contract.DemoToken.whole;
+import java.math.BigInteger;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import java.util.stream.Stream;
+import org.assertj.core.api.SoftAssertions;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Isolated;
 
 /** From a token's contract to a result that an auditor's own node confirms. */
 @Isolated

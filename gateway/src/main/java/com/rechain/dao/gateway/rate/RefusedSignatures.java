@@ -3,14 +3,14 @@ package com.rechain.dao.gateway.rate;
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
 import com.rechain.dao.gateway.http.Call;
-import java.time.Duration;
-import com.rechain.dao.platform.request.Networks;
-import org.jspecify.annotations.Nullable;
 import com.rechain.dao.gateway.http.RequestHeaders;
-import java.util.UUID;
-import com.rechain.dao.platform.security.VerifiedToken;
 import com.rechain.dao.gateway.rate.Buckets.Key;
 import com.rechain.dao.gateway.rate.Buckets.Refusal;
+import com.rechain.dao.platform.request.Networks;
+import com.rechain.dao.platform.security.VerifiedToken;
+import java.time.Duration;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Counts refused signatures of ballots against the sender's network address, never against the

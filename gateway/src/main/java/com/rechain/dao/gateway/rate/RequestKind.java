@@ -1,10 +1,10 @@
 package com.rechain.dao.gateway.rate;
 
-import jakarta.ws.rs.POST;
 import com.rechain.dao.gateway.route.Priority;
 import com.rechain.dao.gateway.route.Route;
 import com.rechain.dao.gateway.route.Traffic;
 import io.vertx.core.http.HttpMethod;
+import jakarta.ws.rs.POST;
 import java.time.Duration;
 import java.util.Locale;
 import java.util.Set;

@@ -1,16 +1,17 @@
 package com.rechain.dao.gateway.rate;
 
-import org.junit.jupiter.api.AfterEach;
-import com.rechain.dao.gateway.support.GatewayUnderTest;
-import java.util.List;
-import com.rechain.dao.gateway.support.ScriptedService;
-import org.junit.jupiter.api.Test;
-import com.rechain.dao.gateway.support.Tokens;
-import java.util.UUID;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
+
+import com.rechain.dao.gateway.support.GatewayUnderTest;
+import com.rechain.dao.gateway.support.ScriptedService;
+import com.rechain.dao.gateway.support.Tokens;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
+import java.util.List;
+import java.util.UUID;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
 
 /** With a limit of one refused signature a minute. */
 class RefusedSignaturesIT {

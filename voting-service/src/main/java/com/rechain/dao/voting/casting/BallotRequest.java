@@ -1,18 +1,18 @@
 package com.rechain.dao.voting.casting;
 
-import com.rechain.dao.tally.chain.Address;
-import com.rechain.dao.voting.casting.signed.WalletFields;
-import com.rechain.dao.voting.box.ballot.WalletSignature;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.rechain.dao.platform.problem.FieldError;
 import com.rechain.dao.platform.problem.PlatformProblem;
 import com.rechain.dao.platform.problem.ProblemException;
 import com.rechain.dao.platform.text.TextRule;
 import com.rechain.dao.platform.text.WrittenText;
+import com.rechain.dao.tally.chain.Address;
 import com.rechain.dao.tally.json.Fault;
 import com.rechain.dao.tally.json.Parsed;
 import com.rechain.dao.tally.json.StrictJson;
 import com.rechain.dao.tally.rules.Rules;
+import com.rechain.dao.voting.box.ballot.WalletSignature;
+import com.rechain.dao.voting.casting.signed.WalletFields;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

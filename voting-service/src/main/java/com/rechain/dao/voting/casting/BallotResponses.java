@@ -1,6 +1,5 @@
 package com.rechain.dao.voting.casting;
 
-import com.rechain.dao.voting.casting.signed.SignatureProblems;
 import com.rechain.dao.platform.http.problem.ProblemResponses;
 import com.rechain.dao.platform.problem.PlatformProblem;
 import com.rechain.dao.platform.problem.Problem;
@@ -23,6 +22,8 @@ import com.rechain.dao.voting.box.ballot.CastOutcome.Replayed;
 import com.rechain.dao.voting.box.ballot.CastOutcome.Unavailable;
 import com.rechain.dao.voting.box.ballot.CastOutcome.Unresolved;
 import com.rechain.dao.voting.box.ballot.CastResponse;
+import com.rechain.dao.voting.box.electorate.holder.HolderView;
+import com.rechain.dao.voting.casting.signed.SignatureProblems;
 import com.rechain.dao.voting.log.LogSigner;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.ws.rs.core.MediaType;
@@ -30,7 +31,6 @@ import jakarta.ws.rs.core.Response;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
-import com.rechain.dao.voting.box.electorate.holder.HolderView;
 import java.util.Map;
 import org.eclipse.microprofile.config.inject.ConfigProperty;
 

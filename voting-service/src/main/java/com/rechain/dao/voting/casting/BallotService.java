@@ -1,7 +1,5 @@
 package com.rechain.dao.voting.casting;
 
-import java.util.List;
-import com.rechain.dao.tally.json.Parsed;
 import com.rechain.dao.platform.background.event.outbox.Outbox;
 import com.rechain.dao.platform.http.CurrentTrace;
 import com.rechain.dao.platform.request.TraceContext;
@@ -12,6 +10,7 @@ import com.rechain.dao.tally.ballot.BallotCheck;
 import com.rechain.dao.tally.ballot.Choice;
 import com.rechain.dao.tally.ballot.EncryptedChoice;
 import com.rechain.dao.tally.json.Fault;
+import com.rechain.dao.tally.json.Parsed;
 import com.rechain.dao.voting.box.Box;
 import com.rechain.dao.voting.box.BoxRows;
 import com.rechain.dao.voting.box.BoxStatus;
@@ -40,6 +39,7 @@ import jakarta.enterprise.context.ApplicationScoped;
 import java.time.Clock;
 import java.util.Arrays;
 import java.util.HexFormat;
+import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;

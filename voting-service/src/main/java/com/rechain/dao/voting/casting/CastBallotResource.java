@@ -1,16 +1,16 @@
 package com.rechain.dao.voting.casting;
 
-import com.rechain.dao.voting.casting.signed.OptionalSignIn;
-import com.rechain.dao.tally.rules.TokenRule;
-import io.quarkus.security.UnauthorizedException;
 import com.rechain.dao.platform.http.auth.Caller;
 import com.rechain.dao.platform.http.auth.CurrentCaller;
 import com.rechain.dao.platform.openapi.Problems;
 import com.rechain.dao.platform.storage.idempotency.IdempotentRequest;
+import com.rechain.dao.tally.rules.TokenRule;
 import com.rechain.dao.voting.box.Box;
 import com.rechain.dao.voting.box.access.BoxAccess;
 import com.rechain.dao.voting.box.access.CacheableResponses;
 import com.rechain.dao.voting.box.ballot.Receipt;
+import com.rechain.dao.voting.casting.signed.OptionalSignIn;
+import io.quarkus.security.UnauthorizedException;
 import io.quarkus.virtual.threads.VirtualThreads;
 import io.smallrye.common.annotation.NonBlocking;
 import io.vertx.core.Context;
@@ -35,10 +35,10 @@ import org.eclipse.microprofile.openapi.annotations.headers.Header;
 import org.eclipse.microprofile.openapi.annotations.media.Content;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.eclipse.microprofile.openapi.annotations.responses.APIResponse;
-import org.eclipse.microprofile.openapi.annotations.tags.Tag;
-import org.jspecify.annotations.Nullable;
 import org.eclipse.microprofile.openapi.annotations.security.SecurityRequirement;
 import org.eclipse.microprofile.openapi.annotations.security.SecurityRequirementsSet;
+import org.eclipse.microprofile.openapi.annotations.tags.Tag;
+import org.jspecify.annotations.Nullable;
 
 /** Takes ballots: those of signed-in callers, and those that a wallet has signed. */
 @Path("/api/v1/proposals/{id}/ballot")

@@ -1,28 +1,29 @@
 package com.rechain.dao.voting.casting;
 
+import static java.util.concurrent.CompletableFuture.completedStage;
+
 import com.rechain.dao.tally.chain.Address;
-import jakarta.enterprise.context.ApplicationScoped;
-import com.rechain.dao.voting.casting.writer.decision.BallotDecision;
+import com.rechain.dao.tally.chain.WalletId;
+import com.rechain.dao.tally.json.Fault;
+import com.rechain.dao.tally.json.Parsed;
+import com.rechain.dao.tally.rules.TokenRule;
 import com.rechain.dao.voting.box.Box;
 import com.rechain.dao.voting.box.ballot.CastOutcome;
 import com.rechain.dao.voting.box.ballot.CastResponse;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionStage;
 import com.rechain.dao.voting.box.ballot.CurrentBallot;
-import java.util.concurrent.ExecutorService;
-import com.rechain.dao.tally.json.Fault;
-import java.util.List;
-import com.rechain.dao.tally.json.Parsed;
-import com.rechain.dao.voting.casting.signed.SignatureCheck;
-import com.rechain.dao.voting.casting.signed.SignatureOutcome;
 import com.rechain.dao.voting.box.ballot.SubmittedBallot;
-import com.rechain.dao.tally.rules.TokenRule;
-import io.quarkus.virtual.threads.VirtualThreads;
-import com.rechain.dao.tally.chain.WalletId;
 import com.rechain.dao.voting.box.ballot.WalletSignature;
 import com.rechain.dao.voting.box.electorate.holder.HolderLookup;
 import com.rechain.dao.voting.casting.SubmitOutcome.Decided;
-import static java.util.concurrent.CompletableFuture.completedStage;
+import com.rechain.dao.voting.casting.signed.SignatureCheck;
+import com.rechain.dao.voting.casting.signed.SignatureOutcome;
+import com.rechain.dao.voting.casting.writer.decision.BallotDecision;
+import io.quarkus.virtual.threads.VirtualThreads;
+import jakarta.enterprise.context.ApplicationScoped;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ExecutorService;
 
 /**
  * Casts the ballots of token votes. The signature alone tells the voter, and its revision makes a

@@ -1,8 +1,8 @@
 package com.rechain.dao.voting.casting;
 
-import com.rechain.dao.voting.box.electorate.holder.HolderView;
 import com.rechain.dao.tally.json.Fault;
 import com.rechain.dao.voting.box.ballot.CastResponse;
+import com.rechain.dao.voting.box.electorate.holder.HolderView;
 
 /** The outcome of a request to cast a ballot. */
 public sealed interface SubmitOutcome {

@@ -1,15 +1,16 @@
 package com.rechain.dao.voting.support;
 
-import io.restassured.http.ContentType;
+import static io.restassured.RestAssured.given;
+import static org.assertj.core.api.Assertions.assertThat;
+
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.rechain.dao.devstack.chain.Signer;
 import com.rechain.dao.tally.json.StrictJson;
-import static org.assertj.core.api.Assertions.assertThat;
-import static io.restassured.RestAssured.given;
-import io.restassured.response.Response;
 import com.rechain.dao.test.fake.FakeToken;
+import io.restassured.http.ContentType;
+import io.restassured.response.Response;
 
 /** A holder who votes without a sign-in. Its signer shares no code with the service. */
 public record WalletClient(Signer key) {

@@ -1,6 +1,5 @@
 package com.rechain.dao.voting.box.access;
 
-import org.jspecify.annotations.Nullable;
 import com.rechain.dao.platform.domain.member.Memberships;
 import com.rechain.dao.platform.domain.space.Membership;
 import com.rechain.dao.platform.http.Caching;
@@ -14,6 +13,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Checks who may see a box. In a private space, only present members may see its boxes and vote.

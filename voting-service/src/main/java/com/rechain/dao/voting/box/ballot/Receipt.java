@@ -2,9 +2,9 @@ package com.rechain.dao.voting.box.ballot;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.rechain.dao.tally.record.BallotLabel;
+import com.rechain.dao.tally.record.BallotSignature;
 import com.rechain.dao.tally.record.RecordedBallot;
 import java.math.BigInteger;
-import com.rechain.dao.tally.record.BallotSignature;
 import java.time.Instant;
 import java.util.UUID;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;

@@ -1,8 +1,8 @@
 package com.rechain.dao.voting.box.ballot;
 
 import io.smallrye.config.ConfigMapping;
-import java.time.Duration;
 import io.smallrye.config.WithDefault;
+import java.time.Duration;
 
 /** How the signatures of wallets are checked. */
 @ConfigMapping(prefix = "dao.signatures")

@@ -2,8 +2,8 @@ package com.rechain.dao.voting.box.ballot;
 
 import com.rechain.dao.tally.chain.Address;
 import com.rechain.dao.tally.chain.Hex;
-import org.jspecify.annotations.Nullable;
 import com.rechain.dao.tally.record.BallotSignature;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A wallet's signature of a ballot.

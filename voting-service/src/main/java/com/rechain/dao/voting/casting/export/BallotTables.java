@@ -1,6 +1,5 @@
 package com.rechain.dao.voting.casting.export;
 
-import com.rechain.dao.tally.rules.Rules;
 import com.rechain.dao.platform.domain.userservice.BulkCalls;
 import com.rechain.dao.platform.domain.userservice.IdsRequest;
 import com.rechain.dao.platform.domain.userservice.PeopleApi;
@@ -11,10 +10,12 @@ import com.rechain.dao.platform.id.Ids;
 import com.rechain.dao.platform.storage.replica.ReplicaReads;
 import com.rechain.dao.platform.storage.sql.Columns;
 import com.rechain.dao.platform.storage.sql.Sql;
+import com.rechain.dao.tally.rules.Rules;
 import com.rechain.dao.voting.box.Box;
 import com.rechain.dao.voting.box.BoxRows;
 import com.rechain.dao.voting.box.BoxStatus;
 import com.rechain.dao.voting.box.ChoiceText;
+import com.rechain.dao.voting.box.electorate.store.AddressColumn;
 import com.rechain.dao.voting.box.electorate.store.ElectorateRows;
 import com.rechain.dao.voting.box.electorate.store.RepresentedRows;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -32,7 +33,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.UUID;
-import com.rechain.dao.voting.box.electorate.store.AddressColumn;
 import org.eclipse.microprofile.rest.client.inject.RestClient;
 import org.jspecify.annotations.Nullable;
 

@@ -1,7 +1,7 @@
 package com.rechain.dao.voting.casting.signed;
 
-import java.lang.annotation.ElementType;
 import jakarta.ws.rs.NameBinding;
+import java.lang.annotation.ElementType;
 import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;

@@ -1,16 +1,16 @@
 package com.rechain.dao.voting.casting.signed;
 
+import jakarta.annotation.PreDestroy;
 import jakarta.enterprise.context.ApplicationScoped;
+import java.util.Optional;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
-import java.util.Optional;
-import jakarta.annotation.PreDestroy;
-import java.util.function.Supplier;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 
 /**
  * The threads that recover keys; they start with the first signed ballot. The checkers of secret
@@ -18,10 +18,11 @@ import java.util.concurrent.RejectedExecutionException;
  */
 @ApplicationScoped
 class RecoveryPool {
-    static final int THREADS = Math.max(1, Runtime.getRuntime().availableProcessors() / 2);
+    /** On busy processors, fewer threads would get too small a share of their time. */
+    static final int THREADS = Runtime.getRuntime().availableProcessors();
 
     /** A full backlog takes a fraction of the time that a token vote waits before its count. */
-    static final int BACKLOG = 500 * THREADS;
+    static final int BACKLOG = 250 * THREADS;
 
     private final BlockingQueue<Runnable> waiting = new ArrayBlockingQueue<>(BACKLOG);
     private final ExecutorService threads =

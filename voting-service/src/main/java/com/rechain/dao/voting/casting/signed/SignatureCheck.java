@@ -1,18 +1,18 @@
 package com.rechain.dao.voting.casting.signed;
 
-import jakarta.enterprise.context.ApplicationScoped;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionStage;
+import com.rechain.dao.tally.chain.signature.KeyRecovery;
+import com.rechain.dao.tally.chain.signature.TypedBallot;
+import com.rechain.dao.voting.box.ballot.SubmittedBallot;
+import com.rechain.dao.voting.box.ballot.WalletSignature;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.Gauge;
-import com.rechain.dao.tally.chain.signature.KeyRecovery;
-import java.util.List;
 import io.micrometer.core.instrument.MeterRegistry;
-import java.util.Optional;
 import io.quarkus.runtime.Startup;
-import com.rechain.dao.voting.box.ballot.SubmittedBallot;
-import com.rechain.dao.tally.chain.signature.TypedBallot;
-import com.rechain.dao.voting.box.ballot.WalletSignature;
+import jakarta.enterprise.context.ApplicationScoped;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 
 /** Checks the signature of a ballot: first as that of a key, then as that of a contract. */
 @Startup

@@ -1,11 +1,11 @@
 package com.rechain.dao.voting.casting.signed;
 
-import java.time.Duration;
-import org.jspecify.annotations.Nullable;
 import com.rechain.dao.platform.problem.Problem;
 import com.rechain.dao.tally.rules.TokenRule;
 import com.rechain.dao.voting.VotingProblem;
 import com.rechain.dao.voting.box.electorate.holder.HolderView;
+import java.time.Duration;
+import org.jspecify.annotations.Nullable;
 
 /** The errors that only token votes have. */
 public final class SignatureProblems {

@@ -1,23 +1,23 @@
 package com.rechain.dao.voting.casting.signed;
 
-import com.rechain.dao.tally.chain.Address;
-import jakarta.enterprise.context.ApplicationScoped;
-import com.rechain.dao.voting.box.Box;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.github.benmanes.caffeine.cache.AsyncLoadingCache;
 import com.github.benmanes.caffeine.cache.Caffeine;
+import com.rechain.dao.platform.storage.replica.PrimaryFirstReads;
+import com.rechain.dao.tally.chain.Address;
 import com.rechain.dao.tally.chain.signature.ChoiceWords;
+import com.rechain.dao.tally.chain.signature.TypedBallot;
+import com.rechain.dao.tally.json.StrictJson;
+import com.rechain.dao.tally.record.VoteRecord;
+import com.rechain.dao.voting.box.Box;
+import com.rechain.dao.voting.box.ballot.SubmittedBallot;
+import com.rechain.dao.voting.log.store.LogRecordRows;
+import io.quarkus.virtual.threads.VirtualThreads;
+import jakarta.enterprise.context.ApplicationScoped;
+import java.util.Objects;
+import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.rechain.dao.voting.log.store.LogRecordRows;
-import java.util.Objects;
-import com.rechain.dao.platform.storage.replica.PrimaryFirstReads;
-import com.rechain.dao.tally.json.StrictJson;
-import com.rechain.dao.voting.box.ballot.SubmittedBallot;
-import com.rechain.dao.tally.chain.signature.TypedBallot;
-import java.util.UUID;
-import io.quarkus.virtual.threads.VirtualThreads;
-import com.rechain.dao.tally.record.VoteRecord;
-import com.github.benmanes.caffeine.cache.AsyncLoadingCache;
 
 /** Words ballots for wallets from their vote's record PUBLISHED, as the verifier does. */
 @ApplicationScoped

@@ -1,15 +1,15 @@
 package com.rechain.dao.voting.casting.signed;
 
-import com.rechain.dao.tally.chain.Address;
-import com.rechain.dao.tally.json.Fault;
-import com.rechain.dao.platform.problem.FieldError;
-import java.util.function.Function;
-import com.rechain.dao.tally.chain.Hex;
 import com.fasterxml.jackson.databind.JsonNode;
-import java.util.List;
-import org.jspecify.annotations.Nullable;
-import com.rechain.dao.tally.json.Parsed;
+import com.rechain.dao.platform.problem.FieldError;
+import com.rechain.dao.tally.chain.Address;
+import com.rechain.dao.tally.chain.Hex;
 import com.rechain.dao.tally.chain.signature.Signatures;
+import com.rechain.dao.tally.json.Fault;
+import com.rechain.dao.tally.json.Parsed;
+import java.util.List;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /** The fields of a request that only the ballot of a wallet has. */
 public record WalletFields(

@@ -8,6 +8,7 @@ import com.rechain.dao.platform.storage.replica.ReplicaReads;
 import com.rechain.dao.platform.storage.sql.Columns;
 import com.rechain.dao.platform.storage.sql.Sql;
 import com.rechain.dao.voting.box.Box;
+import com.rechain.dao.voting.box.electorate.store.AddressColumn;
 import com.rechain.dao.voting.log.LogReads;
 import com.rechain.dao.voting.log.LogSigner;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -18,7 +19,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.UUID;
-import com.rechain.dao.voting.box.electorate.store.AddressColumn;
 import org.jspecify.annotations.Nullable;
 
 /**

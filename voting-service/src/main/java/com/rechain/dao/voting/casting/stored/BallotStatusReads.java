@@ -8,6 +8,7 @@ import com.rechain.dao.voting.box.BoxState;
 import com.rechain.dao.voting.box.electorate.ElectorateReads;
 import com.rechain.dao.voting.box.electorate.VoterLookup;
 import com.rechain.dao.voting.box.electorate.VoterView;
+import com.rechain.dao.voting.box.electorate.store.AddressColumn;
 import com.rechain.dao.voting.box.electorate.store.Voter;
 import com.rechain.dao.voting.casting.stored.BallotStatusResource.BallotStatus;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -17,7 +18,6 @@ import java.sql.SQLException;
 import java.time.Clock;
 import java.util.Optional;
 import java.util.UUID;
-import com.rechain.dao.voting.box.electorate.store.AddressColumn;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -1,14 +1,14 @@
 package com.rechain.dao.voting.counting.archive;
 
-import com.rechain.dao.tally.chain.Hex;
-import org.jspecify.annotations.Nullable;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.rechain.dao.platform.id.Ids;
 import com.rechain.dao.platform.storage.sql.Columns;
 import com.rechain.dao.platform.storage.sql.Sql;
+import com.rechain.dao.tally.chain.Hex;
 import com.rechain.dao.tally.json.CanonicalJson;
 import com.rechain.dao.tally.record.BallotLabel;
 import com.rechain.dao.tally.record.EligibleVoter;
+import com.rechain.dao.voting.box.electorate.store.AddressColumn;
 import com.rechain.dao.voting.secret.election.CredentialRows;
 import java.math.BigInteger;
 import java.sql.Connection;
@@ -16,7 +16,7 @@ import java.sql.SQLException;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.UUID;
-import com.rechain.dao.voting.box.electorate.store.AddressColumn;
+import org.jspecify.annotations.Nullable;
 
 /** The SQL that reads the lines of an archive, page by page. */
 final class ArchiveRows {

@@ -1,6 +1,5 @@
 package com.rechain.dao.voting.counting.closing;
 
-import com.rechain.dao.voting.box.ballot.SignatureConfig;
 import com.rechain.dao.platform.storage.sql.Primary;
 import com.rechain.dao.tally.ballot.Tally;
 import com.rechain.dao.tally.meeting.Journal;
@@ -10,6 +9,7 @@ import com.rechain.dao.voting.box.BoxRows;
 import com.rechain.dao.voting.box.BoxState;
 import com.rechain.dao.voting.box.BoxStatus;
 import com.rechain.dao.voting.box.Boxes;
+import com.rechain.dao.voting.box.ballot.SignatureConfig;
 import com.rechain.dao.voting.box.ballot.TallyRows;
 import com.rechain.dao.voting.box.paper.SheetRows;
 import com.rechain.dao.voting.box.paper.UrnCount;

@@ -1,6 +1,5 @@
 package com.rechain.dao.voting.overview.personaldata;
 
-import com.rechain.dao.tally.chain.Hex;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonRawValue;
 import com.rechain.dao.platform.domain.personaldata.PageQuery;
@@ -10,6 +9,7 @@ import com.rechain.dao.platform.domain.weight.WeightScale;
 import com.rechain.dao.platform.id.Ids;
 import com.rechain.dao.platform.storage.sql.Columns;
 import com.rechain.dao.platform.storage.sql.Sql;
+import com.rechain.dao.tally.chain.Hex;
 import com.rechain.dao.voting.box.Box;
 import com.rechain.dao.voting.box.BoxRows;
 import com.rechain.dao.voting.box.BoxState;

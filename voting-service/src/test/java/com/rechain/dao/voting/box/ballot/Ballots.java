@@ -1,7 +1,7 @@
 package com.rechain.dao.voting.box.ballot;
 
-import com.rechain.dao.tally.chain.Address;
 import com.rechain.dao.tally.ballot.Choice;
+import com.rechain.dao.tally.chain.Address;
 import com.rechain.dao.tally.rules.ChangeOfVote;
 import com.rechain.dao.tally.rules.Rules;
 import com.rechain.dao.tally.rules.SystemName;

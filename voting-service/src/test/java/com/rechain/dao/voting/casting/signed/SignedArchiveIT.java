@@ -1,35 +1,36 @@
 package com.rechain.dao.voting.casting.signed;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.rechain.dao.voting.counting.archive.ArchiveFixture;
-import org.junit.jupiter.api.BeforeEach;
-import com.rechain.dao.voting.box.BoxState;
-import com.rechain.dao.test.fake.FakeSpace;
-import com.rechain.dao.test.fake.FakeUserService;
-import jakarta.inject.Inject;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.rechain.dao.voting.support.Ledger;
-import java.util.List;
-import com.rechain.dao.test.fake.MovableClock;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import com.rechain.dao.voting.support.Proposal;
-import io.quarkus.test.junit.QuarkusTest;
-import com.rechain.dao.voting.support.SampleVotes;
-import com.rechain.dao.voting.secret.decryption.SecretFixture;
-import com.rechain.dao.voting.box.ballot.SignatureConfig;
-import java.util.stream.Stream;
-import com.rechain.dao.tally.json.StrictJson;
-import com.rechain.dao.tally.rules.SystemName;
-import org.junit.jupiter.api.Test;
-import com.rechain.dao.voting.counting.closing.VoteCloser;
-import com.rechain.dao.voting.support.VoterClient;
-import com.rechain.dao.voting.support.WalletClient;
-import static org.assertj.core.api.Assertions.assertThat;
 import static com.rechain.dao.voting.support.WalletClient.put;
 import static com.rechain.dao.voting.support.WalletClient.typedData;
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.hamcrest.Matchers.equalTo;
-import io.restassured.response.Response;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.rechain.dao.tally.json.StrictJson;
+import com.rechain.dao.tally.rules.SystemName;
+import com.rechain.dao.test.fake.FakeSpace;
 import com.rechain.dao.test.fake.FakeToken;
+import com.rechain.dao.test.fake.FakeUserService;
+import com.rechain.dao.test.fake.MovableClock;
+import com.rechain.dao.voting.box.BoxState;
+import com.rechain.dao.voting.box.ballot.SignatureConfig;
+import com.rechain.dao.voting.counting.archive.ArchiveFixture;
+import com.rechain.dao.voting.counting.closing.VoteCloser;
+import com.rechain.dao.voting.secret.decryption.SecretFixture;
+import com.rechain.dao.voting.support.Ledger;
+import com.rechain.dao.voting.support.Proposal;
+import com.rechain.dao.voting.support.SampleVotes;
+import com.rechain.dao.voting.support.VoterClient;
+import com.rechain.dao.voting.support.WalletClient;
+import io.quarkus.test.junit.QuarkusTest;
+import io.restassured.response.Response;
+import jakarta.inject.Inject;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
 
 /** Signed votes are counted, and the verifier accepts all that it can check without a node. */
 @QuarkusTest

@@ -1,40 +1,40 @@
 package com.rechain.dao.voting.casting.signed;
 
-import com.rechain.dao.test.security.TestTokens;
-import java.util.UUID;
-import com.rechain.dao.tally.chain.Address;
-import org.junit.jupiter.api.BeforeEach;
-import java.math.BigInteger;
-import com.rechain.dao.test.fake.FakeSpace;
-import com.rechain.dao.test.fake.FakeUserService;
-import com.rechain.dao.tally.chain.Hex;
-import java.util.HexFormat;
-import jakarta.inject.Inject;
+import static com.rechain.dao.voting.support.WalletClient.askTypedData;
+import static com.rechain.dao.voting.support.WalletClient.put;
+import static com.rechain.dao.voting.support.WalletClient.typedData;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.hamcrest.Matchers.containsString;
+import static org.hamcrest.Matchers.equalTo;
+import static org.hamcrest.Matchers.notNullValue;
+import static org.hamcrest.Matchers.nullValue;
+
 import com.fasterxml.jackson.databind.JsonNode;
-import com.rechain.dao.voting.support.Ledger;
-import java.util.List;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import com.rechain.dao.voting.support.Proposal;
-import io.quarkus.test.junit.QuarkusTest;
-import com.rechain.dao.tally.json.Sha256;
-import com.rechain.dao.tally.chain.signature.Signatures;
 import com.rechain.dao.devstack.chain.Signer;
-import java.util.stream.Stream;
-import org.junit.jupiter.api.Test;
+import com.rechain.dao.tally.chain.Address;
+import com.rechain.dao.tally.chain.Hex;
+import com.rechain.dao.tally.chain.signature.Signatures;
+import com.rechain.dao.tally.json.Sha256;
+import com.rechain.dao.test.fake.FakeSpace;
+import com.rechain.dao.test.fake.FakeToken;
+import com.rechain.dao.test.fake.FakeUserService;
+import com.rechain.dao.test.security.TestTokens;
+import com.rechain.dao.voting.support.Ledger;
+import com.rechain.dao.voting.support.Proposal;
 import com.rechain.dao.voting.support.VoterClient;
 import com.rechain.dao.voting.support.Votes;
 import com.rechain.dao.voting.support.WalletClient;
-import static org.assertj.core.api.Assertions.assertThat;
-import static com.rechain.dao.voting.support.WalletClient.put;
-import static com.rechain.dao.voting.support.WalletClient.typedData;
-import static com.rechain.dao.voting.support.WalletClient.askTypedData;
-import static org.hamcrest.Matchers.equalTo;
-import static org.hamcrest.Matchers.containsString;
-import static org.hamcrest.Matchers.nullValue;
-import static org.hamcrest.Matchers.notNullValue;
-import com.rechain.dao.test.fake.FakeToken;
-
+import io.quarkus.test.junit.QuarkusTest;
+import jakarta.inject.Inject;
+import java.math.BigInteger;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.UUID;
+import java.util.stream.Stream;
 import org.bouncycastle.crypto.ec.CustomNamedCurves;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
 
 /** Only the holder's signature of this very ballot casts it, and only once. */
 @QuarkusTest

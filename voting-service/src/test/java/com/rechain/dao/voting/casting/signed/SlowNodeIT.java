@@ -1,36 +1,36 @@
 package com.rechain.dao.voting.casting.signed;
 
-import com.rechain.dao.tally.chain.Address;
-import java.util.concurrent.atomic.AtomicLong;
-import java.util.concurrent.atomic.AtomicReference;
-import com.rechain.dao.voting.casting.stored.BallotReads;
-import com.rechain.dao.voting.box.ballot.Ballots;
-import com.rechain.dao.voting.box.Box;
-import com.rechain.dao.voting.box.Boxes;
-import java.util.concurrent.CompletableFuture;
-import java.time.Duration;
-import com.rechain.dao.voting.box.electorate.ElectorateReads;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
-import com.rechain.dao.test.fake.FakeSpace;
-import com.rechain.dao.test.fake.FakeUserService;
-import jakarta.inject.Inject;
-import java.time.Instant;
-import java.util.List;
-import com.rechain.dao.voting.support.Proposal;
-import io.quarkus.test.junit.QuarkusTest;
-import java.util.stream.Stream;
-import com.rechain.dao.voting.box.ballot.SubmittedBallot;
-import java.util.function.Supplier;
-import org.junit.jupiter.api.Test;
-import com.rechain.dao.tally.chain.signature.TypedBallot;
-import java.util.UUID;
-import com.rechain.dao.voting.support.Votes;
-import com.rechain.dao.voting.box.ballot.WalletSignature;
 import static org.assertj.core.api.Assertions.assertThat;
-import com.rechain.dao.test.fake.FakeToken;
 
 import com.rechain.dao.platform.domain.token.WalletSignatureApi;
+import com.rechain.dao.tally.chain.Address;
+import com.rechain.dao.tally.chain.signature.TypedBallot;
+import com.rechain.dao.test.fake.FakeSpace;
+import com.rechain.dao.test.fake.FakeToken;
+import com.rechain.dao.test.fake.FakeUserService;
+import com.rechain.dao.voting.box.Box;
+import com.rechain.dao.voting.box.Boxes;
+import com.rechain.dao.voting.box.ballot.Ballots;
+import com.rechain.dao.voting.box.ballot.SubmittedBallot;
+import com.rechain.dao.voting.box.ballot.WalletSignature;
+import com.rechain.dao.voting.box.electorate.ElectorateReads;
+import com.rechain.dao.voting.casting.stored.BallotReads;
+import com.rechain.dao.voting.support.Proposal;
+import com.rechain.dao.voting.support.Votes;
+import io.quarkus.test.junit.QuarkusTest;
+import jakarta.inject.Inject;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
 
 /** A node that hangs holds no request beyond the deadline, and its late answer is not lost. */
 @QuarkusTest

@@ -1,12 +1,13 @@
 package com.rechain.dao.voting.casting.signed;
 
-import java.util.ArrayList;
-import org.junit.jupiter.params.provider.CsvSource;
+import static org.assertj.core.api.Assertions.assertThat;
+
 import com.rechain.dao.platform.problem.FieldError;
+import com.rechain.dao.tally.json.StrictJson;
+import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;
-import com.rechain.dao.tally.json.StrictJson;
-import static org.assertj.core.api.Assertions.assertThat;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class WalletFieldsTest {
     @ParameterizedTest

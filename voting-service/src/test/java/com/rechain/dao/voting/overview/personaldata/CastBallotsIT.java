@@ -1,7 +1,5 @@
 package com.rechain.dao.voting.overview.personaldata;
 
-import com.rechain.dao.test.fake.FakeToken;
-import com.rechain.dao.voting.support.WalletClient;
 import static io.restassured.RestAssured.given;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -9,12 +7,14 @@ import com.rechain.dao.devstack.backing.BackingServices;
 import com.rechain.dao.platform.storage.sql.Primary;
 import com.rechain.dao.test.backing.SkippedInContainers;
 import com.rechain.dao.test.fake.FakeSpace;
+import com.rechain.dao.test.fake.FakeToken;
 import com.rechain.dao.test.fake.FakeUserService;
 import com.rechain.dao.test.security.TestTokens;
 import com.rechain.dao.test.stored.StoredTexts;
 import com.rechain.dao.voting.support.Proposal;
 import com.rechain.dao.voting.support.VoterClient;
 import com.rechain.dao.voting.support.Votes;
+import com.rechain.dao.voting.support.WalletClient;
 import io.quarkus.test.junit.QuarkusTest;
 import io.restassured.path.json.JsonPath;
 import io.restassured.response.Response;

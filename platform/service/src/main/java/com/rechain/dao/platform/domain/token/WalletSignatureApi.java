@@ -1,17 +1,17 @@
 package com.rechain.dao.platform.domain.token;
 
+import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
+import com.rechain.dao.platform.http.internal.InternalSecretHeaders;
+import com.rechain.dao.platform.runtime.failure.ServiceErrors;
 import io.quarkus.rest.client.reactive.ClientExceptionMapper;
 import jakarta.ws.rs.Consumes;
-import com.rechain.dao.platform.http.internal.InternalSecretHeaders;
-import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
-import jakarta.ws.rs.core.MediaType;
-import org.jspecify.annotations.Nullable;
 import jakarta.ws.rs.POST;
+import jakarta.ws.rs.Path;
+import jakarta.ws.rs.core.MediaType;
+import jakarta.ws.rs.core.Response;
 import org.eclipse.microprofile.rest.client.annotation.RegisterClientHeaders;
 import org.eclipse.microprofile.rest.client.inject.RegisterRestClient;
-import com.rechain.dao.platform.runtime.failure.ServiceErrors;
-import jakarta.ws.rs.Path;
-import jakarta.ws.rs.core.Response;
+import org.jspecify.annotations.Nullable;
 
 /** The route of user-service that asks a contract wallet whether it has signed a hash. */
 @Path("/internal/v1/wallet-signatures")

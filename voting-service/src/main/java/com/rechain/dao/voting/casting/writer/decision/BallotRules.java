@@ -1,10 +1,10 @@
 package com.rechain.dao.voting.casting.writer.decision;
 
-import com.rechain.dao.voting.box.ballot.WalletSignature;
 import com.rechain.dao.voting.box.BoxStatus;
 import com.rechain.dao.voting.box.Phase;
 import com.rechain.dao.voting.box.ballot.CurrentBallot;
 import com.rechain.dao.voting.box.ballot.SubmittedBallot;
+import com.rechain.dao.voting.box.ballot.WalletSignature;
 import com.rechain.dao.voting.casting.writer.decision.BallotDecision.AlreadyVoted;
 import com.rechain.dao.voting.casting.writer.decision.BallotDecision.First;
 import com.rechain.dao.voting.casting.writer.decision.BallotDecision.NoWeightLeft;

@@ -1,6 +1,5 @@
 package com.rechain.dao.voting.casting.writer.sql;
 
-import com.rechain.dao.voting.box.ballot.WalletSignature;
 import com.rechain.dao.platform.background.event.outbox.OutboxMessage;
 import com.rechain.dao.platform.background.event.outbox.OutboxRows;
 import com.rechain.dao.platform.storage.sql.Sql;
@@ -8,6 +7,7 @@ import com.rechain.dao.tally.ballot.Count;
 import com.rechain.dao.tally.log.LogEntry;
 import com.rechain.dao.voting.box.ballot.KeyedRequest;
 import com.rechain.dao.voting.box.ballot.Receipt;
+import com.rechain.dao.voting.box.ballot.WalletSignature;
 import com.rechain.dao.voting.casting.writer.decision.BatchEvents;
 import com.rechain.dao.voting.casting.writer.decision.BatchPlan;
 import com.rechain.dao.voting.casting.writer.decision.BatchPlan.Counter;

@@ -1,8 +1,5 @@
 package com.rechain.dao.voting.casting.writer.decision;
 
-import com.rechain.dao.voting.box.ballot.CastOutcome;
-import java.util.List;
-import java.util.Map;
 import static com.rechain.dao.voting.box.ballot.Ballots.DURING;
 import static com.rechain.dao.voting.box.ballot.Ballots.END;
 import static com.rechain.dao.voting.box.ballot.Ballots.START;
@@ -14,10 +11,13 @@ import com.rechain.dao.voting.box.Box;
 import com.rechain.dao.voting.box.BoxState;
 import com.rechain.dao.voting.box.BoxStatus;
 import com.rechain.dao.voting.box.ballot.Ballots;
+import com.rechain.dao.voting.box.ballot.CastOutcome;
 import com.rechain.dao.voting.box.ballot.CurrentBallot;
 import com.rechain.dao.voting.box.ballot.SubmittedBallot;
 import java.math.BigInteger;
 import java.time.Instant;
+import java.util.List;
+import java.util.Map;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
