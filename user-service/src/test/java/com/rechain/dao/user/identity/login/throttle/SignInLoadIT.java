@@ -19,6 +19,8 @@ import io.quarkus.test.junit.QuarkusTest;
 import io.restassured.response.Response;
 import jakarta.inject.Inject;
 import java.nio.charset.StandardCharsets;
+import java.sql.Connection;
+import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -156,7 +158,7 @@ class SignInLoadIT {
             Awaitility.await().until(() -> queued() > before);
 
             // No other part of the service holds a connection for long.
-            Awaitility.await().until(() -> primary.getMetrics().activeCount() == 0);
+            Awaitility.await().until(() -> canBorrow(poolSize()));
             assertThat(signIn).isNotDone();
 
             flood.close();
@@ -232,6 +234,19 @@ class SignInLoadIT {
             Awaitility.await().until(() -> running() == busy && queued() == occupied.size() - busy);
         }
         return occupied;
+    }
+
+    private int poolSize() {
+        return primary.getConfiguration().connectionPoolConfiguration().maxSize();
+    }
+
+    /** Holds that many connections at once. The pool's own count can be off after an outage. */
+    private boolean canBorrow(int connections) {
+        try (Connection _ = primary.getConnection()) {
+            return connections == 1 || canBorrow(connections - 1);
+        } catch (SQLException _) {
+            return false;
+        }
     }
 
     private double queued() {
