@@ -1,18 +1,18 @@
 package com.rechain.dao.perf.bench.suite.token;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.rechain.dao.devstack.chain.Signer;
 import com.rechain.dao.devstack.client.ApiClient;
+import com.rechain.dao.perf.load.PlannedRequest;
+import com.rechain.dao.perf.platform.Space;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.stream.IntStream;
-import com.fasterxml.jackson.databind.JsonNode;
 import java.util.List;
 import java.util.Map;
-import com.rechain.dao.perf.load.PlannedRequest;
 import java.util.Queue;
-import com.rechain.dao.devstack.chain.Signer;
-import com.rechain.dao.perf.platform.Space;
-import java.util.stream.Stream;
 import java.util.UUID;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * Ballots that are signed ahead of a load, in the order of ordinary ones: each holder votes once on

@@ -1,28 +1,28 @@
 package com.rechain.dao.perf.bench.suite.token;
 
-import com.rechain.dao.perf.measure.CompilerTime;
-import java.util.stream.IntStream;
-import com.rechain.dao.perf.measure.WarmUp;
 import com.rechain.dao.devstack.chain.Anvil;
+import com.rechain.dao.devstack.chain.Signer;
+import com.rechain.dao.devstack.chain.contract.DemoToken;
 import com.rechain.dao.devstack.client.ApiClient;
 import com.rechain.dao.perf.bench.trial.BallotRequests;
 import com.rechain.dao.perf.bench.trial.Benchmark;
 import com.rechain.dao.perf.bench.trial.BenchmarkDeclaration;
-import java.util.stream.Collectors;
-import com.rechain.dao.devstack.chain.contract.DemoToken;
-import java.time.Duration;
+import com.rechain.dao.perf.bench.trial.MaxRateSearch;
+import com.rechain.dao.perf.bench.trial.Target;
+import com.rechain.dao.perf.bench.trial.Trial;
+import com.rechain.dao.perf.load.PlannedRequest;
+import com.rechain.dao.perf.measure.CompilerTime;
+import com.rechain.dao.perf.measure.WarmUp;
+import com.rechain.dao.perf.platform.Space;
+import com.rechain.dao.perf.platform.TemporaryFolder;
 import java.nio.file.Files;
+import java.time.Duration;
 import java.util.List;
 import java.util.function.IntConsumer;
 import java.util.function.LongFunction;
-import com.rechain.dao.perf.bench.trial.MaxRateSearch;
-import com.rechain.dao.perf.load.PlannedRequest;
-import com.rechain.dao.devstack.chain.Signer;
-import com.rechain.dao.perf.platform.Space;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import com.rechain.dao.perf.bench.trial.Target;
-import com.rechain.dao.perf.platform.TemporaryFolder;
-import com.rechain.dao.perf.bench.trial.Trial;
 
 /** Compares the rate of signed ballots with that of ordinary ones, on one platform. */
 public final class SignedVotesBenchmark implements Benchmark {
