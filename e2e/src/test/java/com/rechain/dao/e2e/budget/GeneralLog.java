@@ -17,12 +17,21 @@ final class GeneralLog implements AutoCloseable {
             WHERE command_type = 'Query' AND user_host REGEXP '^(users|proposals|voting|notifications|media)'\
             """;
 
+    private static final String SUPER_READ_ONLY =
+            "SHOW GLOBAL VARIABLES WHERE Variable_name = 'super_read_only' AND Value = 'ON'";
+
     private final Connection connection;
     private final boolean isPrimary;
+    private final boolean wasSuperReadOnly;
 
     GeneralLog(Database database, boolean isPrimary) throws SQLException {
         connection = database.connect();
         this.isPrimary = isPrimary;
+        wasSuperReadOnly = !Sql.on(connection).list(SUPER_READ_ONLY, _ -> true).isEmpty();
+        if (wasSuperReadOnly) {
+            // A MySQL replica would refuse to clear its log. It stays read-only for the services.
+            run("SET GLOBAL super_read_only = OFF");
+        }
         run("SET sql_log_bin = 0");
         run("SET GLOBAL log_output = 'TABLE'");
         run("SET GLOBAL general_log = ON");
@@ -62,6 +71,9 @@ final class GeneralLog implements AutoCloseable {
     public void close() throws SQLException {
         try (connection) {
             run("SET GLOBAL general_log = OFF");
+            if (wasSuperReadOnly) {
+                run("SET GLOBAL super_read_only = ON");
+            }
         }
     }
 
