@@ -57,8 +57,6 @@
         <argLine>--add-opens java.base/java.lang=ALL-UNNAMED -XX:+UseSerialGC -XX:NewSize=384m -XX:MetaspaceSize=256m -XX:ReservedCodeCacheSize=400m -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote -XX:+DisplayVMOutputToStderr "-XX:CompilerDirectivesFile=${maven.multiModuleProjectDirectory}/.mvn/compiler-directives.json"</argLine>
         <!-- The servers of the integration tests: embedded | containers | vitess | auto (embedded if they can run, else containers). -->
         <dao.backing>auto</dao.backing>
-        <!-- Whether tests marked @SkippedInContainers run there too. -->
-        <dao.backing.complete>false</dao.backing.complete>
         <!-- A test that takes longer hangs. It fails then, and the log has what each thread was doing. -->
         <dao.test.timeout>10 m</dao.test.timeout>
         <!-- The same for all integration tests of a module. -->
@@ -585,7 +583,6 @@
                             <junit.jupiter.execution.timeout.default>${dao.test.timeout}</junit.jupiter.execution.timeout.default>
                             <junit.jupiter.execution.timeout.threaddump.enabled>true</junit.jupiter.execution.timeout.threaddump.enabled>
                             <dao.backing>${dao.backing}</dao.backing>
-                            <dao.backing.complete>${dao.backing.complete}</dao.backing.complete>
                             <dao.root>${maven.multiModuleProjectDirectory}</dao.root>
                             <built.version>${project.version}</built.version>
                         </systemPropertyVariables>

@@ -1,6 +1,5 @@
 package com.rechain.dao.notification;
 
-import com.rechain.dao.test.backing.SkippedInContainers;
 import com.rechain.dao.test.contract.OpenApiContract;
 import io.quarkus.test.common.http.TestHTTPResource;
 import io.quarkus.test.junit.QuarkusTest;
@@ -9,7 +8,6 @@ import org.junit.jupiter.api.Test;
 
 /** Compares this service's OpenAPI document with {@code contracts/openapi}. */
 @QuarkusTest
-@SkippedInContainers
 class ContractIT {
     @TestHTTPResource(value = "/openapi", management = true)
     URI openApi;

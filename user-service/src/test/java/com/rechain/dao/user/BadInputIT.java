@@ -12,7 +12,6 @@ import static org.hamcrest.Matchers.notNullValue;
 
 import com.rechain.dao.platform.storage.sql.Primary;
 import com.rechain.dao.platform.storage.sql.Sql;
-import com.rechain.dao.test.backing.SkippedInContainers;
 import com.rechain.dao.test.security.SigningKey;
 import com.rechain.dao.test.security.TestTokens;
 import com.rechain.dao.user.support.Person;
@@ -31,7 +30,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Invalid requests and forged tokens are refused with an explanation, and nothing is stored. */
 @QuarkusTest
-@SkippedInContainers
 class BadInputIT {
     private static final String GOOD =
             "\"email\":\"%s@example.org\",\"handle\":\"%s\",\"displayName\":\"Ada\",\"password\":\"tea with the difference engine\"";

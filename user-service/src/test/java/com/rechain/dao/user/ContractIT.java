@@ -1,6 +1,5 @@
 package com.rechain.dao.user;
 
-import com.rechain.dao.test.backing.SkippedInContainers;
 import com.rechain.dao.test.contract.OpenApiContract;
 import io.quarkus.test.common.http.TestHTTPResource;
 import io.quarkus.test.junit.QuarkusTest;
@@ -8,7 +7,6 @@ import java.net.URI;
 import org.junit.jupiter.api.Test;
 
 @QuarkusTest
-@SkippedInContainers
 class ContractIT {
     @TestHTTPResource(value = "/openapi", management = true)
     URI openApi;

@@ -3,7 +3,6 @@ package com.rechain.dao.user;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.rechain.dao.platform.id.Ids;
-import com.rechain.dao.test.backing.SkippedInContainers;
 import com.rechain.dao.test.contract.PrivateSpaceRule;
 import com.rechain.dao.test.fake.FakeProposalService;
 import com.rechain.dao.user.support.FreshReads;
@@ -18,7 +17,6 @@ import org.junit.jupiter.api.Test;
 
 /** A private space does not exist for its former members. */
 @QuarkusTest
-@SkippedInContainers
 class FormerMemberIT {
     private static final String SPACE = "/api/v1/spaces/{idOrSlug}";
     private static final String MEETING = SPACE + "/meetings/{meetingId}";

@@ -7,7 +7,6 @@ import static org.hamcrest.Matchers.hasSize;
 
 import com.rechain.dao.devstack.backing.BackingServices;
 import com.rechain.dao.test.backing.PausedReplica;
-import com.rechain.dao.test.backing.SkippedInContainers;
 import com.rechain.dao.user.support.DelegatingMembers;
 import com.rechain.dao.user.support.Person;
 import com.rechain.dao.user.support.SpaceSettings;
@@ -19,7 +18,6 @@ import org.junit.jupiter.api.Test;
 
 /** Clients that only send an access token read their own writes, even if the replica is behind. */
 @QuarkusTest
-@SkippedInContainers
 class PlainClientIT {
     private static final String SPACE = "/api/v1/spaces/{id}";
 

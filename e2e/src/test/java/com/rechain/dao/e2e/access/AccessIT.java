@@ -7,7 +7,6 @@ import com.rechain.dao.devstack.launch.Parallel;
 import com.rechain.dao.e2e.access.AccessTable.Area;
 import com.rechain.dao.e2e.access.AccessTable.Row;
 import com.rechain.dao.e2e.support.Platform;
-import com.rechain.dao.test.backing.SkippedInContainers;
 import com.rechain.dao.test.fake.HttpStub;
 import java.util.List;
 import java.util.Map;
@@ -19,7 +18,6 @@ import org.junit.jupiter.api.condition.DisabledIfSystemProperty;
         named = "dao.platform",
         matches = "compose|cluster",
         disabledReason = "the test reads mails and receives webhooks on this machine")
-@SkippedInContainers
 class AccessIT {
     private final List<Area> areas = AccessTable.read();
     private final Map<String, SampleRequest> requests = SampleRequest.byRow();

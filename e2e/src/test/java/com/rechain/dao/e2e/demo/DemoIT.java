@@ -13,7 +13,6 @@ import com.rechain.dao.devstack.demo.SpaceScript;
 import com.rechain.dao.devstack.demo.Turnout;
 import com.rechain.dao.e2e.support.Platform;
 import com.rechain.dao.e2e.support.Waiting;
-import com.rechain.dao.test.backing.SkippedInContainers;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -28,7 +27,6 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** The demo data of {@code ./dao up}, as a person sees them who has just signed in. */
-@SkippedInContainers
 class DemoIT {
     private static final DemoScript SCRIPT = DemoScript.shipped();
     private static final String PICTURE = "[a-z2-7]{32}-[0-9]+x[0-9]+-[0-9a-f]{6}";

@@ -9,7 +9,6 @@ import com.rechain.dao.devstack.demo.DemoScript;
 import com.rechain.dao.devstack.port.TcpProxy;
 import com.rechain.dao.e2e.support.Community;
 import com.rechain.dao.e2e.support.Platform;
-import com.rechain.dao.test.backing.SkippedInContainers;
 import java.io.IOException;
 import java.net.URI;
 import java.time.Clock;
@@ -20,7 +19,6 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** Creates the demo data while every request takes at least half a second longer. */
-@SkippedInContainers
 class SlowDemoIT {
     private static final int VOTERS = 8;
 

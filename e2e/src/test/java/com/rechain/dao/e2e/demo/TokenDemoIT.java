@@ -10,13 +10,11 @@ import com.rechain.dao.devstack.demo.token.TokenDemo;
 import com.rechain.dao.e2e.support.Platform;
 import com.rechain.dao.e2e.support.Suite;
 import com.rechain.dao.e2e.support.Waiting;
-import com.rechain.dao.test.backing.SkippedInContainers;
 import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /** The token community of {@code ./dao up --chain}, as a guest sees it. */
-@SkippedInContainers
 class TokenDemoIT {
 
     @Test

@@ -3,7 +3,6 @@ package com.rechain.dao.e2e.demo;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.rechain.dao.e2e.support.Suite;
-import com.rechain.dao.test.backing.SkippedInContainers;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -13,7 +12,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Isolated;
 
 /** Runs the blocks of {@code docs/tour.md}, in order, in one shell. */
-@SkippedInContainers
 @Isolated("expects to be the only user")
 class TourIT {
     @Test

@@ -10,14 +10,12 @@ import com.rechain.dao.e2e.support.Platform;
 import com.rechain.dao.e2e.support.Suite;
 import com.rechain.dao.e2e.support.Vote;
 import com.rechain.dao.services.ServiceName;
-import com.rechain.dao.test.backing.SkippedInContainers;
 import java.time.Duration;
 import java.util.Iterator;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /** The live streams of votes, while the servers behind them restart. */
-@SkippedInContainers
 @InjectsFaults
 class LiveStreamIT {
     private static final Duration RESTART = Duration.ofMinutes(5);

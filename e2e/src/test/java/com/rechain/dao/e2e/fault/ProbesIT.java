@@ -11,7 +11,6 @@ import com.rechain.dao.e2e.support.InjectsFaults;
 import com.rechain.dao.e2e.support.Suite;
 import com.rechain.dao.e2e.support.Waiting;
 import com.rechain.dao.services.ServiceName;
-import com.rechain.dao.test.backing.SkippedInContainers;
 import java.io.UncheckedIOException;
 import java.net.URI;
 import java.time.Duration;
@@ -23,7 +22,6 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** The readiness and liveness probes of the running services. */
-@SkippedInContainers
 @InjectsFaults
 class ProbesIT {
     private static final Duration RESTART = Duration.ofMinutes(5);

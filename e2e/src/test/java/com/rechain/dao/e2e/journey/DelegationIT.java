@@ -9,7 +9,6 @@ import com.rechain.dao.e2e.support.Community;
 import com.rechain.dao.e2e.support.Platform;
 import com.rechain.dao.e2e.support.Vote;
 import com.rechain.dao.e2e.support.Waiting;
-import com.rechain.dao.test.backing.SkippedInContainers;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -20,7 +19,6 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
  * Delegates weight by topic, votes with it, takes it back, and reads the explanation of each step.
  */
 @Execution(ExecutionMode.CONCURRENT)
-@SkippedInContainers
 class DelegationIT {
     private static final List<String> SIDES = List.of("For", "Against", "Abstain");
 

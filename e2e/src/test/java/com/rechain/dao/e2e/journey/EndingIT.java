@@ -8,7 +8,6 @@ import com.rechain.dao.e2e.support.Platform;
 import com.rechain.dao.e2e.support.Verifier;
 import com.rechain.dao.e2e.support.Vote;
 import com.rechain.dao.e2e.support.Waiting;
-import com.rechain.dao.test.backing.SkippedInContainers;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -19,7 +18,6 @@ import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /** Votes that end early or in a tie, as their rules say. */
-@SkippedInContainers
 @Execution(ExecutionMode.CONCURRENT)
 class EndingIT {
     @Test

@@ -10,7 +10,6 @@ import com.rechain.dao.e2e.support.Community;
 import com.rechain.dao.e2e.support.Platform;
 import com.rechain.dao.e2e.support.Vote;
 import com.rechain.dao.e2e.support.Waiting;
-import com.rechain.dao.test.backing.SkippedInContainers;
 import com.rechain.dao.test.fake.HttpStub;
 import com.sun.net.httpserver.HttpExchange;
 import java.io.IOException;
@@ -35,7 +34,6 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
         matches = "compose|cluster",
         disabledReason = "containers do not reach the test's webhook receiver")
 @Execution(ExecutionMode.CONCURRENT)
-@SkippedInContainers
 class ExecutionIT {
     private static final Duration LONG = Duration.ofMinutes(5);
     private static final Map<String, Object> MANUAL =

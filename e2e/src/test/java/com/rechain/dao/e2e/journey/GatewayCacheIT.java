@@ -10,7 +10,6 @@ import com.rechain.dao.e2e.support.Suite;
 import com.rechain.dao.e2e.support.Vote;
 import com.rechain.dao.e2e.support.Waiting;
 import com.rechain.dao.services.ServiceName;
-import com.rechain.dao.test.backing.SkippedInContainers;
 import java.net.URI;
 import java.time.Duration;
 import java.util.List;
@@ -22,7 +21,6 @@ import org.junit.jupiter.api.Test;
 /**
  * Which responses the gateway caches for all callers, and that voters see their own ballot at once.
  */
-@SkippedInContainers
 class GatewayCacheIT {
     private static final String HIT = "gateway; hit";
 

@@ -8,7 +8,6 @@ import com.rechain.dao.e2e.support.Community;
 import com.rechain.dao.e2e.support.Platform;
 import com.rechain.dao.e2e.support.Vote;
 import com.rechain.dao.services.ServiceName;
-import com.rechain.dao.test.backing.SkippedInContainers;
 import java.time.Duration;
 import java.util.EnumSet;
 import java.util.List;
@@ -22,7 +21,6 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
  * two instances of voting-service.
  */
 @Execution(ExecutionMode.CONCURRENT)
-@SkippedInContainers
 class JourneyIT {
     @Test
     void theFirstRequestsAfterTheStartSucceed() {

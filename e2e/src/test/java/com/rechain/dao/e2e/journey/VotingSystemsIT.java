@@ -6,7 +6,6 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.rechain.dao.devstack.client.Reply;
 import com.rechain.dao.e2e.support.Community;
 import com.rechain.dao.e2e.support.Vote;
-import com.rechain.dao.test.backing.SkippedInContainers;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -26,7 +25,6 @@ import org.junit.jupiter.params.provider.MethodSource;
  * One vote with each voting system, from the draft to the explained result. All votes are open at
  * the same time.
  */
-@SkippedInContainers
 @Execution(ExecutionMode.CONCURRENT)
 class VotingSystemsIT {
     private static final int AT_ONCE = 3;

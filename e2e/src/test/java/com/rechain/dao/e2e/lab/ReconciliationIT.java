@@ -15,7 +15,6 @@ import com.rechain.dao.perf.lab.community.Voter;
 import com.rechain.dao.perf.platform.Space;
 import com.rechain.dao.perf.request.RequestLine;
 import com.rechain.dao.perf.scenario.Scenario;
-import com.rechain.dao.test.backing.SkippedInContainers;
 import java.nio.charset.StandardCharsets;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -40,7 +39,6 @@ import org.junit.jupiter.api.parallel.Isolated;
  * log.
  */
 @Isolated("uses all sign-ups that the platform accepts at once")
-@SkippedInContainers
 class ReconciliationIT {
     private static final int VOTERS = 4;
 

@@ -9,7 +9,6 @@ import com.rechain.dao.e2e.support.Platform;
 import com.rechain.dao.e2e.support.Suite;
 import com.rechain.dao.e2e.support.Vote;
 import com.rechain.dao.e2e.support.Waiting;
-import com.rechain.dao.test.backing.SkippedInContainers;
 import com.rechain.dao.test.folder.DaoRoot;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -32,7 +31,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Isolated;
 
 /** The running platform exports all metrics of {@code observability/METRICS.md}. */
-@SkippedInContainers
 @Isolated("compares counts")
 class MetricsIT {
     private static final Pattern ROW =

@@ -10,7 +10,6 @@ import com.rechain.dao.e2e.observability.NewRelicStub.Invocation;
 import com.rechain.dao.e2e.support.TestCertificate;
 import com.rechain.dao.e2e.support.Waiting;
 import com.rechain.dao.services.ServiceName;
-import com.rechain.dao.test.backing.SkippedInContainers;
 import com.rechain.dao.test.folder.DaoRoot;
 import java.io.IOException;
 import java.net.HttpURLConnection;
@@ -29,7 +28,6 @@ import org.junit.jupiter.api.parallel.Isolated;
  * New Relic's agent works with an unchanged service. It only needs its jar, a JVM option and a
  * license key.
  */
-@SkippedInContainers
 @Isolated("starts services of its own")
 class NewRelicAgentIT {
     private static final String LICENSE_KEY = "eeee0000eeee0000eeee0000eeee0000eeeeNRAL";

@@ -7,14 +7,12 @@ import com.rechain.dao.e2e.support.Community;
 import com.rechain.dao.e2e.support.Suite;
 import com.rechain.dao.e2e.support.Waiting;
 import com.rechain.dao.services.ServiceName;
-import com.rechain.dao.test.backing.SkippedInContainers;
 import java.util.HashSet;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Isolated;
 
 /** The services push their metrics over OTLP with an API key, as New Relic needs it. */
-@SkippedInContainers
 @Isolated("compares counts")
 class PushedMetricsIT {
     private static final String KEY = Suite.METRICS_KEY;

@@ -10,7 +10,6 @@ import com.rechain.dao.e2e.support.Suite;
 import com.rechain.dao.e2e.support.TracedStep;
 import com.rechain.dao.e2e.support.Vote;
 import com.rechain.dao.e2e.support.Waiting;
-import com.rechain.dao.test.backing.SkippedInContainers;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -24,7 +23,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Isolated;
 
 /** A request is one trace, from the gateway through the commit to the consumers of its event. */
-@SkippedInContainers
 @Isolated("compares counts")
 class TraceIT {
     private static final String BROWSER = "b7ad6b7169203331";

@@ -8,7 +8,6 @@ import com.rechain.dao.devstack.client.SignedIn;
 import com.rechain.dao.e2e.support.Vote;
 import com.rechain.dao.e2e.support.Waiting;
 import com.rechain.dao.tally.record.ArchiveFile;
-import com.rechain.dao.test.backing.SkippedInContainers;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -24,7 +23,6 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
  * and a lost quorum.
  */
 @Execution(ExecutionMode.CONCURRENT)
-@SkippedInContainers
 class GeneralMeetingIT {
 
     private static final String NOTICE = "Einladung: General meeting";

@@ -11,7 +11,6 @@ import com.rechain.dao.e2e.people.mail.Letterbox;
 import com.rechain.dao.e2e.people.mail.MailedPage;
 import com.rechain.dao.e2e.people.mail.Words;
 import com.rechain.dao.e2e.support.Waiting;
-import com.rechain.dao.test.backing.SkippedInContainers;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -27,7 +26,6 @@ import org.junit.jupiter.api.Test;
  * it: by real mails and their links, and by the routes of the web app. All 300 have accounts of
  * their own, and all vote.
  */
-@SkippedInContainers
 class ManagerIT {
     private static final int MEMBERS = 300;
 

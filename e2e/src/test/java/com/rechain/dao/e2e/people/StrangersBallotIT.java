@@ -7,7 +7,6 @@ import com.rechain.dao.devstack.client.SignedIn;
 import com.rechain.dao.e2e.support.Community;
 import com.rechain.dao.e2e.support.Platform;
 import com.rechain.dao.e2e.support.Vote;
-import com.rechain.dao.test.backing.SkippedInContainers;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -17,7 +16,6 @@ import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /** In a space that was founded from a template, one person does not decide for all. */
-@SkippedInContainers
 @Execution(ExecutionMode.CONCURRENT)
 class StrangersBallotIT {
     /**

@@ -10,7 +10,6 @@ import com.rechain.dao.e2e.people.mail.Words;
 import com.rechain.dao.e2e.support.Community;
 import com.rechain.dao.e2e.support.Platform;
 import com.rechain.dao.e2e.support.Vote;
-import com.rechain.dao.test.backing.SkippedInContainers;
 import java.net.URI;
 import java.time.Duration;
 import java.util.Map;
@@ -20,7 +19,6 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /** A member is led to a vote and to its result by mail. */
 @Execution(ExecutionMode.CONCURRENT)
-@SkippedInContainers
 class VoteMailIT {
     private final Letterbox letters = new Letterbox();
     private final Person person = Person.some(1).getFirst();

@@ -5,7 +5,6 @@ import com.rechain.dao.devstack.fleet.ServiceInstance;
 import com.rechain.dao.e2e.support.Command;
 import com.rechain.dao.e2e.support.Suite;
 import com.rechain.dao.e2e.support.Waiting;
-import com.rechain.dao.test.backing.SkippedInContainers;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URI;
@@ -25,7 +24,6 @@ import org.junit.jupiter.api.parallel.Isolated;
  * Six clients of others hold a vote each: at the gateway, and behind proxies with their default
  * settings. Afterwards no process holds anything of theirs.
  */
-@SkippedInContainers
 @Isolated("expects an idle platform at the end")
 class ClientsIT {
     private static final Pattern HELD =

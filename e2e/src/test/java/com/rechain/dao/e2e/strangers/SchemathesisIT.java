@@ -9,7 +9,6 @@ import com.rechain.dao.e2e.support.Community;
 import com.rechain.dao.e2e.support.LetterMeeting;
 import com.rechain.dao.e2e.support.Platform;
 import com.rechain.dao.e2e.support.Vote;
-import com.rechain.dao.test.backing.SkippedInContainers;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -27,7 +26,6 @@ import org.junit.jupiter.api.parallel.Isolated;
  * Schemathesis sends requests that it derives from {@code /openapi.json}, as the owner of a space.
  * No answer is a 5xx or outside the contract. {@code -Ddao.seed} draws other requests.
  */
-@SkippedInContainers
 @Isolated("loads the whole platform")
 @Timeout(value = 12, unit = TimeUnit.MINUTES)
 class SchemathesisIT {

@@ -4,7 +4,6 @@ import com.rechain.dao.devstack.backing.BackingServices;
 import com.rechain.dao.platform.background.event.Event;
 import com.rechain.dao.platform.domain.personaldata.AccountEventHandler;
 import com.rechain.dao.platform.storage.sql.Primary;
-import com.rechain.dao.test.backing.SkippedInContainers;
 import com.rechain.dao.test.stored.PersonColumns;
 import io.quarkus.narayana.jta.QuarkusTransaction;
 import io.quarkus.test.junit.QuarkusTest;
@@ -19,7 +18,6 @@ import org.junit.jupiter.api.Test;
  * fails these tests until both are done, or until it is named here as an exception.
  */
 @QuarkusTest
-@SkippedInContainers
 class PersonColumnsIT {
     private static final Set<String> NOT_IN_THE_ARCHIVE =
             Set.of(

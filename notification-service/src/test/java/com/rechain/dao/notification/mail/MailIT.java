@@ -7,7 +7,6 @@ import static org.hamcrest.Matchers.equalTo;
 import com.rechain.dao.notification.support.Events;
 import com.rechain.dao.notification.support.Inbox;
 import com.rechain.dao.notification.support.SentMails;
-import com.rechain.dao.test.backing.SkippedInContainers;
 import com.rechain.dao.test.fake.FakeUserService;
 import io.quarkus.mailer.Mail;
 import io.quarkus.mailer.MockMailbox;
@@ -26,7 +25,6 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests what mails say, to whom they go, and how to unsubscribe from them. */
 @QuarkusTest
-@SkippedInContainers
 class MailIT {
     private static final Duration LIMIT = Duration.ofSeconds(60);
 

@@ -7,7 +7,6 @@ import com.rechain.dao.notification.mail.phrase.Phrases;
 import com.rechain.dao.notification.mail.queue.MailQueue;
 import com.rechain.dao.notification.mail.queue.MailRequest;
 import com.rechain.dao.notification.support.SentMails;
-import com.rechain.dao.test.backing.SkippedInContainers;
 import com.rechain.dao.test.fake.FakeUserService;
 import io.quarkus.mailer.MockMailbox;
 import io.quarkus.narayana.jta.QuarkusTransaction;
@@ -22,7 +21,6 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /** A warning about an account never says that it can be ignored, and leads to the next step. */
 @QuarkusTest
-@SkippedInContainers
 class SecurityNoticeIT {
     private static final Map<String, String> PAGES =
             Map.ofEntries(

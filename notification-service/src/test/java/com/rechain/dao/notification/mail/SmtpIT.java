@@ -6,7 +6,6 @@ import com.rechain.dao.notification.support.Events;
 import com.rechain.dao.notification.support.Inbox;
 import com.rechain.dao.notification.support.SmtpServer;
 import com.rechain.dao.notification.support.SmtpServerResource;
-import com.rechain.dao.test.backing.SkippedInContainers;
 import com.rechain.dao.test.fake.FakeUserService;
 import io.quarkus.test.common.WithTestResource;
 import io.quarkus.test.junit.QuarkusTest;
@@ -28,7 +27,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Mails as an SMTP server receives them, also after it was down. */
 @QuarkusTest
 @WithTestResource(SmtpServerResource.class)
-@SkippedInContainers
 class SmtpIT {
     private static final Duration LIMIT = Duration.ofSeconds(60);
 

@@ -9,7 +9,6 @@ import com.rechain.dao.notification.support.Inbox;
 import com.rechain.dao.notification.support.SentMails;
 import com.rechain.dao.platform.storage.sql.Primary;
 import com.rechain.dao.platform.storage.sql.Sql;
-import com.rechain.dao.test.backing.SkippedInContainers;
 import com.rechain.dao.test.fake.FakeSpace;
 import com.rechain.dao.test.fake.FakeUserService;
 import com.rechain.dao.test.fake.FakeVotingService;
@@ -28,7 +27,6 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** The mails about a vote: personal links, the confirmation of a ballot, the result, summaries. */
 @QuarkusTest
-@SkippedInContainers
 class VoteMailIT {
     private static final Duration LIMIT = Duration.ofSeconds(60);
     private static final String PERSONAL = "Do not forward";

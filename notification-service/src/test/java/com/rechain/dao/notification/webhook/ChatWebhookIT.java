@@ -10,7 +10,6 @@ import com.rechain.dao.notification.mail.phrase.Phrases;
 import com.rechain.dao.notification.support.Events;
 import com.rechain.dao.notification.support.Inbox;
 import com.rechain.dao.notification.webhook.FakeChat.State;
-import com.rechain.dao.test.backing.SkippedInContainers;
 import com.rechain.dao.test.fake.FakeSpace;
 import com.rechain.dao.test.fake.FakeUserService;
 import com.rechain.dao.test.fake.FakeVotingService;
@@ -32,7 +31,6 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /** Webhooks in the formats of Discord and Slack, sent to fakes on this machine. */
 @QuarkusTest
-@SkippedInContainers
 class ChatWebhookIT {
     private static final List<String> EVENTS =
             List.of("proposal.published.v1", "proposal.concluded.v1");

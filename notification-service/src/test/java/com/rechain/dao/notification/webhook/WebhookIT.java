@@ -8,7 +8,6 @@ import static org.hamcrest.Matchers.hasSize;
 import com.rechain.dao.notification.support.Events;
 import com.rechain.dao.notification.support.Inbox;
 import com.rechain.dao.platform.background.webhook.WebhookKeys;
-import com.rechain.dao.test.backing.SkippedInContainers;
 import com.rechain.dao.test.fake.FakeSpace;
 import com.rechain.dao.test.fake.FakeUserService;
 import com.rechain.dao.test.fake.WebhookReceiver;
@@ -32,7 +31,6 @@ import org.junit.jupiter.api.Test;
 
 /** Webhooks of a space: who may manage them, what they receive, and what happens if they fail. */
 @QuarkusTest
-@SkippedInContainers
 class WebhookIT {
     private static final Duration LIMIT = Duration.ofSeconds(60);
     private static final String SECRET = "a secret of thirty-two characters or more";

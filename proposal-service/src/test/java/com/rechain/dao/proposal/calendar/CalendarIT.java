@@ -10,7 +10,6 @@ import static io.restassured.RestAssured.given;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.hamcrest.Matchers.startsWith;
 
-import com.rechain.dao.test.backing.SkippedInContainers;
 import com.rechain.dao.test.fake.FakeSpace;
 import com.rechain.dao.test.fake.FakeUserService;
 import io.quarkus.test.junit.QuarkusTest;
@@ -22,7 +21,6 @@ import org.junit.jupiter.api.Test;
 
 /** Calendar apps read the votes of a space, and those of a private one at a secret address. */
 @QuarkusTest
-@SkippedInContainers
 class CalendarIT {
     private static final String CALENDAR = PROPOSALS + "/calendar?spaceId={space}";
     private static final String ADDRESS = PROPOSALS + "/calendar/address?spaceId={space}";

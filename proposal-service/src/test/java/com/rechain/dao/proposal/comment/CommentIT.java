@@ -15,7 +15,6 @@ import static org.hamcrest.Matchers.notNullValue;
 import static org.hamcrest.Matchers.nullValue;
 
 import com.rechain.dao.devstack.backing.BackingServices;
-import com.rechain.dao.test.backing.SkippedInContainers;
 import com.rechain.dao.test.contract.EventContract;
 import com.rechain.dao.test.event.KafkaProbe;
 import com.rechain.dao.test.fake.FakeSpace;
@@ -35,7 +34,6 @@ import org.junit.jupiter.api.Test;
 
 /** Adding, listing and taking down comments by HTTP, and who may do it. */
 @QuarkusTest
-@SkippedInContainers
 class CommentIT {
     private static final String COMMENTS = PROPOSAL + "/comments";
     private static final String COMMENT = COMMENTS + "/{commentId}";

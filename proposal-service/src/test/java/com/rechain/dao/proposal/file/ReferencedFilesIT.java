@@ -13,7 +13,6 @@ import static org.hamcrest.Matchers.equalTo;
 import com.rechain.dao.devstack.backing.BackingServices;
 import com.rechain.dao.platform.file.FileKey;
 import com.rechain.dao.proposal.meeting.Club;
-import com.rechain.dao.test.backing.SkippedInContainers;
 import com.rechain.dao.test.fake.FakeSpace;
 import com.rechain.dao.test.fake.FakeUserService;
 import com.rechain.dao.test.fake.SampleKeys;
@@ -28,7 +27,6 @@ import org.junit.jupiter.api.Test;
 
 /** Files are in use as long as a wording of a proposal or comment refers to them. */
 @QuarkusTest
-@SkippedInContainers
 class ReferencedFilesIT {
     private static final String COMMENTS = PROPOSAL + "/comments";
     private static final String COMMENT = COMMENTS + "/{commentId}";

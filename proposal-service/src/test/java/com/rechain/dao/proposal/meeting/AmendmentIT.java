@@ -13,7 +13,6 @@ import static org.hamcrest.Matchers.containsString;
 import static org.hamcrest.Matchers.equalTo;
 import static org.hamcrest.Matchers.not;
 
-import com.rechain.dao.test.backing.SkippedInContainers;
 import com.rechain.dao.test.fake.FakeUserService;
 import io.quarkus.test.junit.QuarkusTest;
 import io.restassured.path.json.JsonPath;
@@ -25,7 +24,6 @@ import org.junit.jupiter.api.Test;
 
 /** An item's text changes only by amendments, and only before its vote. */
 @QuarkusTest
-@SkippedInContainers
 class AmendmentIT {
 
     private static final String FIRST = FEE + ".amendments[0]";

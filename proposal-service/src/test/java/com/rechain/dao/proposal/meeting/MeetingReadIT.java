@@ -15,7 +15,6 @@ import static org.hamcrest.Matchers.not;
 import static org.hamcrest.Matchers.nullValue;
 
 import com.rechain.dao.proposal.Fixture;
-import com.rechain.dao.test.backing.SkippedInContainers;
 import com.rechain.dao.test.fake.FakeUserService;
 import com.rechain.dao.test.security.TestTokens;
 import io.quarkus.test.junit.QuarkusTest;
@@ -30,7 +29,6 @@ import org.junit.jupiter.api.Test;
 
 /** Who reads what of a meeting. */
 @QuarkusTest
-@SkippedInContainers
 class MeetingReadIT {
 
     FakeUserService users;

@@ -2,7 +2,6 @@ package com.rechain.dao.proposal.meeting;
 
 import static org.hamcrest.Matchers.equalTo;
 
-import com.rechain.dao.test.backing.SkippedInContainers;
 import com.rechain.dao.test.fake.FakeUserService;
 import io.quarkus.test.junit.QuarkusTest;
 import io.restassured.path.json.JsonPath;
@@ -12,7 +11,6 @@ import org.junit.jupiter.api.Test;
 
 /** Meetings and tokens exclude each other. */
 @QuarkusTest
-@SkippedInContainers
 class TokenMeetingIT {
     FakeUserService users;
 

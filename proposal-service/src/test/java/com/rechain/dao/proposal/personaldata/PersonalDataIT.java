@@ -16,7 +16,6 @@ import com.rechain.dao.platform.storage.sql.Primary;
 import com.rechain.dao.platform.storage.sql.Sql;
 import com.rechain.dao.proposal.FakeServiceEvents;
 import com.rechain.dao.proposal.meeting.Club;
-import com.rechain.dao.test.backing.SkippedInContainers;
 import com.rechain.dao.test.contract.EventContract;
 import com.rechain.dao.test.fake.FakeSpace;
 import com.rechain.dao.test.fake.FakeUserService;
@@ -35,7 +34,6 @@ import org.junit.jupiter.api.Test;
 
 /** Authors get all that they have written, and a closed account leaves nothing that is private. */
 @QuarkusTest
-@SkippedInContainers
 class PersonalDataIT {
     private static final String COMMENTS = PROPOSAL + "/comments";
     private static final Duration LIMIT = Duration.ofSeconds(60);

@@ -13,7 +13,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.rechain.dao.devstack.backing.BackingServices;
 import com.rechain.dao.platform.id.Ids;
 import com.rechain.dao.services.Schema;
-import com.rechain.dao.test.backing.SkippedInContainers;
 import com.rechain.dao.test.fake.FakeSpace;
 import com.rechain.dao.test.fake.FakeUserService;
 import io.quarkus.test.junit.QuarkusTest;
@@ -29,7 +28,6 @@ import org.junit.jupiter.api.Test;
 
 /** The proposals with a very common label are read in the order of the list, not sorted. */
 @QuarkusTest
-@SkippedInContainers
 class CommonLabelIT {
     private static final int COPIES = 1_100;
     private static final String COLUMNS =

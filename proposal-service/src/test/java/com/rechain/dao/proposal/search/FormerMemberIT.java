@@ -11,7 +11,6 @@ import static com.rechain.dao.proposal.Fixture.now;
 
 import com.rechain.dao.proposal.meeting.Club;
 import com.rechain.dao.proposal.meeting.MeetingCalls;
-import com.rechain.dao.test.backing.SkippedInContainers;
 import com.rechain.dao.test.contract.PrivateSpaceRule;
 import com.rechain.dao.test.fake.FakeSpace;
 import com.rechain.dao.test.fake.FakeUserService;
@@ -23,7 +22,6 @@ import org.junit.jupiter.api.Test;
 
 /** Former members of a private space see none of its proposals. */
 @QuarkusTest
-@SkippedInContainers
 class FormerMemberIT {
     private static final String MEETINGS = MeetingCalls.PATH;
     private static final String MEETING = MEETINGS + "/{id}";

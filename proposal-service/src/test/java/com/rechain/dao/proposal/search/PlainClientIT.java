@@ -14,7 +14,6 @@ import static org.hamcrest.Matchers.notNullValue;
 
 import com.rechain.dao.devstack.backing.BackingServices;
 import com.rechain.dao.test.backing.PausedReplica;
-import com.rechain.dao.test.backing.SkippedInContainers;
 import com.rechain.dao.test.fake.FakeSpace;
 import com.rechain.dao.test.fake.FakeUserService;
 import io.quarkus.test.junit.QuarkusTest;
@@ -28,7 +27,6 @@ import org.junit.jupiter.api.Test;
  * lags.
  */
 @QuarkusTest
-@SkippedInContainers
 class PlainClientIT {
     BackingServices backing;
     FakeUserService users;

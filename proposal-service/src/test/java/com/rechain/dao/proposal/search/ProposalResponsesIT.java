@@ -16,7 +16,6 @@ import static org.hamcrest.Matchers.hasSize;
 import static org.hamcrest.Matchers.startsWith;
 
 import com.rechain.dao.proposal.FakeServiceEvents;
-import com.rechain.dao.test.backing.SkippedInContainers;
 import com.rechain.dao.test.fake.FakeSpace;
 import com.rechain.dao.test.fake.FakeUserService;
 import io.quarkus.test.junit.QuarkusTest;
@@ -33,7 +32,6 @@ import org.junit.jupiter.api.Test;
 
 /** ETags, compression and caching of responses about proposals. */
 @QuarkusTest
-@SkippedInContainers
 class ProposalResponsesIT {
     FakeUserService users;
 

@@ -9,7 +9,6 @@ import static org.hamcrest.Matchers.equalTo;
 import static org.hamcrest.Matchers.hasItem;
 
 import com.rechain.dao.devstack.backing.BackingServices;
-import com.rechain.dao.test.backing.SkippedInContainers;
 import com.rechain.dao.test.fake.FakeSpace;
 import com.rechain.dao.test.fake.FakeUserService;
 import io.quarkus.test.junit.QuarkusTest;
@@ -20,7 +19,6 @@ import org.junit.jupiter.api.Test;
 
 /** With the Freshness-Token of a write, users read that write while the replica lags or is down. */
 @QuarkusTest
-@SkippedInContainers
 class ReadYourWritesIT {
     private static final int ROUNDS = 20;
 

@@ -13,7 +13,6 @@ import static org.awaitility.Awaitility.await;
 import static org.hamcrest.Matchers.equalTo;
 
 import com.rechain.dao.proposal.FakeServiceEvents;
-import com.rechain.dao.test.backing.SkippedInContainers;
 import com.rechain.dao.test.fake.FakeSpace;
 import com.rechain.dao.test.fake.FakeUserService;
 import io.quarkus.test.junit.QuarkusTest;
@@ -26,7 +25,6 @@ import org.junit.jupiter.api.Test;
 
 /** Operators of the platform close spaces and limit their proposals. */
 @QuarkusTest
-@SkippedInContainers
 class ClosedSpaceIT {
     private static final Duration LIMIT = Duration.ofSeconds(60);
     private static final String REASON = "Sells watches.";

@@ -12,7 +12,6 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.rechain.dao.devstack.backing.BackingServices;
 import com.rechain.dao.platform.id.Ids;
 import com.rechain.dao.platform.storage.sql.Primary;
-import com.rechain.dao.test.backing.SkippedInContainers;
 import com.rechain.dao.user.support.Mailbox;
 import com.rechain.dao.user.support.OpenApiDocument;
 import com.rechain.dao.user.support.Person;
@@ -34,7 +33,6 @@ import org.junit.jupiter.api.Test;
 
 /** Who operates the platform, and who does not. */
 @QuarkusTest
-@SkippedInContainers
 class OperatorIT {
     private static final String OPERATORS = "/api/v1/operator/operators";
     private static final String OPERATOR = OPERATORS + "/{id}";

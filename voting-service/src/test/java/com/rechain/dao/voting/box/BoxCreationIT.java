@@ -2,7 +2,6 @@ package com.rechain.dao.voting.box;
 
 import static org.hamcrest.Matchers.equalTo;
 
-import com.rechain.dao.test.backing.SkippedInContainers;
 import com.rechain.dao.test.fake.FakeProposalService;
 import com.rechain.dao.test.fake.FakeSpace;
 import com.rechain.dao.test.fake.FakeUserService;
@@ -17,7 +16,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** A vote can be used before its proposal's event has arrived. */
 @QuarkusTest
-@SkippedInContainers
 class BoxCreationIT {
     FakeUserService users;
     FakeProposalService proposals;

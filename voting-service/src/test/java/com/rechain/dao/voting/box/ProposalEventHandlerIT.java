@@ -7,7 +7,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.rechain.dao.devstack.backing.BackingServices;
 import com.rechain.dao.platform.background.event.PoisonEventException;
 import com.rechain.dao.platform.id.Ids;
-import com.rechain.dao.test.backing.SkippedInContainers;
 import com.rechain.dao.test.event.KafkaProbe;
 import com.rechain.dao.test.fake.FakeSpace;
 import com.rechain.dao.test.fake.FakeUserService;
@@ -23,7 +22,6 @@ import org.junit.jupiter.api.Test;
 
 /** Published proposals that arrive over Kafka: valid, twice, or not readable. */
 @QuarkusTest
-@SkippedInContainers
 class ProposalEventHandlerIT {
     FakeUserService users;
     BackingServices backing;

@@ -2,7 +2,6 @@ package com.rechain.dao.voting.casting;
 
 import static org.hamcrest.Matchers.equalTo;
 
-import com.rechain.dao.test.backing.SkippedInContainers;
 import com.rechain.dao.test.fake.FakeSpace;
 import com.rechain.dao.test.fake.FakeUserService;
 import com.rechain.dao.test.fake.MovableClock;
@@ -18,7 +17,6 @@ import org.junit.jupiter.api.Test;
 
 /** Ballots at the exact start and end of a vote, and in its last minutes. */
 @QuarkusTest
-@SkippedInContainers
 class BallotWindowIT {
     FakeUserService users;
 

@@ -5,7 +5,6 @@ import static org.hamcrest.Matchers.equalTo;
 
 import com.rechain.dao.devstack.backing.BackingServices;
 import com.rechain.dao.test.backing.PausedReplica;
-import com.rechain.dao.test.backing.SkippedInContainers;
 import com.rechain.dao.test.fake.FakeSpace;
 import com.rechain.dao.test.fake.FakeUserService;
 import com.rechain.dao.voting.support.Proposal;
@@ -20,7 +19,6 @@ import org.junit.jupiter.api.condition.DisabledIfSystemProperty;
  * Voters who send only their access token can read their ballots at once, even if the replica lags.
  */
 @QuarkusTest
-@SkippedInContainers
 @DisabledIfSystemProperty(
         named = "dao.backing",
         matches = "vitess",

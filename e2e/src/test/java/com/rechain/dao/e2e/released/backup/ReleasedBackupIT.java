@@ -1,7 +1,6 @@
 package com.rechain.dao.e2e.released.backup;
 
 import com.rechain.dao.e2e.support.LetterMeeting;
-import com.rechain.dao.test.backing.SkippedInContainers;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -25,7 +24,6 @@ import org.junit.jupiter.params.provider.MethodSource;
  * The backup of a released version is restored, and the API shows all of it. It needs the embedded
  * servers: the backups come from MariaDB, and the restore refuses to load them into MySQL.
  */
-@SkippedInContainers
 @Isolated("starts a platform of its own")
 @ParameterizedClass
 @MethodSource("com.rechain.dao.e2e.released.backup.BackupFile#due")

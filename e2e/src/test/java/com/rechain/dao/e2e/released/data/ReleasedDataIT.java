@@ -7,7 +7,6 @@ import com.rechain.dao.devstack.client.SignedIn;
 import com.rechain.dao.e2e.support.Waiting;
 import com.rechain.dao.perf.check.Checks;
 import com.rechain.dao.services.Schema;
-import com.rechain.dao.test.backing.SkippedInContainers;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
@@ -25,7 +24,6 @@ import org.junit.jupiter.api.parallel.Isolated;
  * The current services migrate the data of a released version, and the API shows it unchanged. The
  * tests of each subject are in an interface, so that all of them share one platform.
  */
-@SkippedInContainers
 @Isolated("starts a platform of its own")
 class ReleasedDataIT implements KeptSpaces, KeptProposals, KeptVotes {
     private static final String OVERDUE =

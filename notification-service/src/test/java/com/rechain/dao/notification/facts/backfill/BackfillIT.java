@@ -6,7 +6,6 @@ import com.rechain.dao.notification.support.Events;
 import com.rechain.dao.notification.support.Inbox;
 import com.rechain.dao.platform.storage.sql.Primary;
 import com.rechain.dao.platform.storage.sql.Sql;
-import com.rechain.dao.test.backing.SkippedInContainers;
 import com.rechain.dao.test.fake.FakeProposalService;
 import com.rechain.dao.test.fake.FakeSpace;
 import com.rechain.dao.test.fake.FakeUserService;
@@ -26,7 +25,6 @@ import org.junit.jupiter.api.Test;
 
 /** A platform that is older than notification-service: no event tells of its space and proposal. */
 @QuarkusTest
-@SkippedInContainers
 class BackfillIT {
     private static final String TITLE = "Fund the harbour library";
 

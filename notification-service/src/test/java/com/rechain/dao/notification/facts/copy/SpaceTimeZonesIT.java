@@ -3,7 +3,6 @@ package com.rechain.dao.notification.facts.copy;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.rechain.dao.notification.support.Events;
-import com.rechain.dao.test.backing.SkippedInContainers;
 import io.quarkus.test.junit.QuarkusTest;
 import jakarta.inject.Inject;
 import java.time.Duration;
@@ -14,7 +13,6 @@ import org.junit.jupiter.api.Test;
 
 /** The time zone in which the votes of a space end follows its settings. */
 @QuarkusTest
-@SkippedInContainers
 class SpaceTimeZonesIT {
     @Inject SpaceTimeZones clocks;
 

@@ -10,7 +10,6 @@ import com.rechain.dao.notification.support.Inbox;
 import com.rechain.dao.notification.support.SentMails;
 import com.rechain.dao.platform.storage.sql.Primary;
 import com.rechain.dao.platform.storage.sql.Sql;
-import com.rechain.dao.test.backing.SkippedInContainers;
 import com.rechain.dao.test.fake.FakeSpace;
 import com.rechain.dao.test.fake.FakeUserService;
 import io.quarkus.mailer.Mail;
@@ -26,7 +25,6 @@ import org.junit.jupiter.api.Test;
 
 /** Invitations follow the settings for mail, also those by address. */
 @QuarkusTest
-@SkippedInContainers
 class InvitationCheckIT {
     private static final Duration LIMIT = Duration.ofSeconds(60);
 

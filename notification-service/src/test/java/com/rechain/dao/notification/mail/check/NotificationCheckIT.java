@@ -10,7 +10,6 @@ import com.rechain.dao.notification.support.LaterEvents;
 import com.rechain.dao.notification.support.SentMails;
 import com.rechain.dao.platform.storage.sql.Primary;
 import com.rechain.dao.platform.storage.sql.Sql;
-import com.rechain.dao.test.backing.SkippedInContainers;
 import com.rechain.dao.test.fake.FakePeople;
 import com.rechain.dao.test.fake.FakeProposalService;
 import com.rechain.dao.test.fake.FakeSpace;
@@ -32,7 +31,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests that news is not mailed once it is outdated. */
 @QuarkusTest
-@SkippedInContainers
 class NotificationCheckIT {
     private static final Duration LIMIT = Duration.ofSeconds(60);
 

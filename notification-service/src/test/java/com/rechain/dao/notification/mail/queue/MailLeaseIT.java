@@ -5,7 +5,6 @@ import static org.awaitility.Awaitility.await;
 
 import com.rechain.dao.platform.storage.sql.Primary;
 import com.rechain.dao.platform.storage.sql.Sql;
-import com.rechain.dao.test.backing.SkippedInContainers;
 import io.quarkus.mailer.MockMailbox;
 import io.quarkus.narayana.jta.QuarkusTransaction;
 import io.quarkus.test.junit.QuarkusTest;
@@ -20,7 +19,6 @@ import org.junit.jupiter.api.Test;
 
 /** Mails that an instance has claimed when it stops to respond. */
 @QuarkusTest
-@SkippedInContainers
 class MailLeaseIT {
     private static final Duration LIMIT = Duration.ofSeconds(60);
 

@@ -8,7 +8,6 @@ import com.rechain.dao.notification.support.SmtpServer;
 import com.rechain.dao.notification.support.SmtpServerResource;
 import com.rechain.dao.platform.storage.sql.Primary;
 import com.rechain.dao.platform.storage.sql.Sql;
-import com.rechain.dao.test.backing.SkippedInContainers;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.quarkus.narayana.jta.QuarkusTransaction;
@@ -32,7 +31,6 @@ import org.junit.jupiter.api.Test;
 /** The queue with one connection to a server that limits, refuses or keeps us waiting. */
 @QuarkusTest
 @WithTestResource(SmtpServerResource.class)
-@SkippedInContainers
 class MailPauseIT {
     private static final String DAILY_LIMIT = "550 5.4.5 Daily user sending limit exceeded.";
 

@@ -6,7 +6,6 @@ import static org.hamcrest.Matchers.hasSize;
 
 import com.rechain.dao.notification.support.Events;
 import com.rechain.dao.notification.support.Inbox;
-import com.rechain.dao.test.backing.SkippedInContainers;
 import com.rechain.dao.test.fake.FakeUserService;
 import io.quarkus.mailer.MockMailbox;
 import io.quarkus.test.junit.QuarkusTest;
@@ -21,7 +20,6 @@ import org.junit.jupiter.api.Test;
 
 /** How people choose what they are told, and that it is kept to. */
 @QuarkusTest
-@SkippedInContainers
 class PreferencesIT {
     private static final String PATH = Inbox.PATH + "/preferences";
 

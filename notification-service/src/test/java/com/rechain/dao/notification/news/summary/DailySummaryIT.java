@@ -9,7 +9,6 @@ import com.rechain.dao.notification.support.Inbox;
 import com.rechain.dao.platform.storage.sql.Columns;
 import com.rechain.dao.platform.storage.sql.Primary;
 import com.rechain.dao.platform.storage.sql.Sql;
-import com.rechain.dao.test.backing.SkippedInContainers;
 import com.rechain.dao.test.fake.FakeUserService;
 import io.quarkus.mailer.MockMailbox;
 import io.quarkus.test.junit.QuarkusTest;
@@ -27,7 +26,6 @@ import org.junit.jupiter.api.Test;
 
 /** News that waits for the daily summary of its reader. */
 @QuarkusTest
-@SkippedInContainers
 class DailySummaryIT {
     private static final Duration LIMIT = Duration.ofSeconds(60);
     private static final ZoneId VIENNA = ZoneId.of("Europe/Vienna");

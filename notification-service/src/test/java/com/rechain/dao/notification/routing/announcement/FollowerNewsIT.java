@@ -10,7 +10,6 @@ import com.rechain.dao.notification.support.Inbox;
 import com.rechain.dao.notification.support.SentMails;
 import com.rechain.dao.platform.storage.sql.Primary;
 import com.rechain.dao.platform.storage.sql.Sql;
-import com.rechain.dao.test.backing.SkippedInContainers;
 import com.rechain.dao.test.fake.FakeSpace;
 import com.rechain.dao.test.fake.FakeUserService;
 import com.rechain.dao.test.fake.FakeVotingService;
@@ -28,7 +27,6 @@ import org.junit.jupiter.api.Test;
 
 /** In a token space, the followers are told of a vote, and not its electorate. */
 @QuarkusTest
-@SkippedInContainers
 class FollowerNewsIT {
     FakeUserService users;
     FakeVotingService voting;

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.rechain.dao.notification.facts.recipient.RecipientPage;
 import com.rechain.dao.notification.support.Events;
 import com.rechain.dao.notification.support.Inbox;
-import com.rechain.dao.test.backing.SkippedInContainers;
 import com.rechain.dao.test.fake.FakeSpace;
 import com.rechain.dao.test.fake.FakeUserService;
 import com.rechain.dao.test.fake.FakeVotingService;
@@ -26,7 +25,6 @@ import org.junit.jupiter.params.provider.ValueSource;
  * from the seed.
  */
 @QuarkusTest
-@SkippedInContainers
 class ToldOnceIT {
     private static final int STEPS = 12;
     private static final int PAGE = 2;

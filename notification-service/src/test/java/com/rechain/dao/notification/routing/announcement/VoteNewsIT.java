@@ -9,7 +9,6 @@ import com.rechain.dao.notification.facts.copy.VotePhase;
 import com.rechain.dao.notification.support.Events;
 import com.rechain.dao.notification.support.Inbox;
 import com.rechain.dao.notification.support.SentMails;
-import com.rechain.dao.test.backing.SkippedInContainers;
 import com.rechain.dao.test.fake.FakeSpace;
 import com.rechain.dao.test.fake.FakeUserService;
 import com.rechain.dao.test.fake.FakeVotingService;
@@ -29,7 +28,6 @@ import org.junit.jupiter.api.Test;
 
 /** Tests what voters are told of a vote, from its start to its result. */
 @QuarkusTest
-@SkippedInContainers
 class VoteNewsIT {
     private static final Duration LIMIT = Duration.ofSeconds(60);
     private static final String TITLE = "Fund the harbour library";

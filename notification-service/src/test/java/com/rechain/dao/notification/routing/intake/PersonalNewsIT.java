@@ -7,7 +7,6 @@ import static org.hamcrest.Matchers.nullValue;
 
 import com.rechain.dao.notification.support.Events;
 import com.rechain.dao.notification.support.Inbox;
-import com.rechain.dao.test.backing.SkippedInContainers;
 import com.rechain.dao.test.fake.FakeSpace;
 import com.rechain.dao.test.fake.FakeUserService;
 import io.quarkus.test.junit.QuarkusTest;
@@ -20,7 +19,6 @@ import org.junit.jupiter.api.Test;
 
 /** Tests what single people are told, and how they read it. */
 @QuarkusTest
-@SkippedInContainers
 class PersonalNewsIT {
     FakeUserService users;
 

@@ -10,7 +10,6 @@ import com.rechain.dao.notification.support.Inbox;
 import com.rechain.dao.notification.support.SentMails;
 import com.rechain.dao.platform.storage.sql.Primary;
 import com.rechain.dao.platform.storage.sql.Sql;
-import com.rechain.dao.test.backing.SkippedInContainers;
 import com.rechain.dao.test.fake.FakeSpace;
 import com.rechain.dao.test.fake.FakeUserService;
 import com.rechain.dao.test.fake.FakeVotingService;
@@ -26,7 +25,6 @@ import org.junit.jupiter.api.Test;
 
 /** Invitees who count are told of a vote like members, by the link of their invitation. */
 @QuarkusTest
-@SkippedInContainers
 class InviteeMailIT {
     FakeUserService users;
     FakeVotingService voting;

@@ -15,7 +15,6 @@ import com.rechain.dao.notification.support.Inbox;
 import com.rechain.dao.notification.support.SentMails;
 import com.rechain.dao.platform.storage.sql.Primary;
 import com.rechain.dao.platform.storage.sql.Sql;
-import com.rechain.dao.test.backing.SkippedInContainers;
 import com.rechain.dao.test.fake.FakeProposalService;
 import com.rechain.dao.test.fake.FakeSpace;
 import com.rechain.dao.test.fake.FakeUserService;
@@ -34,7 +33,6 @@ import org.junit.jupiter.api.Test;
 
 /** Tests what admins see of a running vote, and how they remind those who have not voted. */
 @QuarkusTest
-@SkippedInContainers
 class TurnoutIT {
     private static final String TURNOUT = "/api/v1/proposals/{id}/turnout";
 

@@ -9,7 +9,6 @@ import com.rechain.dao.notification.support.Events;
 import com.rechain.dao.notification.support.Inbox;
 import com.rechain.dao.platform.storage.sql.Primary;
 import com.rechain.dao.platform.storage.sql.Sql;
-import com.rechain.dao.test.backing.SkippedInContainers;
 import com.rechain.dao.test.fake.FakeSpace;
 import com.rechain.dao.test.fake.FakeUserService;
 import com.rechain.dao.test.stored.StoredTexts;
@@ -25,7 +24,6 @@ import org.junit.jupiter.api.Test;
 
 /** People get their notifications and settings. A closed account leaves none of them. */
 @QuarkusTest
-@SkippedInContainers
 class PersonalDataIT {
     private static final Duration LIMIT = Duration.ofSeconds(60);
     private static final String PREFERENCES = "/api/v1/notifications/preferences";

@@ -8,7 +8,6 @@ import com.rechain.dao.platform.cache.local.CacheStatistics;
 import com.rechain.dao.platform.cache.redis.RedisKeys;
 import com.rechain.dao.platform.cache.redis.SharedHotKeys;
 import com.rechain.dao.platform.storage.redis.BestEffortRedis;
-import com.rechain.dao.test.backing.SkippedInContainers;
 import com.rechain.dao.test.backing.embedded.RedisClusterResource;
 import io.quarkus.test.common.WithTestResource;
 import io.quarkus.test.junit.QuarkusTest;
@@ -24,7 +23,6 @@ import org.junit.jupiter.api.Test;
 /** Tests the caches on a Redis Cluster whose slots move and whose nodes fail. */
 @QuarkusTest
 @WithTestResource(RedisClusterResource.class)
-@SkippedInContainers
 class RedisClusterIT {
     RedisCluster cluster;
     @Inject Redis redis;

@@ -5,7 +5,6 @@ import static org.awaitility.Awaitility.await;
 
 import com.rechain.dao.devstack.backing.RedisSentinels;
 import com.rechain.dao.platform.storage.redis.BestEffortRedis;
-import com.rechain.dao.test.backing.SkippedInContainers;
 import com.rechain.dao.test.backing.embedded.RedisSentinelsResource;
 import io.quarkus.test.common.WithTestResource;
 import io.quarkus.test.junit.QuarkusTest;
@@ -18,7 +17,6 @@ import org.junit.jupiter.api.Test;
 /** Tests the caches on a Redis with failover. */
 @QuarkusTest
 @WithTestResource(RedisSentinelsResource.class)
-@SkippedInContainers
 class RedisSentinelIT {
     RedisSentinels sentinels;
     @Inject Redis redis;

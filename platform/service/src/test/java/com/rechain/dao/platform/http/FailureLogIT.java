@@ -4,7 +4,6 @@ import static io.restassured.RestAssured.given;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.rechain.dao.platform.http.problem.ProblemMappers;
-import com.rechain.dao.test.backing.SkippedInContainers;
 import io.quarkus.test.junit.QuarkusTest;
 import io.restassured.response.Response;
 import java.util.Queue;
@@ -21,7 +20,6 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 @QuarkusTest
-@SkippedInContainers
 class FailureLogIT {
     private static final String TRACE = "4bf92f3577b34da6a3ce929d0e0e4736";
 

@@ -20,7 +20,6 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.rechain.dao.devstack.backing.BackingServices;
 import com.rechain.dao.platform.file.FileKey;
 import com.rechain.dao.proposal.FakeServiceEvents;
-import com.rechain.dao.test.backing.SkippedInContainers;
 import com.rechain.dao.test.contract.EventContract;
 import com.rechain.dao.test.event.KafkaProbe;
 import com.rechain.dao.test.fake.FakeSpace;
@@ -38,7 +37,6 @@ import org.junit.jupiter.api.Test;
 
 /** Files disappear with the comment that shows them, unless other texts need them. */
 @QuarkusTest
-@SkippedInContainers
 class ModeratedFilesIT {
     private static final String COMMENTS = PROPOSAL + "/comments";
     private static final String COMMENT = COMMENTS + "/{commentId}";

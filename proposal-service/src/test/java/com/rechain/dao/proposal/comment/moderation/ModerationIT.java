@@ -16,7 +16,6 @@ import static org.hamcrest.Matchers.nullValue;
 import com.rechain.dao.devstack.backing.BackingServices;
 import com.rechain.dao.platform.http.Caching;
 import com.rechain.dao.platform.http.internal.InternalOnly;
-import com.rechain.dao.test.backing.SkippedInContainers;
 import com.rechain.dao.test.contract.EventContract;
 import com.rechain.dao.test.event.KafkaProbe;
 import com.rechain.dao.test.fake.FakeSpace;
@@ -31,7 +30,6 @@ import org.junit.jupiter.api.Test;
 
 /** Members report comments; moderators keep order, and everyone can read what they did. */
 @QuarkusTest
-@SkippedInContainers
 class ModerationIT {
     private static final String COMMENTS = PROPOSAL + "/comments";
     private static final String COMMENT = COMMENTS + "/{commentId}";

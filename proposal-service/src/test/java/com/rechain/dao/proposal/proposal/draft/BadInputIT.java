@@ -17,7 +17,6 @@ import static org.hamcrest.Matchers.hasSize;
 import static org.hamcrest.Matchers.matchesPattern;
 
 import com.rechain.dao.proposal.Fixture;
-import com.rechain.dao.test.backing.SkippedInContainers;
 import com.rechain.dao.test.fake.FakeSpace;
 import com.rechain.dao.test.fake.FakeUserService;
 import com.rechain.dao.test.security.SigningKey;
@@ -33,7 +32,6 @@ import org.junit.jupiter.api.Test;
 
 /** Invalid requests are refused with a problem that names the field, and nothing is stored. */
 @QuarkusTest
-@SkippedInContainers
 class BadInputIT {
     private static final String WHOLE =
             """

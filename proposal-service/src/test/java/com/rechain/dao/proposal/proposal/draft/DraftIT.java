@@ -15,7 +15,6 @@ import static org.hamcrest.Matchers.hasSize;
 import static org.hamcrest.Matchers.matchesPattern;
 import static org.hamcrest.Matchers.nullValue;
 
-import com.rechain.dao.test.backing.SkippedInContainers;
 import com.rechain.dao.test.fake.FakeSpace;
 import com.rechain.dao.test.fake.FakeUserService;
 import io.quarkus.test.junit.QuarkusTest;
@@ -33,7 +32,6 @@ import org.junit.jupiter.api.Test;
 
 /** Creating, editing and deleting drafts by HTTP, also at the same time. */
 @QuarkusTest
-@SkippedInContainers
 class DraftIT {
     FakeUserService users;
 

@@ -16,7 +16,6 @@ import static org.hamcrest.Matchers.equalTo;
 import com.rechain.dao.devstack.backing.BackingServices;
 import com.rechain.dao.platform.id.Ids;
 import com.rechain.dao.proposal.FakeServiceEvents;
-import com.rechain.dao.test.backing.SkippedInContainers;
 import com.rechain.dao.test.fake.FakeSpace;
 import com.rechain.dao.test.fake.FakeUserService;
 import io.quarkus.test.junit.QuarkusTest;
@@ -30,7 +29,6 @@ import org.junit.jupiter.api.Test;
 
 /** The amounts of weight in a proposal keep their meaning when the space changes its decimals. */
 @QuarkusTest
-@SkippedInContainers
 class DraftScaleIT {
     BackingServices backing;
     FakeUserService users;

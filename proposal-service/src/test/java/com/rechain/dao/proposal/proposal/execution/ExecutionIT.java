@@ -25,7 +25,6 @@ import static org.hamcrest.Matchers.matchesPattern;
 import static org.hamcrest.Matchers.nullValue;
 
 import com.rechain.dao.devstack.backing.BackingServices;
-import com.rechain.dao.test.backing.SkippedInContainers;
 import com.rechain.dao.test.contract.EventContract;
 import com.rechain.dao.test.event.KafkaProbe;
 import com.rechain.dao.test.fake.FakeSpace;
@@ -49,7 +48,6 @@ import org.junit.jupiter.api.Test;
 
 /** The actions of a proposal that has succeeded are carried out, each one once. */
 @QuarkusTest
-@SkippedInContainers
 class ExecutionIT {
     BackingServices backing;
     FakeUserService users;

@@ -15,7 +15,6 @@ import static org.hamcrest.Matchers.endsWith;
 import static org.hamcrest.Matchers.equalTo;
 
 import com.rechain.dao.devstack.backing.BackingServices;
-import com.rechain.dao.test.backing.SkippedInContainers;
 import com.rechain.dao.test.contract.EventContract;
 import com.rechain.dao.test.event.KafkaProbe;
 import com.rechain.dao.test.fake.FakeSpace;
@@ -32,7 +31,6 @@ import org.junit.jupiter.api.Test;
 
 /** Actions that are not carried out, because of a veto, a cancellation or the expiry. */
 @QuarkusTest
-@SkippedInContainers
 class ExecutionStopsIT {
     BackingServices backing;
     FakeUserService users;

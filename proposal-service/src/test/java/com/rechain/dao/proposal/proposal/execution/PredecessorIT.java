@@ -11,7 +11,6 @@ import static com.rechain.dao.proposal.proposal.execution.ExecutionFixture.note;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.hamcrest.Matchers.equalTo;
 
-import com.rechain.dao.test.backing.SkippedInContainers;
 import com.rechain.dao.test.fake.FakeSpace;
 import com.rechain.dao.test.fake.FakeUserService;
 import com.rechain.dao.test.fake.WebhookReceiver;
@@ -25,7 +24,6 @@ import org.junit.jupiter.api.Test;
 
 /** Proposals whose actions wait until another proposal is executed. */
 @QuarkusTest
-@SkippedInContainers
 class PredecessorIT {
     FakeUserService users;
 

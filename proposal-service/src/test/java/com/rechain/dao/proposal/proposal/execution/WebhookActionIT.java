@@ -19,7 +19,6 @@ import static org.hamcrest.Matchers.matchesPattern;
 import static org.hamcrest.Matchers.startsWith;
 
 import com.rechain.dao.devstack.backing.BackingServices;
-import com.rechain.dao.test.backing.SkippedInContainers;
 import com.rechain.dao.test.event.KafkaProbe;
 import com.rechain.dao.test.fake.FakeSpace;
 import com.rechain.dao.test.fake.FakeUserService;
@@ -34,7 +33,6 @@ import org.junit.jupiter.api.Test;
 
 /** Webhooks that fail or are refused, and how receivers check their signature. */
 @QuarkusTest
-@SkippedInContainers
 class WebhookActionIT {
     BackingServices backing;
     FakeUserService users;

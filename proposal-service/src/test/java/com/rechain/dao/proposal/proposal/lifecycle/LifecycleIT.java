@@ -19,7 +19,6 @@ import static org.hamcrest.Matchers.notNullValue;
 
 import com.rechain.dao.devstack.backing.BackingServices;
 import com.rechain.dao.proposal.FakeServiceEvents;
-import com.rechain.dao.test.backing.SkippedInContainers;
 import com.rechain.dao.test.contract.EventContract;
 import com.rechain.dao.test.event.KafkaProbe;
 import com.rechain.dao.test.fake.FakeSpace;
@@ -38,7 +37,6 @@ import org.junit.jupiter.api.Test;
 
 /** The whole life of a proposal, with the events that it receives and sends. */
 @QuarkusTest
-@SkippedInContainers
 class LifecycleIT {
     BackingServices backing;
     FakeUserService users;

@@ -16,7 +16,6 @@ import com.rechain.dao.platform.http.internal.InternalOnly;
 import com.rechain.dao.platform.id.Ids;
 import com.rechain.dao.proposal.FakeServiceEvents;
 import com.rechain.dao.tally.json.Sha256;
-import com.rechain.dao.test.backing.SkippedInContainers;
 import com.rechain.dao.test.event.KafkaProbe;
 import com.rechain.dao.test.fake.FakeSpace;
 import com.rechain.dao.test.fake.FakeUserService;
@@ -29,7 +28,6 @@ import org.junit.jupiter.api.Test;
 
 /** What voting-service gets if it asks for a publication before the event has arrived. */
 @QuarkusTest
-@SkippedInContainers
 class PublicationIT {
     private static final String PATH = "/internal/v1/proposals/{id}/publication";
     private static final ObjectMapper JSON = new ObjectMapper();

@@ -13,7 +13,6 @@ import static org.hamcrest.Matchers.nullValue;
 
 import com.rechain.dao.devstack.backing.BackingServices;
 import com.rechain.dao.proposal.FakeServiceEvents;
-import com.rechain.dao.test.backing.SkippedInContainers;
 import com.rechain.dao.test.fake.FakeSpace;
 import com.rechain.dao.test.fake.FakeUserService;
 import io.quarkus.test.junit.QuarkusTest;
@@ -29,7 +28,6 @@ import org.junit.jupiter.api.Test;
 
 /** What notification-service learns of proposals that are older than itself. */
 @QuarkusTest
-@SkippedInContainers
 class VoteSummaryIT {
     private static final String PATH = "/internal/v1/votes";
     private static final Duration LIMIT = Duration.ofSeconds(60);

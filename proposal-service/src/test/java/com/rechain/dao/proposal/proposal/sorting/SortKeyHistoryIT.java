@@ -7,7 +7,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.rechain.dao.devstack.backing.BackingServices;
 import com.rechain.dao.platform.background.schedule.RetentionScheduler;
 import com.rechain.dao.platform.id.Ids;
-import com.rechain.dao.test.backing.SkippedInContainers;
 import com.rechain.dao.test.fake.FakeSpace;
 import com.rechain.dao.test.fake.FakeUserService;
 import com.rechain.dao.test.fake.MovableClock;
@@ -23,7 +22,6 @@ import java.util.UUID;
 import org.junit.jupiter.api.Test;
 
 @QuarkusTest
-@SkippedInContainers
 class SortKeyHistoryIT {
     private static final String COUNT =
             "SELECT COUNT(*) FROM proposals.proposal_sort_history WHERE proposal_id = ?";

@@ -15,7 +15,6 @@ import com.rechain.dao.proposal.FakeServiceEvents;
 import com.rechain.dao.proposal.space.DirectoryLookup;
 import com.rechain.dao.proposal.space.SpaceReference;
 import com.rechain.dao.proposal.space.SpaceVisibility;
-import com.rechain.dao.test.backing.SkippedInContainers;
 import com.rechain.dao.test.fake.FakeSpace;
 import com.rechain.dao.test.fake.FakeUserService;
 import io.quarkus.test.junit.QuarkusTest;
@@ -29,7 +28,6 @@ import org.junit.jupiter.api.Test;
  * What this service knows about spaces: from events, and from user-service if an event is missing.
  */
 @QuarkusTest
-@SkippedInContainers
 class SpaceEventsIT {
     private static final Duration LIMIT = Duration.ofSeconds(60);
 

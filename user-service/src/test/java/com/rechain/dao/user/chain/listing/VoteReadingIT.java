@@ -15,7 +15,6 @@ import com.rechain.dao.platform.storage.replica.ReplicaReads;
 import com.rechain.dao.platform.storage.sql.Primary;
 import com.rechain.dao.platform.storage.sql.Sql;
 import com.rechain.dao.tally.rules.TokenRule;
-import com.rechain.dao.test.backing.SkippedInContainers;
 import com.rechain.dao.test.chain.ProviderProxy;
 import com.rechain.dao.test.chain.SharedChain;
 import com.rechain.dao.user.chain.reading.ReadingRows;
@@ -39,7 +38,6 @@ import org.junit.jupiter.api.Test;
 
 /** A vote gets all holders at one final block, or nothing. */
 @QuarkusTest
-@SkippedInContainers
 class VoteReadingIT {
     private static final String ADA = address(1);
     private static final String BEN = address(2);

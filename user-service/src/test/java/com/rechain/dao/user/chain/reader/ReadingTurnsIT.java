@@ -9,7 +9,6 @@ import com.rechain.dao.devstack.chain.contract.DemoToken;
 import com.rechain.dao.platform.background.schedule.DueWork;
 import com.rechain.dao.platform.storage.sql.Primary;
 import com.rechain.dao.tally.chain.node.Block;
-import com.rechain.dao.test.backing.SkippedInContainers;
 import com.rechain.dao.test.chain.SharedChain;
 import com.rechain.dao.user.chain.Chains;
 import com.rechain.dao.user.chain.NodeBudget;
@@ -42,7 +41,6 @@ import org.junit.jupiter.api.Test;
 
 /** Readings share workers and the operator's quota. */
 @QuarkusTest
-@SkippedInContainers
 class ReadingTurnsIT {
     private static final String ADA = address(1);
 

@@ -17,7 +17,6 @@ import com.rechain.dao.devstack.chain.contract.ContractWallet;
 import com.rechain.dao.devstack.chain.contract.DemoToken;
 import com.rechain.dao.platform.id.Ids;
 import com.rechain.dao.tally.chain.Address;
-import com.rechain.dao.test.backing.SkippedInContainers;
 import com.rechain.dao.test.chain.ProviderProxy;
 import com.rechain.dao.test.chain.SharedChain;
 import com.rechain.dao.user.chain.Chain;
@@ -38,7 +37,6 @@ import org.junit.jupiter.api.Test;
  * Looking up tokens on anvil, and finding their holders through providers with limits and faults.
  */
 @QuarkusTest
-@SkippedInContainers
 class TokenIT {
     private final LocalChain chain = SharedChain.get();
 

@@ -7,7 +7,6 @@ import static org.hamcrest.Matchers.equalTo;
 
 import com.rechain.dao.platform.storage.sql.Primary;
 import com.rechain.dao.platform.storage.sql.Sql;
-import com.rechain.dao.test.backing.SkippedInContainers;
 import com.rechain.dao.test.chain.SharedChain;
 import com.rechain.dao.user.support.Person;
 import com.rechain.dao.user.support.TokenApi;
@@ -20,7 +19,6 @@ import org.junit.jupiter.api.Test;
 
 /** Readings and tokens are deleted when no vote and no space needs them. */
 @QuarkusTest
-@SkippedInContainers
 class TokenPurgeIT {
     @Inject TokenPurge purge;
     @Inject Primary primary;

@@ -9,7 +9,6 @@ import static org.hamcrest.Matchers.notNullValue;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.rechain.dao.devstack.backing.BackingServices;
-import com.rechain.dao.test.backing.SkippedInContainers;
 import com.rechain.dao.test.contract.EventContract;
 import com.rechain.dao.test.event.KafkaProbe;
 import com.rechain.dao.user.identity.link.LinkKind;
@@ -29,7 +28,6 @@ import org.junit.jupiter.api.Test;
  * it first.
  */
 @QuarkusTest
-@SkippedInContainers
 class AddressConfirmationIT {
     private static final String ANOTHER_MAIL = "/api/v1/users/me/email/confirmation";
 

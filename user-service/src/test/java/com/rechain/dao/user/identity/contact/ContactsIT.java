@@ -6,7 +6,6 @@ import static org.hamcrest.Matchers.hasSize;
 
 import com.rechain.dao.platform.id.Ids;
 import com.rechain.dao.platform.storage.sql.Primary;
-import com.rechain.dao.test.backing.SkippedInContainers;
 import com.rechain.dao.user.support.InternalApi;
 import com.rechain.dao.user.support.Mailbox;
 import com.rechain.dao.user.support.Person;
@@ -20,7 +19,6 @@ import org.junit.jupiter.api.Test;
 
 /** notification-service learns how to reach people, but not by an address that proves nothing. */
 @QuarkusTest
-@SkippedInContainers
 class ContactsIT {
     @Inject Primary primary;
 

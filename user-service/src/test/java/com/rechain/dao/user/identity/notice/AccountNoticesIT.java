@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.rechain.dao.devstack.backing.BackingServices;
 import com.rechain.dao.platform.storage.sql.Primary;
-import com.rechain.dao.test.backing.SkippedInContainers;
 import com.rechain.dao.user.support.Mailbox;
 import com.rechain.dao.user.support.Person;
 import com.rechain.dao.user.support.RequestedMails;
@@ -18,7 +17,6 @@ import org.junit.jupiter.api.Test;
 
 /** The holder of an account is told when a password or a token opens it that did not before. */
 @QuarkusTest
-@SkippedInContainers
 class AccountNoticesIT {
     BackingServices backing;
     @Inject Primary primary;

@@ -4,7 +4,6 @@ import static io.restassured.RestAssured.given;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.hamcrest.Matchers.equalTo;
 
-import com.rechain.dao.test.backing.SkippedInContainers;
 import com.rechain.dao.user.chain.TestChains;
 import com.rechain.dao.user.identity.oidc.provider.IdentityProvider;
 import io.quarkus.test.junit.QuarkusTest;
@@ -15,7 +14,6 @@ import org.junit.jupiter.api.Test;
 
 /** Without settings, there is no sign-in with a provider. */
 @QuarkusTest
-@SkippedInContainers
 class NoProviderIT {
     @Inject IdentityProvider provider;
 

@@ -6,7 +6,6 @@ import static org.hamcrest.Matchers.equalTo;
 import static org.hamcrest.Matchers.not;
 import static org.hamcrest.Matchers.notNullValue;
 
-import com.rechain.dao.test.backing.SkippedInContainers;
 import com.rechain.dao.user.identity.link.LinkKind;
 import com.rechain.dao.user.support.Mailbox;
 import com.rechain.dao.user.support.Person;
@@ -26,7 +25,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** An address that the provider has verified counts like one that was confirmed by a mail. */
 @QuarkusTest
 @WithTestResource(ProviderStubResource.class)
-@SkippedInContainers
 class ProvedAddressIT {
     ProviderStub provider;
     @Inject Mailbox mailbox;

@@ -7,7 +7,6 @@ import static org.hamcrest.Matchers.containsString;
 import static org.hamcrest.Matchers.equalTo;
 import static org.hamcrest.Matchers.not;
 
-import com.rechain.dao.test.backing.SkippedInContainers;
 import com.rechain.dao.user.support.Person;
 import com.rechain.dao.user.support.signin.ProviderStub;
 import com.rechain.dao.user.support.signin.ProviderStubResource;
@@ -22,7 +21,6 @@ import org.junit.jupiter.api.Test;
 /** The page that people come back to works on its own. Only its button signs them in. */
 @QuarkusTest
 @WithTestResource(ProviderStubResource.class)
-@SkippedInContainers
 class ProviderPageIT {
     private static final String PAGE = "/sign-in/callback";
 

@@ -9,7 +9,6 @@ import static org.hamcrest.Matchers.equalTo;
 import static org.hamcrest.Matchers.not;
 import static org.hamcrest.Matchers.notNullValue;
 
-import com.rechain.dao.test.backing.SkippedInContainers;
 import com.rechain.dao.user.support.InternalApi;
 import com.rechain.dao.user.support.Person;
 import com.rechain.dao.user.support.signin.ProviderStub;
@@ -34,7 +33,6 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** People sign in with a provider, and only who has signed in there. */
 @QuarkusTest
 @WithTestResource(ProviderStubResource.class)
-@SkippedInContainers
 class ProviderSignInIT {
     ProviderStub provider;
 

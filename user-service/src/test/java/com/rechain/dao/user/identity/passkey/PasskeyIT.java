@@ -10,7 +10,6 @@ import static org.hamcrest.Matchers.nullValue;
 
 import com.rechain.dao.platform.storage.sql.Primary;
 import com.rechain.dao.platform.storage.sql.Sql;
-import com.rechain.dao.test.backing.SkippedInContainers;
 import com.rechain.dao.user.support.Person;
 import com.rechain.dao.user.support.signin.SoftAuthenticator;
 import io.quarkus.test.junit.QuarkusTest;
@@ -22,7 +21,6 @@ import org.junit.jupiter.api.Test;
 
 /** People register passkeys, name them and remove them. */
 @QuarkusTest
-@SkippedInContainers
 class PasskeyIT {
     private static final String PASSKEYS = "/api/v1/auth/passkeys";
     private static final String OPTIONS = "/api/v1/auth/passkey-options";

@@ -11,7 +11,6 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.rechain.dao.platform.storage.sql.Primary;
 import com.rechain.dao.platform.storage.sql.Sql;
-import com.rechain.dao.test.backing.SkippedInContainers;
 import com.rechain.dao.test.fake.FakeVotingService;
 import com.rechain.dao.user.support.Mailbox;
 import com.rechain.dao.user.support.Person;
@@ -39,7 +38,6 @@ import org.junit.jupiter.api.Test;
 
 /** People download all of their data, completely or not at all. */
 @QuarkusTest
-@SkippedInContainers
 class ArchiveIT {
     private static final String DATA = "/api/v1/users/me/data";
     private static final ObjectMapper JSON = new ObjectMapper();

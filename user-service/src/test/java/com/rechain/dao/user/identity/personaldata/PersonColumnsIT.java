@@ -2,7 +2,6 @@ package com.rechain.dao.user.identity.personaldata;
 
 import com.rechain.dao.devstack.backing.BackingServices;
 import com.rechain.dao.platform.storage.sql.Primary;
-import com.rechain.dao.test.backing.SkippedInContainers;
 import com.rechain.dao.test.stored.PersonColumns;
 import com.rechain.dao.user.support.DelegatingMembers;
 import com.rechain.dao.user.support.Person;
@@ -17,7 +16,6 @@ import org.junit.jupiter.api.Test;
  * fails these tests until both are done, or until it is named here as an exception.
  */
 @QuarkusTest
-@SkippedInContainers
 class PersonColumnsIT {
     /** Who decided something about another person or a space. */
     private static final Set<String> DECIDERS =

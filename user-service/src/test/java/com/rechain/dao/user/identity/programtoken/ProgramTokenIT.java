@@ -13,7 +13,6 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.rechain.dao.platform.storage.sql.Primary;
 import com.rechain.dao.platform.storage.sql.Sql;
-import com.rechain.dao.test.backing.SkippedInContainers;
 import com.rechain.dao.user.support.InternalApi;
 import com.rechain.dao.user.support.Person;
 import io.quarkus.test.junit.QuarkusTest;
@@ -28,7 +27,6 @@ import org.junit.jupiter.api.Test;
 
 /** People give their programs tokens with a scope and an end, and take them back. */
 @QuarkusTest
-@SkippedInContainers
 class ProgramTokenIT {
     private static final String TOKENS = "/api/v1/users/me/tokens";
 

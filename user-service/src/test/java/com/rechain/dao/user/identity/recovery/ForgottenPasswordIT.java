@@ -8,7 +8,6 @@ import static org.hamcrest.Matchers.containsString;
 import static org.hamcrest.Matchers.equalTo;
 import static org.hamcrest.Matchers.notNullValue;
 
-import com.rechain.dao.test.backing.SkippedInContainers;
 import com.rechain.dao.user.identity.link.LinkKind;
 import com.rechain.dao.user.support.Mailbox;
 import com.rechain.dao.user.support.Person;
@@ -25,7 +24,6 @@ import org.junit.jupiter.api.Test;
  * The person who can read the mail of an account chooses its new password. Others learn nothing.
  */
 @QuarkusTest
-@SkippedInContainers
 class ForgottenPasswordIT {
     private static final String NEXT = "notes upon the memoir by Menabrea";
 

@@ -9,7 +9,6 @@ import static org.hamcrest.Matchers.hasSize;
 import com.rechain.dao.devstack.backing.BackingServices;
 import com.rechain.dao.platform.storage.sql.Primary;
 import com.rechain.dao.platform.storage.sql.Sql;
-import com.rechain.dao.test.backing.SkippedInContainers;
 import com.rechain.dao.test.contract.EventContract;
 import com.rechain.dao.test.event.KafkaProbe;
 import com.rechain.dao.user.identity.link.LinkKind;
@@ -32,7 +31,6 @@ import org.junit.jupiter.api.Test;
 
 /** How people who have lost a second factor get in again, and how others do not. */
 @QuarkusTest
-@SkippedInContainers
 class RecoveryIT {
     private static final String CODES = "/api/v1/auth/second-factors/recovery-codes";
     private static final String NEXT = "notes upon the memoir by Menabrea";

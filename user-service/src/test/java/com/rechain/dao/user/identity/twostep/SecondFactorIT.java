@@ -11,7 +11,6 @@ import static org.hamcrest.Matchers.nullValue;
 
 import com.rechain.dao.platform.storage.sql.Primary;
 import com.rechain.dao.platform.storage.sql.Sql;
-import com.rechain.dao.test.backing.SkippedInContainers;
 import com.rechain.dao.test.fake.MovableClock;
 import com.rechain.dao.user.support.Person;
 import com.rechain.dao.user.support.signin.AuthenticatorApp;
@@ -26,7 +25,6 @@ import org.junit.jupiter.api.Test;
 
 /** After the password, people with a second factor have to show it. */
 @QuarkusTest
-@SkippedInContainers
 class SecondFactorIT {
     private static final String NEXT = "notes upon the memoir by Menabrea";
 

@@ -11,7 +11,6 @@ import com.rechain.dao.tally.chain.Address;
 import com.rechain.dao.tally.chain.Hex;
 import com.rechain.dao.tally.chain.Keccak;
 import com.rechain.dao.tally.chain.WalletId;
-import com.rechain.dao.test.backing.SkippedInContainers;
 import com.rechain.dao.test.chain.ProviderProxy;
 import com.rechain.dao.test.chain.SharedChain;
 import com.rechain.dao.user.identity.login.throttle.CostlyRequestThrottle;
@@ -34,7 +33,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Contracts sign by ERC-1271 and ERC-6492, on anvil. */
 @QuarkusTest
-@SkippedInContainers
 class ContractSignInIT {
     private static final byte[] HASH = Keccak.of("a ballot");
 

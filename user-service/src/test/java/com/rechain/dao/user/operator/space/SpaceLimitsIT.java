@@ -5,7 +5,6 @@ import static org.hamcrest.Matchers.equalTo;
 import static org.hamcrest.Matchers.nullValue;
 
 import com.rechain.dao.platform.id.Ids;
-import com.rechain.dao.test.backing.SkippedInContainers;
 import com.rechain.dao.user.support.InternalApi;
 import com.rechain.dao.user.support.Parallel;
 import com.rechain.dao.user.support.Person;
@@ -22,7 +21,6 @@ import org.junit.jupiter.api.Test;
 
 /** Operators limit what a space can have, and each refusal names the limit. */
 @QuarkusTest
-@SkippedInContainers
 class SpaceLimitsIT {
     private static final String LIMITS = "/api/v1/operator/spaces/{id}/limits";
     private static final String INVITATIONS = "/api/v1/spaces/{id}/invitations";

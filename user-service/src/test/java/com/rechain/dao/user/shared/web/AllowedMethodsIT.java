@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.rechain.dao.platform.id.Ids;
-import com.rechain.dao.test.backing.SkippedInContainers;
 import com.rechain.dao.user.support.OpenApiDocument;
 import io.quarkus.test.common.http.TestHTTPResource;
 import io.quarkus.test.junit.QuarkusTest;
@@ -22,7 +21,6 @@ import org.junit.jupiter.api.Test;
 
 /** On every route, a response with 405 names the allowed methods. */
 @QuarkusTest
-@SkippedInContainers
 class AllowedMethodsIT {
     private static final List<String> METHODS = List.of("PATCH", "PUT", "DELETE", "POST", "GET");
 

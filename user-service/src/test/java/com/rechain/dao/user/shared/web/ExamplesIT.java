@@ -8,7 +8,6 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import com.rechain.dao.test.backing.SkippedInContainers;
 import com.rechain.dao.user.support.OpenApiDocument;
 import io.quarkus.test.common.http.TestHTTPResource;
 import io.quarkus.test.junit.QuarkusTest;
@@ -19,7 +18,6 @@ import org.junit.jupiter.api.Test;
 
 /** People who try out the API on its page send the examples unchanged. */
 @QuarkusTest
-@SkippedInContainers
 class ExamplesIT {
     private static final String LOGIN = "/api/v1/auth/login";
 

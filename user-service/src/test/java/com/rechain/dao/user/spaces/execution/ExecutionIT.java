@@ -14,7 +14,6 @@ import static org.hamcrest.Matchers.nullValue;
 
 import com.rechain.dao.devstack.backing.BackingServices;
 import com.rechain.dao.platform.id.Ids;
-import com.rechain.dao.test.backing.SkippedInContainers;
 import com.rechain.dao.user.support.InternalApi;
 import com.rechain.dao.user.support.Parallel;
 import com.rechain.dao.user.support.Person;
@@ -26,7 +25,6 @@ import org.junit.jupiter.api.Test;
 
 /** Actions that a proposal has decided change settings and roles, each of them once. */
 @QuarkusTest
-@SkippedInContainers
 class ExecutionIT {
     BackingServices backing;
 

@@ -15,7 +15,6 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.rechain.dao.devstack.chain.contract.DemoToken;
 import com.rechain.dao.tally.chain.Address;
-import com.rechain.dao.test.backing.SkippedInContainers;
 import com.rechain.dao.test.chain.SharedChain;
 import com.rechain.dao.user.support.DelegatingMembers;
 import com.rechain.dao.user.support.InternalApi;
@@ -34,7 +33,6 @@ import org.junit.jupiter.api.Test;
 
 /** A token space takes weights and delegations from its chain, and from nowhere else. */
 @QuarkusTest
-@SkippedInContainers
 class TokenSpaceIT {
     private static final String SPACE = "/api/v1/spaces/{id}";
     private static final String WHALE = address(1);

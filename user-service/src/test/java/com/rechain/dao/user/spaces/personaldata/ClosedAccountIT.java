@@ -6,7 +6,6 @@ import static org.awaitility.Awaitility.await;
 
 import com.rechain.dao.platform.storage.sql.Primary;
 import com.rechain.dao.platform.storage.sql.Sql;
-import com.rechain.dao.test.backing.SkippedInContainers;
 import com.rechain.dao.test.stored.StoredTexts;
 import com.rechain.dao.user.identity.link.LinkKind;
 import com.rechain.dao.user.support.Mailbox;
@@ -25,7 +24,6 @@ import org.junit.jupiter.api.Test;
 
 /** After an account is closed, nothing in the database identifies its holder. */
 @QuarkusTest
-@SkippedInContainers
 class ClosedAccountIT {
     private static final Duration LIMIT = Duration.ofSeconds(60);
     private static final String INVITATIONS = "/api/v1/spaces/{id}/invitations";

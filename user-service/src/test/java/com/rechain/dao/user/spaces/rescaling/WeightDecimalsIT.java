@@ -17,7 +17,6 @@ import com.rechain.dao.platform.domain.space.SpaceRole;
 import com.rechain.dao.platform.id.Ids;
 import com.rechain.dao.platform.storage.sql.Primary;
 import com.rechain.dao.platform.storage.sql.Sql;
-import com.rechain.dao.test.backing.SkippedInContainers;
 import com.rechain.dao.test.fake.FakeProposalService;
 import com.rechain.dao.user.shared.text.email.EmailAddress;
 import com.rechain.dao.user.spaces.invitation.Invitee;
@@ -46,7 +45,6 @@ import org.junit.jupiter.api.Test;
 
 /** Changing the decimals of a space keeps every amount, or changes nothing. */
 @QuarkusTest
-@SkippedInContainers
 class WeightDecimalsIT {
     private static final String SPACE = "/api/v1/spaces/{id}";
 

@@ -7,7 +7,6 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import com.rechain.dao.test.backing.SkippedInContainers;
 import com.rechain.dao.user.support.OpenApiDocument;
 import com.rechain.dao.user.support.Person;
 import com.rechain.dao.user.support.SpaceSettings;
@@ -22,7 +21,6 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** The OpenAPI document says which settings can be left out. */
 @QuarkusTest
-@SkippedInContainers
 class RequiredSettingsIT {
     private static final String SETTINGS = "/api/v1/spaces/{id}/settings";
 

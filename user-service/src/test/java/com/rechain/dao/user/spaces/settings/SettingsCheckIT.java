@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.rechain.dao.platform.domain.space.SpaceRole;
 import com.rechain.dao.platform.storage.sql.Primary;
 import com.rechain.dao.platform.storage.sql.Sql;
-import com.rechain.dao.test.backing.SkippedInContainers;
 import com.rechain.dao.user.spaces.settings.content.Settings;
 import com.rechain.dao.user.spaces.settings.content.Settings.Proposing;
 import com.rechain.dao.user.spaces.settings.content.Settings.SignOffs;
@@ -20,7 +19,6 @@ import org.junit.jupiter.api.Test;
 
 /** Checking settings reads few rows, even in a space with many members. */
 @QuarkusTest
-@SkippedInContainers
 class SettingsCheckIT {
     private static final int MEMBERS = 600;
     private static final int MAX_ROWS_READ = 60;

@@ -7,7 +7,6 @@ import static com.rechain.dao.user.support.SpaceSettings.signedBy;
 import static org.hamcrest.Matchers.equalTo;
 
 import com.rechain.dao.platform.id.Ids;
-import com.rechain.dao.test.backing.SkippedInContainers;
 import com.rechain.dao.user.support.InternalApi;
 import com.rechain.dao.user.support.Person;
 import io.quarkus.test.junit.QuarkusTest;
@@ -19,7 +18,6 @@ import org.junit.jupiter.api.Test;
 
 /** Settings are refused if no member could publish a proposal or get it signed. */
 @QuarkusTest
-@SkippedInContainers
 class UsableSettingsIT {
     private final InternalApi internal = new InternalApi();
 

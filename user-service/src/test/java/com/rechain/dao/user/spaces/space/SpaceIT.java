@@ -8,7 +8,6 @@ import static org.hamcrest.Matchers.hasItem;
 import static org.hamcrest.Matchers.hasSize;
 import static org.hamcrest.Matchers.not;
 
-import com.rechain.dao.test.backing.SkippedInContainers;
 import com.rechain.dao.user.support.Parallel;
 import com.rechain.dao.user.support.Person;
 import io.quarkus.test.junit.QuarkusTest;
@@ -24,7 +23,6 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
 @QuarkusTest
-@SkippedInContainers
 class SpaceIT {
     @Test
     void aSpaceIsFoundByIdAndBySlugAndListed() {

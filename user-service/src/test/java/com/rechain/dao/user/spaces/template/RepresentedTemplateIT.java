@@ -3,7 +3,6 @@ package com.rechain.dao.user.spaces.template;
 import static com.rechain.dao.user.support.FreshReads.fresh;
 import static org.hamcrest.Matchers.equalTo;
 
-import com.rechain.dao.test.backing.SkippedInContainers;
 import com.rechain.dao.user.support.Person;
 import io.quarkus.test.junit.QuarkusTest;
 import java.util.Map;
@@ -12,7 +11,6 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Founders choose whether the quorum of a template counts represented members. */
 @QuarkusTest
-@SkippedInContainers
 class RepresentedTemplateIT {
     @ParameterizedTest
     @CsvSource({

@@ -8,7 +8,6 @@ import static org.hamcrest.Matchers.hasSize;
 import static org.hamcrest.Matchers.nullValue;
 
 import com.rechain.dao.devstack.backing.BackingServices;
-import com.rechain.dao.test.backing.SkippedInContainers;
 import com.rechain.dao.test.contract.EventContract;
 import com.rechain.dao.test.event.KafkaProbe;
 import com.rechain.dao.user.support.Person;
@@ -22,7 +21,6 @@ import org.junit.jupiter.api.Test;
 
 /** A template chooses the first settings of a space. */
 @QuarkusTest
-@SkippedInContainers
 class TemplateIT {
     BackingServices backing;
 

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.rechain.dao.platform.storage.sql.Primary;
 import com.rechain.dao.tally.power.Checkpoints;
-import com.rechain.dao.test.backing.SkippedInContainers;
 import com.rechain.dao.user.support.Person;
 import io.quarkus.narayana.jta.QuarkusTransaction;
 import io.quarkus.test.junit.QuarkusTest;
@@ -21,7 +20,6 @@ import org.junit.jupiter.api.Test;
  * from {@link Checkpoints}, which passes the test cases of OpenZeppelin.
  */
 @QuarkusTest
-@SkippedInContainers
 class WeightLedgerIT {
     /** The checkpoints of these test cases: the microsecond, and the weight from then on. */
     private static final long[][] HISTORY = {

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.hamcrest.Matchers.contains;
 
 import com.rechain.dao.tally.rules.SystemName;
-import com.rechain.dao.test.backing.SkippedInContainers;
 import com.rechain.dao.test.contract.PrivateSpaceRule;
 import com.rechain.dao.test.fake.FakeSpace;
 import com.rechain.dao.test.fake.FakeUserService;
@@ -23,7 +22,6 @@ import org.junit.jupiter.api.Test;
 
 /** A former member of a private space cannot see its votes and cannot vote. */
 @QuarkusTest
-@SkippedInContainers
 class FormerMemberIT {
     private static final String BALLOT = "{\"choice\":1}";
 

@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.hamcrest.Matchers.equalTo;
 import static org.hamcrest.Matchers.startsWith;
 
-import com.rechain.dao.test.backing.SkippedInContainers;
 import com.rechain.dao.test.fake.FakeSpace;
 import com.rechain.dao.test.fake.FakeUserService;
 import com.rechain.dao.voting.support.Ledger;
@@ -30,7 +29,6 @@ import org.junit.jupiter.api.Test;
 
 /** Ballots are exported completely, safely, and only when they may be seen. */
 @QuarkusTest
-@SkippedInContainers
 class BallotExportIT {
     private static final String EXPORT = "/api/v1/proposals/{id}/ballots/export";
     private static final String DIGITS =

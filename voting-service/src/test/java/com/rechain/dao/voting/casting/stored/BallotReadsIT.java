@@ -7,7 +7,6 @@ import static org.hamcrest.Matchers.equalTo;
 import static org.hamcrest.Matchers.hasSize;
 import static org.hamcrest.Matchers.nullValue;
 
-import com.rechain.dao.test.backing.SkippedInContainers;
 import com.rechain.dao.test.fake.FakeSpace;
 import com.rechain.dao.test.fake.FakeUserService;
 import com.rechain.dao.voting.support.Ledger;
@@ -25,7 +24,6 @@ import org.junit.jupiter.api.Test;
 
 /** Tests who can see which ballots, and when. */
 @QuarkusTest
-@SkippedInContainers
 class BallotReadsIT {
     FakeUserService users;
 

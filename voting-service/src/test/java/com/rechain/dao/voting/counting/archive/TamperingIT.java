@@ -15,7 +15,6 @@ import com.rechain.dao.tally.json.Sha256;
 import com.rechain.dao.tally.log.LogEntry;
 import com.rechain.dao.tally.note.Checkpoint;
 import com.rechain.dao.tally.note.NoteKey;
-import com.rechain.dao.test.backing.SkippedInContainers;
 import com.rechain.dao.test.fake.FakeSpace;
 import com.rechain.dao.test.fake.FakeUserService;
 import com.rechain.dao.test.folder.DaoRoot;
@@ -41,7 +40,6 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** The verifier finds what an operator changes in the database. */
 @QuarkusTest
-@SkippedInContainers
 class TamperingIT {
     FakeUserService users;
 

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.hamcrest.Matchers.equalTo;
 
 import com.rechain.dao.devstack.backing.BackingServices;
-import com.rechain.dao.test.backing.SkippedInContainers;
 import com.rechain.dao.test.contract.EventContract;
 import com.rechain.dao.test.event.KafkaProbe;
 import com.rechain.dao.test.fake.FakeSpace;
@@ -31,7 +30,6 @@ import org.junit.jupiter.api.Test;
 
 /** Votes that end later or earlier than planned because of their rules. */
 @QuarkusTest
-@SkippedInContainers
 class MovingEndIT {
     private static final Duration EXTENSION = Duration.ofSeconds(60);
     private static final String LATE_QUORUM =

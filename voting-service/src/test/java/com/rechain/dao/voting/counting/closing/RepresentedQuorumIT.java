@@ -5,7 +5,6 @@ import static org.hamcrest.Matchers.containsString;
 import static org.hamcrest.Matchers.equalTo;
 import static org.hamcrest.Matchers.nullValue;
 
-import com.rechain.dao.test.backing.SkippedInContainers;
 import com.rechain.dao.test.fake.FakeSpace;
 import com.rechain.dao.test.fake.FakeUserService;
 import com.rechain.dao.test.fake.MovableClock;
@@ -22,7 +21,6 @@ import org.junit.jupiter.api.Test;
 
 /** A quorum of members that counts those whose weight a delegate has cast. */
 @QuarkusTest
-@SkippedInContainers
 class RepresentedQuorumIT {
     private static final String THREE_QUARTERS =
             """

@@ -13,7 +13,6 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.rechain.dao.tally.cli.TallyMain;
 import com.rechain.dao.tally.json.StrictJson;
 import com.rechain.dao.tally.rules.SystemName;
-import com.rechain.dao.test.backing.SkippedInContainers;
 import com.rechain.dao.test.fake.FakeSpace;
 import com.rechain.dao.test.fake.FakeUserService;
 import com.rechain.dao.test.fake.MovableClock;
@@ -36,7 +35,6 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /** The command line counts the file of a closed vote to the certified result. */
 @QuarkusTest
-@SkippedInContainers
 class VoteFileIT {
     private static final String FILE = "/api/v1/proposals/{id}/ballots/export/vote-file";
     private static final Set<String> OF_THE_PROPOSAL =

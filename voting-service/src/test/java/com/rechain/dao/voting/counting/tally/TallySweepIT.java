@@ -2,7 +2,6 @@ package com.rechain.dao.voting.counting.tally;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.rechain.dao.test.backing.SkippedInContainers;
 import com.rechain.dao.test.fake.FakeSpace;
 import com.rechain.dao.test.fake.FakeUserService;
 import com.rechain.dao.voting.support.Ledger;
@@ -15,7 +14,6 @@ import org.junit.jupiter.api.Test;
 
 /** The regular sweep announces tallies that an instance did not announce before it crashed. */
 @QuarkusTest
-@SkippedInContainers
 class TallySweepIT {
     private static final String FORGET =
             "UPDATE tally_announcement SET fingerprint = UNHEX(REPEAT('00', 32)) WHERE proposal_id = ?";

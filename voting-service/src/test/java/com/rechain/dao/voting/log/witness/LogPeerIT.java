@@ -8,7 +8,6 @@ import com.rechain.dao.platform.storage.sql.Primary;
 import com.rechain.dao.tally.note.Checkpoint;
 import com.rechain.dao.tally.note.NoteKey;
 import com.rechain.dao.tally.note.SignedNote;
-import com.rechain.dao.test.backing.SkippedInContainers;
 import com.rechain.dao.voting.log.LogReads;
 import com.rechain.dao.voting.support.LogSettings;
 import com.rechain.dao.voting.support.PublicLog;
@@ -35,7 +34,6 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Programs of others read our log and cosign it: Tessera's fsck, and litewitness. */
 @QuarkusTest
-@SkippedInContainers
 class LogPeerIT {
     private static final Path PEERS =
             Path.of(System.getProperty("user.home"), ".cache", "rechain-dao", "log-peers");

@@ -2,7 +2,6 @@ package com.rechain.dao.voting.meeting.access;
 
 import static org.hamcrest.Matchers.equalTo;
 
-import com.rechain.dao.test.backing.SkippedInContainers;
 import com.rechain.dao.test.contract.PrivateSpaceRule;
 import com.rechain.dao.test.fake.FakeProposalService;
 import com.rechain.dao.test.fake.FakeUserService;
@@ -19,7 +18,6 @@ import org.junit.jupiter.api.Test;
 
 /** Only officers act on the floor, and former members of a private space find none. */
 @QuarkusTest
-@SkippedInContainers
 public class FloorAccessIT {
     /** Every operation of the floor but its stream, with a body that a member could send. */
     private static final List<String> OPERATIONS =

@@ -14,7 +14,6 @@ import static org.hamcrest.Matchers.equalTo;
 import static org.hamcrest.Matchers.nullValue;
 
 import com.rechain.dao.devstack.backing.BackingServices;
-import com.rechain.dao.test.backing.SkippedInContainers;
 import com.rechain.dao.test.fake.FakeProposalService;
 import com.rechain.dao.test.fake.FakeUserService;
 import com.rechain.dao.test.fake.MovableClock;
@@ -43,7 +42,6 @@ import org.junit.jupiter.api.Test;
 
 /** A meeting's record, its minutes and its archive. */
 @QuarkusTest
-@SkippedInContainers
 class MeetingRecordIT {
 
     FakeUserService users;

@@ -6,7 +6,6 @@ import static org.hamcrest.Matchers.contains;
 import static org.hamcrest.Matchers.equalTo;
 
 import com.rechain.dao.tally.rules.SystemName;
-import com.rechain.dao.test.backing.SkippedInContainers;
 import com.rechain.dao.test.fake.FakeProposalService;
 import com.rechain.dao.test.fake.FakeUserService;
 import com.rechain.dao.voting.support.Hall;
@@ -24,7 +23,6 @@ import org.junit.jupiter.api.Test;
 
 /** The letters of a postal meeting are typed member by member. */
 @QuarkusTest
-@SkippedInContainers
 class PaperLetterIT {
 
     FakeUserService users;

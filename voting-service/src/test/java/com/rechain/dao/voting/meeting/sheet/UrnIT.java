@@ -16,7 +16,6 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.rechain.dao.tally.cli.TallyMain;
 import com.rechain.dao.tally.json.StrictJson;
 import com.rechain.dao.tally.rules.SystemName;
-import com.rechain.dao.test.backing.SkippedInContainers;
 import com.rechain.dao.test.fake.FakeProposalService;
 import com.rechain.dao.test.fake.FakeUserService;
 import com.rechain.dao.test.fake.MovableClock;
@@ -50,7 +49,6 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** The totals of an urn are added to the open or the decrypted sums. */
 @QuarkusTest
-@SkippedInContainers
 class UrnIT {
 
     private static final String SECRET = "{\"secret\":\"belenios-3.3.0\",\"leastBallots\":\"%d\"}";

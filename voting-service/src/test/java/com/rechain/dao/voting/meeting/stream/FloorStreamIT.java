@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.rechain.dao.tally.rules.SystemName;
-import com.rechain.dao.test.backing.SkippedInContainers;
 import com.rechain.dao.test.event.EventStream;
 import com.rechain.dao.test.fake.FakeProposalService;
 import com.rechain.dao.test.fake.FakeUserService;
@@ -29,7 +28,6 @@ import org.junit.jupiter.api.Test;
 
 /** Phones follow the chair over one stream. */
 @QuarkusTest
-@SkippedInContainers
 class FloorStreamIT {
     FakeUserService users;
     FakeProposalService proposals;

@@ -9,7 +9,6 @@ import com.rechain.dao.platform.http.Caching;
 import com.rechain.dao.platform.id.Ids;
 import com.rechain.dao.platform.storage.sql.Primary;
 import com.rechain.dao.platform.storage.sql.Sql;
-import com.rechain.dao.test.backing.SkippedInContainers;
 import com.rechain.dao.test.fake.FakeSpace;
 import com.rechain.dao.test.fake.FakeUserService;
 import com.rechain.dao.voting.support.Ledger;
@@ -28,7 +27,6 @@ import org.junit.jupiter.api.condition.DisabledIfSystemProperty;
 
 /** Tests what awaits a person's vote, and on what they have voted, over all spaces. */
 @QuarkusTest
-@SkippedInContainers
 class MyVotesIT {
     private static final String PENDING = "/api/v1/users/me/pending-votes";
     private static final String VOTES = "/api/v1/users/me/votes";

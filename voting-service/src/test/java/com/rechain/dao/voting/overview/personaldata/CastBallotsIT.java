@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.rechain.dao.devstack.backing.BackingServices;
 import com.rechain.dao.platform.storage.sql.Primary;
-import com.rechain.dao.test.backing.SkippedInContainers;
 import com.rechain.dao.test.fake.FakeSpace;
 import com.rechain.dao.test.fake.FakeToken;
 import com.rechain.dao.test.fake.FakeUserService;
@@ -26,7 +25,6 @@ import org.junit.jupiter.api.Test;
 
 /** Voters get all their ballots with receipts. Their names are not stored here at all. */
 @QuarkusTest
-@SkippedInContainers
 class CastBallotsIT {
     BackingServices backing;
     FakeUserService users;

@@ -2,7 +2,6 @@ package com.rechain.dao.voting.overview.personaldata;
 
 import com.rechain.dao.devstack.backing.BackingServices;
 import com.rechain.dao.platform.storage.sql.Primary;
-import com.rechain.dao.test.backing.SkippedInContainers;
 import com.rechain.dao.test.stored.PersonColumns;
 import io.quarkus.test.junit.QuarkusTest;
 import jakarta.inject.Inject;
@@ -17,7 +16,6 @@ import org.junit.jupiter.api.condition.DisabledIfSystemProperty;
  * countable again.
  */
 @QuarkusTest
-@SkippedInContainers
 @DisabledIfSystemProperty(
         named = "dao.backing",
         matches = "vitess",

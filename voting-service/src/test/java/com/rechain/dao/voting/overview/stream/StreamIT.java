@@ -4,7 +4,6 @@ import static io.restassured.RestAssured.given;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.rechain.dao.platform.storage.replica.ReplicaReads;
-import com.rechain.dao.test.backing.SkippedInContainers;
 import com.rechain.dao.test.event.EventStream;
 import com.rechain.dao.test.event.EventStream.Event;
 import com.rechain.dao.test.fake.FakeSpace;
@@ -32,7 +31,6 @@ import org.junit.jupiter.api.Test;
 
 /** Tests that people who may see a tally can watch it change. */
 @QuarkusTest
-@SkippedInContainers
 class StreamIT {
     private static final Set<String> UNDECIDED = Set.of("ACTIVE", "TALLYING");
 

@@ -8,7 +8,6 @@ import static org.hamcrest.Matchers.nullValue;
 
 import com.rechain.dao.devstack.backing.BackingServices;
 import com.rechain.dao.platform.http.internal.InternalOnly;
-import com.rechain.dao.test.backing.SkippedInContainers;
 import com.rechain.dao.test.contract.EventContract;
 import com.rechain.dao.test.event.KafkaProbe;
 import com.rechain.dao.test.fake.FakeSpace;
@@ -34,7 +33,6 @@ import org.junit.jupiter.api.Test;
  * and result.
  */
 @QuarkusTest
-@SkippedInContainers
 class MailFactsIT {
     private static final String BY_LINK = "ballot.cast-by-link.v1";
 

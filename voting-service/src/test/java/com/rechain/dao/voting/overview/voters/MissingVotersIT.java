@@ -10,7 +10,6 @@ import static org.hamcrest.Matchers.hasSize;
 
 import com.rechain.dao.devstack.backing.BackingServices;
 import com.rechain.dao.platform.http.internal.InternalOnly;
-import com.rechain.dao.test.backing.SkippedInContainers;
 import com.rechain.dao.test.fake.FakeSpace;
 import com.rechain.dao.test.fake.FakeUserService;
 import com.rechain.dao.voting.support.Proposal;
@@ -29,7 +28,6 @@ import org.junit.jupiter.api.Test;
 
 /** Other services learn who has not voted. */
 @QuarkusTest
-@SkippedInContainers
 class MissingVotersIT {
     FakeUserService users;
     BackingServices backing;

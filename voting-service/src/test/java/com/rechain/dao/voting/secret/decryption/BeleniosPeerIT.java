@@ -11,7 +11,6 @@ import com.rechain.dao.tally.rules.SystemName;
 import com.rechain.dao.tally.secret.Credential;
 import com.rechain.dao.tally.secret.Election;
 import com.rechain.dao.tally.secret.EncryptedBallot;
-import com.rechain.dao.test.backing.SkippedInContainers;
 import com.rechain.dao.test.fake.FakeSpace;
 import com.rechain.dao.test.fake.FakeUserService;
 import com.rechain.dao.test.folder.DaoRoot;
@@ -35,7 +34,6 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** belenios-tool accepts our elections, and we accept its ballots and its archives. */
 @QuarkusTest
-@SkippedInContainers
 class BeleniosPeerIT {
     private static final Path TOOL =
             Path.of(System.getProperty("user.home"), ".cache/rechain-dao/belenios/belenios-tool");

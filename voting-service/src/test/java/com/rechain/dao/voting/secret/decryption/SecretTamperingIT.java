@@ -15,7 +15,6 @@ import com.rechain.dao.platform.storage.replica.ReplicaReads;
 import com.rechain.dao.platform.storage.sql.Primary;
 import com.rechain.dao.tally.rules.SystemName;
 import com.rechain.dao.tally.secret.group.Messages;
-import com.rechain.dao.test.backing.SkippedInContainers;
 import com.rechain.dao.test.fake.FakeSpace;
 import com.rechain.dao.test.fake.FakeUserService;
 import com.rechain.dao.test.folder.DaoRoot;
@@ -43,7 +42,6 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** The verifier finds what an operator changes in a secret vote. */
 @QuarkusTest
-@SkippedInContainers
 class SecretTamperingIT {
     FakeUserService users;
     @Inject ArchiveFixture archives;

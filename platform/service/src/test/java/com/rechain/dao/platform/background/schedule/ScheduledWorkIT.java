@@ -8,7 +8,6 @@ import com.rechain.dao.devstack.backing.BackingServices;
 import com.rechain.dao.devstack.backing.Database;
 import com.rechain.dao.platform.runtime.Activity;
 import com.rechain.dao.platform.storage.replica.monitor.HeartbeatMonitor;
-import com.rechain.dao.test.backing.SkippedInContainers;
 import io.quarkus.scheduler.Scheduled;
 import io.quarkus.scheduler.Scheduler;
 import io.quarkus.test.junit.QuarkusTest;
@@ -32,7 +31,6 @@ import org.junit.jupiter.api.Test;
 
 /** Scheduled work waits for the tables, and its failures are logged. */
 @QuarkusTest
-@SkippedInContainers
 class ScheduledWorkIT {
     private static final Duration LIMIT = Duration.ofSeconds(60);
 

@@ -7,7 +7,6 @@ import com.rechain.dao.platform.cache.CacheWarmer;
 import com.rechain.dao.platform.id.Ids;
 import com.rechain.dao.platform.trial.Notes;
 import com.rechain.dao.platform.warmup.WarmUpConfig;
-import com.rechain.dao.test.backing.SkippedInContainers;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Timer;
 import io.quarkus.runtime.StartupEvent;
@@ -26,7 +25,6 @@ import org.eclipse.microprofile.health.HealthCheckResponse.Status;
 import org.junit.jupiter.api.Test;
 
 @QuarkusTest
-@SkippedInContainers
 class WarmUpIT {
     private static final AtomicInteger READS = new AtomicInteger();
 

@@ -11,7 +11,6 @@ import com.rechain.dao.platform.http.internal.InternalOnly;
 import com.rechain.dao.platform.id.Ids;
 import com.rechain.dao.platform.trial.Notes;
 import com.rechain.dao.platform.trial.TrialPersonalData;
-import com.rechain.dao.test.backing.SkippedInContainers;
 import com.rechain.dao.test.event.KafkaProbe;
 import io.quarkus.test.common.http.TestHTTPResource;
 import io.quarkus.test.junit.QuarkusTest;
@@ -29,7 +28,6 @@ import org.junit.jupiter.api.Test;
 
 /** A service hands out what it stores about a person, and removes it when the account is closed. */
 @QuarkusTest
-@SkippedInContainers
 class PersonalDataIT {
     private static final String DATA = "/internal/v1/people/{id}/data";
     private static final Duration LIMIT = Duration.ofSeconds(40);

@@ -8,7 +8,6 @@ import static org.hamcrest.Matchers.startsWith;
 import com.rechain.dao.platform.security.TokenFlaw;
 import com.rechain.dao.platform.trial.TrialKeys;
 import com.rechain.dao.platform.trial.TrialSessions;
-import com.rechain.dao.test.backing.SkippedInContainers;
 import com.rechain.dao.test.security.SigningKey;
 import com.rechain.dao.test.security.TestTokens;
 import io.quarkus.test.junit.QuarkusTest;
@@ -23,7 +22,6 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 @QuarkusTest
-@SkippedInContainers
 class AuthenticationIT {
     private static final UUID ADA = UUID.randomUUID();
 

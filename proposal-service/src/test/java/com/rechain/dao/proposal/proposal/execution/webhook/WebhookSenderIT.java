@@ -7,7 +7,6 @@ import com.rechain.dao.proposal.proposal.Proposal;
 import com.rechain.dao.proposal.proposal.action.Action;
 import com.rechain.dao.proposal.proposal.execution.attempt.ActionResult;
 import com.rechain.dao.proposal.proposal.execution.attempt.LeasedAction;
-import com.rechain.dao.test.backing.SkippedInContainers;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import com.sun.net.httpserver.HttpsConfigurator;
@@ -33,7 +32,6 @@ import org.junit.jupiter.api.Test;
 
 /** Receivers that are unreachable, not trusted or send too much. */
 @QuarkusTest
-@SkippedInContainers
 class WebhookSenderIT {
     private static final char[] PASSWORD = "changeit".toCharArray();
 

@@ -14,7 +14,6 @@ import static org.hamcrest.Matchers.hasItem;
 
 import com.rechain.dao.devstack.backing.BackingServices;
 import com.rechain.dao.platform.id.Ids;
-import com.rechain.dao.test.backing.SkippedInContainers;
 import com.rechain.dao.test.fake.FakeSpace;
 import com.rechain.dao.test.fake.FakeUserService;
 import io.quarkus.test.junit.QuarkusTest;
@@ -29,7 +28,6 @@ import org.junit.jupiter.api.Test;
 
 /** Drafts that cannot be published, and repeated requests to publish. */
 @QuarkusTest
-@SkippedInContainers
 class PublishingIT {
     FakeUserService users;
     BackingServices backing;

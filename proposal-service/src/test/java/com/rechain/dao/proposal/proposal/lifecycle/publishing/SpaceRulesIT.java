@@ -17,7 +17,6 @@ import static org.hamcrest.Matchers.matchesPattern;
 import static org.hamcrest.Matchers.nullValue;
 
 import com.rechain.dao.devstack.backing.BackingServices;
-import com.rechain.dao.test.backing.SkippedInContainers;
 import com.rechain.dao.test.contract.EventContract;
 import com.rechain.dao.test.event.KafkaProbe;
 import com.rechain.dao.test.fake.FakeSpace;
@@ -42,7 +41,6 @@ import org.junit.jupiter.api.Test;
 
 /** The settings of a space are enforced when a proposal is published. */
 @QuarkusTest
-@SkippedInContainers
 class SpaceRulesIT {
     private static final String NO_WAIT =
             "\"timelock\":{\"challengeSeconds\":0,\"minDelaySeconds\":0,\"graceSeconds\":60,\"vetoRoles\":[\"GUARDIAN\"]}";

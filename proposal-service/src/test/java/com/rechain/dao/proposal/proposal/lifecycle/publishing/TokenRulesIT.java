@@ -14,7 +14,6 @@ import com.rechain.dao.tally.rules.DelegationRule;
 import com.rechain.dao.tally.rules.Rules;
 import com.rechain.dao.tally.rules.TieRule;
 import com.rechain.dao.tally.rules.TokenRule;
-import com.rechain.dao.test.backing.SkippedInContainers;
 import com.rechain.dao.test.contract.EventContract;
 import com.rechain.dao.test.event.KafkaProbe;
 import com.rechain.dao.test.fake.FakeSpace;
@@ -35,7 +34,6 @@ import org.junit.jupiter.api.Test;
  * Every way of publishing in a token space freezes the space's token, and no other space has one.
  */
 @QuarkusTest
-@SkippedInContainers
 class TokenRulesIT {
     BackingServices backing;
     FakeUserService users;

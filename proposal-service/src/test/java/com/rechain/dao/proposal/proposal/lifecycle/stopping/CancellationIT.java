@@ -9,7 +9,6 @@ import static org.hamcrest.Matchers.hasItem;
 
 import com.rechain.dao.devstack.backing.BackingServices;
 import com.rechain.dao.proposal.FakeServiceEvents;
-import com.rechain.dao.test.backing.SkippedInContainers;
 import com.rechain.dao.test.contract.EventContract;
 import com.rechain.dao.test.event.KafkaProbe;
 import com.rechain.dao.test.fake.FakeSpace;
@@ -25,7 +24,6 @@ import org.junit.jupiter.api.Test;
 
 /** Who may cancel a proposal, until when, and that a reason is needed. */
 @QuarkusTest
-@SkippedInContainers
 class CancellationIT {
     BackingServices backing;
     FakeUserService users;

@@ -10,7 +10,6 @@ import static org.awaitility.Awaitility.await;
 
 import com.rechain.dao.platform.id.Ids;
 import com.rechain.dao.proposal.FakeServiceEvents;
-import com.rechain.dao.test.backing.SkippedInContainers;
 import com.rechain.dao.test.fake.FakeSpace;
 import com.rechain.dao.test.fake.FakeUserService;
 import io.agroal.api.AgroalDataSource;
@@ -29,7 +28,6 @@ import org.junit.jupiter.api.Test;
 
 /** Events are applied in the order in which they were sent. */
 @QuarkusTest
-@SkippedInContainers
 class EventOrderIT {
     private static final int PARTITIONS = 6;
 

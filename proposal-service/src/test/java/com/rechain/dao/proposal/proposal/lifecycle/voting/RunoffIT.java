@@ -19,7 +19,6 @@ import static org.hamcrest.Matchers.nullValue;
 import com.rechain.dao.devstack.backing.BackingServices;
 import com.rechain.dao.proposal.FakeServiceEvents;
 import com.rechain.dao.tally.rules.ChangeOfVote;
-import com.rechain.dao.test.backing.SkippedInContainers;
 import com.rechain.dao.test.contract.EventContract;
 import com.rechain.dao.test.event.KafkaProbe;
 import com.rechain.dao.test.fake.FakeSpace;
@@ -38,7 +37,6 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Which ties are followed by a runoff, and what the runoff looks like. */
 @QuarkusTest
-@SkippedInContainers
 class RunoffIT {
     BackingServices backing;
     FakeUserService users;

@@ -7,7 +7,6 @@ import static org.awaitility.Awaitility.await;
 
 import com.rechain.dao.devstack.backing.BackingServices;
 import com.rechain.dao.platform.id.Ids;
-import com.rechain.dao.test.backing.SkippedInContainers;
 import com.rechain.dao.test.event.KafkaProbe;
 import com.rechain.dao.test.fake.FakeSpace;
 import com.rechain.dao.test.fake.FakeUserService;
@@ -35,7 +34,6 @@ import org.junit.jupiter.api.Test;
 
 /** Several instances announce the start of each vote only once. */
 @QuarkusTest
-@SkippedInContainers
 class StartAnnouncerIT {
     private static final int PROPOSALS = 30;
     private static final int INSTANCES = 6;

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.hamcrest.Matchers.equalTo;
 
 import com.rechain.dao.devstack.backing.BackingServices;
-import com.rechain.dao.test.backing.SkippedInContainers;
 import com.rechain.dao.test.event.KafkaProbe;
 import com.rechain.dao.user.identity.link.LinkKind;
 import com.rechain.dao.user.support.Mailbox;
@@ -18,7 +17,6 @@ import org.junit.jupiter.api.Test;
 
 /** A new address must be confirmed, and the old one can take the change back. */
 @QuarkusTest
-@SkippedInContainers
 class AddressChangeIT {
     BackingServices backing;
     @Inject Mailbox mailbox;

@@ -6,7 +6,6 @@ import static org.hamcrest.Matchers.equalTo;
 
 import com.rechain.dao.platform.storage.sql.Primary;
 import com.rechain.dao.platform.storage.sql.Sql;
-import com.rechain.dao.test.backing.SkippedInContainers;
 import com.rechain.dao.user.identity.link.LinkKind;
 import com.rechain.dao.user.support.InternalApi;
 import com.rechain.dao.user.support.Mailbox;
@@ -27,7 +26,6 @@ import org.junit.jupiter.api.Test;
 /** People can remove what they sign in with, as long as something else is left. */
 @QuarkusTest
 @WithTestResource(ProviderStubResource.class)
-@SkippedInContainers
 class LastSignInMethodIT {
     private static final String IDENTITIES = "/api/v1/users/me/identities";
     private static final String PASSKEYS = "/api/v1/auth/passkeys";

@@ -8,7 +8,6 @@ import static org.hamcrest.Matchers.equalTo;
 import com.rechain.dao.platform.id.Ids;
 import com.rechain.dao.platform.storage.sql.Primary;
 import com.rechain.dao.platform.storage.sql.Sql;
-import com.rechain.dao.test.backing.SkippedInContainers;
 import com.rechain.dao.user.identity.link.LinkKind;
 import com.rechain.dao.user.support.InternalApi;
 import com.rechain.dao.user.support.Mailbox;
@@ -27,7 +26,6 @@ import org.junit.jupiter.api.Test;
 
 /** Opening a link changes nothing. Using it does, and only once. */
 @QuarkusTest
-@SkippedInContainers
 class LinkPageIT {
     private static final String ONE_MORE = "/api/v1/users/me/email/confirmation";
 

@@ -8,7 +8,6 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.rechain.dao.devstack.backing.BackingServices;
 import com.rechain.dao.platform.storage.sql.Primary;
 import com.rechain.dao.platform.storage.sql.Sql;
-import com.rechain.dao.test.backing.SkippedInContainers;
 import com.rechain.dao.test.contract.EventContract;
 import com.rechain.dao.test.event.KafkaProbe;
 import com.rechain.dao.user.support.Mailbox;
@@ -30,7 +29,6 @@ import org.junit.jupiter.api.Test;
 
 /** People get a mail when their account is used on a device for the first time. */
 @QuarkusTest
-@SkippedInContainers
 class KnownDevicesIT {
     private static final String COOKIE = "dao_device";
 

@@ -3,7 +3,6 @@ package com.rechain.dao.user.identity.login.throttle;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import com.rechain.dao.test.backing.SkippedInContainers;
 import com.rechain.dao.test.backing.embedded.RedisClusterResource;
 import io.quarkus.test.common.WithTestResource;
 import io.quarkus.test.junit.QuarkusTest;
@@ -19,7 +18,6 @@ import org.junit.jupiter.api.Test;
 /** Attempts to sign in, counted by all instances together on a Redis Cluster. */
 @QuarkusTest
 @WithTestResource(RedisClusterResource.class)
-@SkippedInContainers
 class SharedAttemptsIT {
     private static final Duration WINDOW = Duration.ofMinutes(1);
     private static final int LIMIT = 10;

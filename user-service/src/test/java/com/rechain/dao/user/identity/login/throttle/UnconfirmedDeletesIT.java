@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.rechain.dao.devstack.backing.BackingServices;
-import com.rechain.dao.test.backing.SkippedInContainers;
 import com.rechain.dao.user.identity.login.throttle.LoginThrottle.Attempt;
 import com.rechain.dao.user.shared.text.email.EmailAddress;
 import com.rechain.dao.user.shared.web.Client;
@@ -23,7 +22,6 @@ import org.junit.jupiter.api.Test;
 
 /** Attempts that are deleted while Redis does not answer. */
 @QuarkusTest
-@SkippedInContainers
 class UnconfirmedDeletesIT {
     private static final Duration WINDOW = Duration.ofMinutes(1);
 

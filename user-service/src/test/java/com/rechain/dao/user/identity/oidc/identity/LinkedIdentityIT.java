@@ -10,7 +10,6 @@ import static org.hamcrest.Matchers.not;
 import static org.hamcrest.Matchers.notNullValue;
 
 import com.rechain.dao.devstack.backing.BackingServices;
-import com.rechain.dao.test.backing.SkippedInContainers;
 import com.rechain.dao.user.identity.link.LinkKind;
 import com.rechain.dao.user.support.Mailbox;
 import com.rechain.dao.user.support.Person;
@@ -30,7 +29,6 @@ import org.junit.jupiter.api.Test;
 /** People add identities at the provider to their account, and remove them. */
 @QuarkusTest
 @WithTestResource(ProviderStubResource.class)
-@SkippedInContainers
 class LinkedIdentityIT {
     private static final String IDENTITIES = "/api/v1/users/me/identities";
 

@@ -7,7 +7,6 @@ import static org.hamcrest.Matchers.equalTo;
 import static org.hamcrest.Matchers.hasSize;
 import static org.hamcrest.Matchers.notNullValue;
 
-import com.rechain.dao.test.backing.SkippedInContainers;
 import com.rechain.dao.test.fake.MovableClock;
 import com.rechain.dao.user.support.InternalApi;
 import com.rechain.dao.user.support.Person;
@@ -22,7 +21,6 @@ import org.junit.jupiter.api.Test;
 
 /** People sign in with a passkey, without a name and a password. */
 @QuarkusTest
-@SkippedInContainers
 class PasskeySignInIT {
     private static final String SIGN_IN = "/api/v1/auth/login/passkey";
 

@@ -8,7 +8,6 @@ import static org.hamcrest.Matchers.startsWith;
 
 import com.rechain.dao.platform.storage.sql.Primary;
 import com.rechain.dao.platform.storage.sql.Sql;
-import com.rechain.dao.test.backing.SkippedInContainers;
 import com.rechain.dao.test.fake.MovableClock;
 import com.rechain.dao.user.support.Person;
 import com.rechain.dao.user.support.signin.AuthenticatorApp;
@@ -24,7 +23,6 @@ import org.junit.jupiter.api.Test;
 
 /** People set up an authenticator app, replace it and remove it. */
 @QuarkusTest
-@SkippedInContainers
 class AuthenticatorAppIT {
     private static final String FACTORS = "/api/v1/auth/second-factors";
     private static final String APP = FACTORS + "/authenticator-app";

@@ -9,7 +9,6 @@ import static org.hamcrest.Matchers.equalTo;
 import static org.hamcrest.Matchers.hasItem;
 import static org.hamcrest.Matchers.not;
 
-import com.rechain.dao.test.backing.SkippedInContainers;
 import com.rechain.dao.user.support.InternalApi;
 import com.rechain.dao.user.support.Person;
 import io.quarkus.test.junit.QuarkusTest;
@@ -21,7 +20,6 @@ import org.junit.jupiter.api.Test;
 
 /** Access tokens end with their session. They do not keep their holder from signing in again. */
 @QuarkusTest
-@SkippedInContainers
 class RecentlyEndedSessionsIT {
     @Test
     void endedSessionsAreListedForOtherServices() {

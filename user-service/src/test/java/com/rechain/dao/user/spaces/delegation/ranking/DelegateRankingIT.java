@@ -11,7 +11,6 @@ import static org.hamcrest.Matchers.equalTo;
 import static org.hamcrest.Matchers.hasSize;
 
 import com.rechain.dao.platform.storage.replica.monitor.HeartbeatMonitor;
-import com.rechain.dao.test.backing.SkippedInContainers;
 import com.rechain.dao.user.support.DelegatingMembers;
 import com.rechain.dao.user.support.Person;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -31,7 +30,6 @@ import org.junit.jupiter.api.Test;
 
 /** The ranking of delegates is computed once, and again after every change that affects it. */
 @QuarkusTest
-@SkippedInContainers
 class DelegateRankingIT {
     private static final Duration SOON = Duration.ofSeconds(30);
 

@@ -12,7 +12,6 @@ import static org.hamcrest.Matchers.nullValue;
 import com.rechain.dao.devstack.backing.BackingServices;
 import com.rechain.dao.platform.storage.sql.Primary;
 import com.rechain.dao.platform.storage.sql.Sql;
-import com.rechain.dao.test.backing.SkippedInContainers;
 import com.rechain.dao.user.identity.link.LinkKind;
 import com.rechain.dao.user.support.Mailbox;
 import com.rechain.dao.user.support.Person;
@@ -34,7 +33,6 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Who counts as an invitee of a vote, and who has accepted. */
 @QuarkusTest
-@SkippedInContainers
 class InviteesIT {
     private static final String SIZE = "/api/v1/spaces/{id}/electorate";
 

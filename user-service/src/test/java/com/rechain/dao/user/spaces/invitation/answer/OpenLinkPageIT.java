@@ -7,7 +7,6 @@ import static org.hamcrest.Matchers.equalTo;
 import static org.hamcrest.Matchers.hasItem;
 import static org.hamcrest.Matchers.hasSize;
 
-import com.rechain.dao.test.backing.SkippedInContainers;
 import com.rechain.dao.user.support.Person;
 import io.quarkus.test.junit.QuarkusTest;
 import io.restassured.response.ValidatableResponse;
@@ -21,7 +20,6 @@ import org.junit.jupiter.api.Test;
  * The address of an open link leads to the web app, and still takes the forms of released versions.
  */
 @QuarkusTest
-@SkippedInContainers
 class OpenLinkPageIT {
     private static final String PAGE = "/invitation-links/{token}";
 

@@ -6,7 +6,6 @@ import static org.hamcrest.Matchers.equalTo;
 import static org.hamcrest.Matchers.startsWith;
 
 import com.rechain.dao.platform.storage.sql.Primary;
-import com.rechain.dao.test.backing.SkippedInContainers;
 import com.rechain.dao.user.support.BulkMembers;
 import com.rechain.dao.user.support.Mailbox;
 import com.rechain.dao.user.support.Person;
@@ -26,7 +25,6 @@ import org.junit.jupiter.api.Test;
 
 /** Members are exported completely and safely, with addresses only for those who run the space. */
 @QuarkusTest
-@SkippedInContainers
 class MemberExportIT {
     private static final String EXPORT = "/api/v1/spaces/{id}/members/export";
 

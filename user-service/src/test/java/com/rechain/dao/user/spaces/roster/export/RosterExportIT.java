@@ -3,7 +3,6 @@ package com.rechain.dao.user.spaces.roster.export;
 import static io.restassured.RestAssured.given;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.rechain.dao.test.backing.SkippedInContainers;
 import com.rechain.dao.user.support.InternalApi;
 import com.rechain.dao.user.support.Person;
 import io.quarkus.test.junit.QuarkusTest;
@@ -16,7 +15,6 @@ import org.junit.jupiter.api.Test;
 
 /** notification-service learns who runs a space and who has left it. */
 @QuarkusTest
-@SkippedInContainers
 class RosterExportIT {
     @Test
     void thoseWithARoleAndFormerMembersAreToldPageByPage() {

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.hamcrest.Matchers.equalTo;
 
 import com.rechain.dao.devstack.backing.BackingServices;
-import com.rechain.dao.test.backing.SkippedInContainers;
 import com.rechain.dao.test.fake.FakeSpace;
 import com.rechain.dao.test.fake.FakeUserService;
 import com.rechain.dao.test.fake.MovableClock;
@@ -18,7 +17,6 @@ import org.junit.jupiter.api.Test;
 
 /** A vote has the decimals and the unit of its start, whatever its space does later. */
 @QuarkusTest
-@SkippedInContainers
 class VoteScaleIT {
     private static final String VOTE = "/api/v1/proposals/{id}";
 

@@ -11,7 +11,6 @@ import com.rechain.dao.devstack.backing.BackingServices;
 import com.rechain.dao.platform.http.internal.InternalOnly;
 import com.rechain.dao.tally.log.MerkleTree;
 import com.rechain.dao.tally.record.EligibleVoter;
-import com.rechain.dao.test.backing.SkippedInContainers;
 import com.rechain.dao.test.fake.FakeSpace;
 import com.rechain.dao.test.fake.FakeUserService;
 import com.rechain.dao.test.fake.MovableClock;
@@ -36,7 +35,6 @@ import org.junit.jupiter.api.Test;
 
 /** People with an open invitation count as eligible, and vote once they have accepted. */
 @QuarkusTest
-@SkippedInContainers
 class InviteeIT {
     private static final String COUNTED = "{\"inviteesEligible\":true}";
     private static final String PENDING = "/api/v1/users/me/pending-votes";
