@@ -24,10 +24,9 @@ updates:
     groups:
       patches: {update-types: [patch]}
     ignore:
-      # The build takes these from Maven Central. They follow web/pom.xml, and a test compares the two.
+      # The app stays on Preact 10 until a newer line is tested in the browsers of docs/browsers.md.
       - dependency-name: preact
-      - dependency-name: marked
-      - dependency-name: esbuild
+        update-types: ['version-update:semver-major']
   - package-ecosystem: pip
     directories: [/e2e/src/test/resources/strangers, /docs/site]
     schedule: {interval: weekly}

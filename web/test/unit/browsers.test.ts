@@ -91,7 +91,7 @@ it.each(ACCEPTED)("accepts in %s: %s", (_, code) => {
   expect(featuresOf(code)).toEqual([]);
 });
 
-it("stops the bundler at a lookbehind, so that a build without Node fails too", () => {
+it("stops the bundler at a lookbehind, so that the build of the jar fails too", () => {
   const options = readFileSync(pathOf("esbuild.args"), "utf8").match(/^--(target|supported|log-override).*/gm);
 
   const { status, stderr } = spawnSync(pathOf("node_modules/.bin/esbuild"), options, { input: "/(?<=a)b/.test(c)" });

@@ -5,10 +5,10 @@ import { expect, it } from "vitest";
 const read = (path: string) => readFileSync(new URL(`../../${path}`, import.meta.url), "utf8");
 
 it("has the versions that Maven bundles", () => {
-  const pom = read("pom.xml");
-  const { dependencies, devDependencies } = JSON.parse(read("package.json"));
-  for (const [name, version] of Object.entries({ ...dependencies, esbuild: devDependencies.esbuild })) {
-    expect(pom).toContain(`<${name}.version>${version}</${name}.version>`);
+  const { packages } = JSON.parse(read("package-lock.json"));
+  for (const [name, version] of Object.entries(JSON.parse(read("package.json")).dependencies)) {
+    expect(packages[`node_modules/${name}`].version).toBe(version);
+    expect(packages[`node_modules/${name}`].dev).toBeUndefined();
   }
 });
 

@@ -1,5 +1,5 @@
 // Encodes up to 666 bytes as a QR code (ISO/IEC 18004): byte mode, error correction level M, versions 1 to 20.
-// It is ours because the web app is built from Maven Central, which has no maintained QR library for browsers.
+// Tests read its codes with jsQR.
 
 type Grid = boolean[][];
 
