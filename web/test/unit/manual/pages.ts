@@ -1,6 +1,6 @@
 // Reads the repository's Markdown as GitHub shows it.
 import { execFileSync } from "node:child_process";
-import { existsSync, readFileSync } from "node:fs";
+import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { posix } from "node:path";
 import { fileURLToPath } from "node:url";
 import { marked } from "marked";
@@ -13,8 +13,20 @@ export const render = (markdown: string): string => marked.parse(markdown, { asy
 export const captures = (text: string, pattern: RegExp): string[] =>
   [...text.matchAll(pattern)].map(([, group = ""]) => group);
 
+const GENERATED = /(^|\/)(node_modules|target|\.dao)$|^(backups|perf\/results|web\/dist)$/;
+
+function filesBelow(folder: string): string[] {
+  return readdirSync(ROOT + folder, { withFileTypes: true })
+    .filter(({ name }) => !GENERATED.test(folder + name))
+    .flatMap((entry) => (entry.isDirectory() ? filesBelow(`${folder}${entry.name}/`) : folder + entry.name));
+}
+
 /** Leaves out ignored files: a link to one is dead in a clone. */
 export function repositoryFiles(): string[] {
+  // Sources from an archive have no repository to ask.
+  if (!existsSync(`${ROOT}.git`)) {
+    return filesBelow("");
+  }
   const options = { cwd: ROOT, encoding: "utf8", maxBuffer: 1 << 26 } as const;
   return execFileSync("git", ["ls-files", "-z", "--cached", "--others", "--exclude-standard"], options)
     .split("\0")
