@@ -22,10 +22,15 @@ export default defineConfig({
         test: {
           name: "unit",
           include: ["test/unit/**/*.test.{ts,tsx}"],
-          setupFiles: ["test/unit/browser-stubs.ts"],
+          setupFiles: ["test/unit/isolation.ts", "test/unit/browser-stubs.ts"],
+          // Starting a worker costs more than most files' tests. isolation.ts resets it between files.
+          isolate: false,
+          pool: "threads",
+          // Node runs the mock and the tools as they are, and a worker reads the contracts only once.
+          server: { deps: { external: [/\.mjs$/] } },
           // The default leaves one processor idle, which is half of a small machine.
           maxWorkers: availableParallelism(),
-          sequence: { groupOrder: 2 },
+          sequence: { groupOrder: 2, setupFiles: "list" },
           testTimeout: 60_000,
           hookTimeout: 60_000,
         },

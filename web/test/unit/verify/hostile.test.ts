@@ -7,7 +7,10 @@ import { prepareVote } from "../../../src/pages/proposal/vote/secret/voter";
 import { checkOpening } from "../../../src/trustee/open-totals";
 import { formatCode, keepSheet, readSheet, sheetLink } from "../../../src/trustee/sheet";
 import { TrusteeKeys } from "../../../src/trustee/trustee-code";
+import { cacheCurveResults } from "./curve-cache";
 import { casesOf, PROPOSAL, readCase, serve, unzip } from "./stand-in";
+
+cacheCurveResults();
 
 const ARCHIVE = `${PROPOSAL}/ballots/export/archive`;
 const noProgress = () => {};

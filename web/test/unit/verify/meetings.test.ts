@@ -2,7 +2,10 @@
 import { expect, it } from "vitest";
 import { verifyMeeting, withMeetingLog } from "../../../src/audit/meeting/verify-meeting";
 import { Archive } from "../../../src/audit/verify/archive";
+import { cacheCurveResults } from "./curve-cache";
 import { casesOf, MEETING_ARCHIVE, readCase, serve, unzip } from "./stand-in";
+
+cacheCurveResults();
 
 const noProgress = () => {};
 

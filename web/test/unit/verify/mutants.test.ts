@@ -2,7 +2,10 @@
 import { createHash, generateKeyPairSync, sign } from "node:crypto";
 import { expect, it } from "vitest";
 import { readVote, verifyVote } from "../../../src/audit/verify/verify-vote";
+import { cacheCurveResults } from "./curve-cache";
 import { ID, PROPOSAL, readCase, serve, unzip } from "./stand-in";
+
+cacheCurveResults();
 
 const FIELD = /"\w+":("[^"]*"|\d+|null|true|false)/g;
 const RECEIPT = /"receipt":\{"ballotHash":"(\w+)",(.*)\}/;
