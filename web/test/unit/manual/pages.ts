@@ -1,5 +1,5 @@
 // Reads the repository's Markdown as GitHub shows it.
-import { execFileSync } from "node:child_process";
+import { execFileSync, spawnSync } from "node:child_process";
 import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { posix } from "node:path";
 import { fileURLToPath } from "node:url";
@@ -13,7 +13,7 @@ export const render = (markdown: string): string => marked.parse(markdown, { asy
 export const captures = (text: string, pattern: RegExp): string[] =>
   [...text.matchAll(pattern)].map(([, group = ""]) => group);
 
-const GENERATED = /(^|\/)(node_modules|target|\.dao)$|^(backups|perf\/results|web\/dist)$/;
+const GENERATED = /(^|\/)(node_modules|target|\.dao|\.git)$|^(backups|perf\/results|web\/dist)$/;
 
 function filesBelow(folder: string): string[] {
   return readdirSync(ROOT + folder, { withFileTypes: true })
@@ -23,8 +23,8 @@ function filesBelow(folder: string): string[] {
 
 /** Leaves out ignored files: a link to one is dead in a clone. */
 export function repositoryFiles(): string[] {
-  // Sources from an archive have no repository to ask.
-  if (!existsSync(`${ROOT}.git`)) {
+  // Sources from an archive have no repository, and a machine may have no git.
+  if (!existsSync(`${ROOT}.git`) || spawnSync("git", ["--version"]).status !== 0) {
     return filesBelow("");
   }
   const options = { cwd: ROOT, encoding: "utf8", maxBuffer: 1 << 26 } as const;
