@@ -5,19 +5,23 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.rechain.dao.devstack.backing.BackingServer;
 import com.rechain.dao.devstack.backing.BackingServices;
+import com.rechain.dao.platform.storage.announce.Announcements;
 import com.rechain.dao.platform.storage.replica.monitor.HeartbeatMonitor;
 import com.rechain.dao.tally.json.StrictJson;
 import com.rechain.dao.test.event.KafkaProbe;
 import com.rechain.dao.test.fake.FakeSpace;
 import com.rechain.dao.test.fake.FakeUserService;
 import com.rechain.dao.voting.casting.writer.decision.BallotRecorded;
+import com.rechain.dao.voting.casting.writer.queue.BallotWriter;
+import com.rechain.dao.voting.casting.writer.queue.TestWriters;
 import com.rechain.dao.voting.support.Ledger;
 import com.rechain.dao.voting.support.Proposal;
 import com.rechain.dao.voting.support.VoterClient;
 import com.rechain.dao.voting.support.Votes;
+import io.agroal.api.AgroalDataSource;
+import io.quarkus.agroal.DataSource;
+import io.quarkus.test.junit.QuarkusMock;
 import io.quarkus.test.junit.QuarkusTest;
-import io.quarkus.test.junit.QuarkusTestProfile;
-import io.quarkus.test.junit.TestProfile;
 import io.restassured.RestAssured;
 import io.restassured.response.Response;
 import jakarta.inject.Inject;
@@ -43,12 +47,13 @@ import java.util.logging.LogRecord;
 import java.util.logging.Logger;
 import java.util.stream.IntStream;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
+import org.eclipse.microprofile.config.inject.ConfigProperty;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** Votes while the database, Redis or Kafka is not available: no acknowledged ballot is lost. */
 @QuarkusTest
-@TestProfile(FaultsIT.ProductionLimits.class)
 class FaultsIT {
     private static final Duration RESTART = Duration.ofMinutes(5);
     private static final List<String> READS =
@@ -60,24 +65,47 @@ class FaultsIT {
     @Inject Votes votes;
     @Inject Ledger ledger;
     @Inject HeartbeatMonitor monitor;
+    @Inject Announcements announcements;
+    @Inject TestWriters writers;
+    @Inject AgroalDataSource primaryPool;
+
+    @Inject
+    @DataSource("replica")
+    AgroalDataSource replicaPool;
+
+    @ConfigProperty(name = "quarkus.datasource.jdbc.acquisition-timeout")
+    Duration usualAcquisitionTimeout;
 
     private List<VoterClient> voters;
     private Proposal proposal;
-
-    /** Uses the time limits of production for ballots and connections. */
-    public static class ProductionLimits implements QuarkusTestProfile {
-        @Override
-        public Map<String, String> getConfigOverrides() {
-            return Map.of("dao.ballots.deadline", "900ms", "DAO_DB_ACQUISITION_TIMEOUT", "800ms");
-        }
-    }
+    private BallotWriter writer;
 
     @BeforeEach
-    void aVoteWithSomeVoters() {
+    void aVoteWithTheTimeLimitsOfProduction() {
+        writer = writers.start(Duration.ofMillis(900));
+        QuarkusMock.installMockForType(writer, BallotWriter.class);
+        setAcquisitionTimeout(Duration.ofMillis(800));
+
         FakeSpace space = users.aSpace();
         voters = IntStream.range(0, 16).mapToObj(_ -> VoterClient.of(space.aMember(2))).toList();
         proposal = votes.open(Proposal.running(space.id()));
         cast(voters.getFirst(), 1);
+    }
+
+    /** Later tests use the same service, so the replica and Redis must be connected again. */
+    @AfterEach
+    void restoreTheLimitsAndAwaitRecovery() throws InterruptedException {
+        setAcquisitionTimeout(usualAcquisitionTimeout);
+        writers.stop(writer);
+        Instant now = Instant.now();
+        Votes.await(() -> monitor.state().shows(now));
+        Votes.await(() -> announcements.lease().holds());
+    }
+
+    private void setAcquisitionTimeout(Duration timeout) {
+        for (AgroalDataSource pool : List.of(primaryPool, replicaPool)) {
+            pool.getConfiguration().connectionPoolConfiguration().setAcquisitionTimeout(timeout);
+        }
     }
 
     /** Sends a ballot again that timed out on a slow machine, as clients do. */

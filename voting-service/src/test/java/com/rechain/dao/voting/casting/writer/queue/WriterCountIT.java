@@ -2,9 +2,7 @@ package com.rechain.dao.voting.casting.writer.queue;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.rechain.dao.platform.storage.clock.PrimaryTime;
 import com.rechain.dao.platform.storage.sql.ShardSlot;
-import com.rechain.dao.platform.telemetry.Tracing;
 import com.rechain.dao.test.fake.FakeSpace;
 import com.rechain.dao.test.fake.FakeUserService;
 import com.rechain.dao.test.statement.StatementLog;
@@ -14,9 +12,6 @@ import com.rechain.dao.voting.box.ballot.CastOutcome;
 import com.rechain.dao.voting.support.Ledger;
 import com.rechain.dao.voting.support.Proposal;
 import com.rechain.dao.voting.support.Votes;
-import io.agroal.api.AgroalDataSource;
-import io.quarkus.runtime.ShutdownEvent;
-import io.quarkus.runtime.StartupEvent;
 import io.quarkus.test.junit.QuarkusTest;
 import jakarta.inject.Inject;
 import java.time.Clock;
@@ -47,11 +42,7 @@ class WriterCountIT {
     @Inject Votes votes;
     @Inject Ledger ledger;
     @Inject Clock clock;
-    @Inject AgroalDataSource primary;
-    @Inject BallotWriterConfig config;
-    @Inject WriterMetrics metrics;
-    @Inject Tracing tracing;
-    @Inject PrimaryTime time;
+    @Inject TestWriters testWriters;
 
     /** This test provokes refused statements on purpose, so they are not recorded. */
     @BeforeEach
@@ -71,13 +62,10 @@ class WriterCountIT {
         List<UUID> members = Stream.generate(() -> space.aMember(7)).limit(MEMBERS).toList();
         List<Proposal> proposals =
                 Stream.generate(() -> votes.open(Proposal.running(space.id()))).limit(6).toList();
-        BallotWriter writer =
-                new BallotWriter(
-                        primary, new Writers(config, writers), metrics, tracing, clock, time);
-
-        writer.start(new StartupEvent());
+        // The deadline leaves enough time to halve batches.
+        BallotWriter writer = testWriters.start(writers, Duration.ofSeconds(10));
         List<CastOutcome> outcomes = castAll(writer, proposals, members);
-        writer.stop(new ShutdownEvent());
+        testWriters.stop(writer);
 
         assertThat(outcomes)
                 .hasSize(6 * MEMBERS)
@@ -110,41 +98,5 @@ class WriterCountIT {
             }
         }
         return outcomes;
-    }
-
-    /**
-     * The service's configuration with another number of writers, and with enough time to halve
-     * batches.
-     */
-    private record Writers(BallotWriterConfig others, int writers) implements BallotWriterConfig {
-        @Override
-        public int queue() {
-            return others.queue();
-        }
-
-        @Override
-        public int batch() {
-            return others.batch();
-        }
-
-        @Override
-        public Duration linger() {
-            return others.linger();
-        }
-
-        @Override
-        public Duration deadline() {
-            return Duration.ofSeconds(10);
-        }
-
-        @Override
-        public int counterShards() {
-            return others.counterShards();
-        }
-
-        @Override
-        public Duration drain() {
-            return others.drain();
-        }
     }
 }
