@@ -3,6 +3,7 @@ package com.rechain.dao.platform.storage.replica.freshness;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.rechain.dao.platform.problem.FieldError;
 import com.rechain.dao.platform.problem.ProblemException;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -53,11 +54,22 @@ class FreshnessTokenTest {
                 "a=\"1\"",
                 "a=12345678901234567",
                 "a = 1",
-                "a=1\u00e9"
+                "a=1\u00e9",
+                "nonsense",
+                "trial-service=abc",
+                "trial-service",
+                "a=1;b"
             })
     void anotherFormIsMalformed(String header) {
         assertThatThrownBy(() -> FreshnessToken.required(List.of(header), "a"))
-                .isInstanceOf(ProblemException.class)
+                .isInstanceOfSatisfying(
+                        ProblemException.class,
+                        refused -> {
+                            assertThat(refused.problem().status()).isEqualTo(400);
+                            assertThat(refused.problem().errors())
+                                    .map(FieldError::field)
+                                    .containsExactly("Freshness-Token");
+                        })
                 .hasMessageStartingWith("malformed-request");
     }
 
