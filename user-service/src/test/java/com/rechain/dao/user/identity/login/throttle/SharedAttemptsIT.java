@@ -4,8 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.rechain.dao.test.backing.embedded.RedisClusterResource;
-import io.quarkus.test.common.WithTestResource;
 import io.quarkus.test.junit.QuarkusTest;
+import io.vertx.mutiny.core.Vertx;
+import io.vertx.mutiny.redis.client.Redis;
+import io.vertx.redis.client.RedisClientType;
+import io.vertx.redis.client.RedisOptions;
 import jakarta.inject.Inject;
 import java.time.Duration;
 import java.util.List;
@@ -13,16 +16,48 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Attempts to sign in, counted by all instances together on a Redis Cluster. */
+/**
+ * Attempts to sign in, counted by all instances together on a Redis Cluster. The test has its own
+ * client, which saves a boot; {@code RedisClusterIT} tests the settings that connect a service to a
+ * cluster.
+ */
 @QuarkusTest
-@WithTestResource(RedisClusterResource.class)
 class SharedAttemptsIT {
     private static final Duration WINDOW = Duration.ofMinutes(1);
     private static final int LIMIT = 10;
+    private static final RedisClusterResource CLUSTER = new RedisClusterResource();
 
-    @Inject SharedAttempts attempts;
+    private static Vertx vertx;
+    private static Redis redis;
+
+    @Inject LoginConfig config;
+
+    private SharedAttempts attempts;
+
+    @BeforeAll
+    static void startTheCluster() {
+        vertx = Vertx.vertx();
+        String hosts = CLUSTER.start().get("quarkus.redis.hosts");
+        RedisOptions options = new RedisOptions().setType(RedisClientType.CLUSTER);
+        Stream.of(hosts.split(",")).forEach(options::addConnectionString);
+        redis = Redis.createClient(vertx, options);
+    }
+
+    @AfterAll
+    static void stopTheCluster() {
+        vertx.closeAndAwait();
+        CLUSTER.stop();
+    }
+
+    @BeforeEach
+    void countOnTheCluster() {
+        attempts = new SharedAttempts(redis, config);
+    }
 
     @Test
     void everyNodeCounts() {
