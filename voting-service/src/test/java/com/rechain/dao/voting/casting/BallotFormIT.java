@@ -21,7 +21,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Requests that are not a valid ballot, and the rule that each breaks. */
+/** Responses to requests that are not a valid ballot. {@link BallotRequestTest} has more cases. */
 @QuarkusTest
 class BallotFormIT {
     FakeUserService users;
@@ -50,20 +50,7 @@ class BallotFormIT {
     }
 
     @ParameterizedTest
-    @CsvSource(
-            delimiter = '|',
-            textBlock =
-                    """
-                    0         | option-of-proposal
-                    4         | option-of-proposal
-                    -1        | option-of-proposal
-                    "1"       | integer
-                    1.0       | integer
-                    [1]       | integer
-                    {"1":1}   | integer
-                    null      | integer
-                    true      | integer
-                    """)
+    @CsvSource({"4, option-of-proposal", "null, integer"})
     void aWrongChoiceIsAnInvalidBallotByANamedRule(String choice, String rule) {
         Proposal proposal = votes.open(Proposal.running(space.id()));
 
@@ -77,20 +64,7 @@ class BallotFormIT {
     }
 
     @ParameterizedTest
-    @ValueSource(
-            strings = {
-                "",
-                "{",
-                "[]",
-                "1",
-                "{}",
-                "{\"choice\":1,}",
-                "{\"choice\":1,\"choice\":1}",
-                "{\"choice\":1,\"weight\":\"9\"}",
-                "{\"choice\":1,\"reason\":1}",
-                "{\"choice\":1,\"reason\":\"\\ud800\"}",
-                "{\"choice\":1} {}"
-            })
+    @ValueSource(strings = {"", "{\"choice\":1,\"weight\":\"9\"}"})
     void aBodyOfTheWrongShapeIsMalformed(String body) {
         Proposal proposal = votes.open(Proposal.running(space.id()));
 
@@ -104,9 +78,7 @@ class BallotFormIT {
             textBlock =
                     """
                     {"choice":1,"reason":"Café"}      | utf-8        | The text is not UTF-8 (line 1, column 26). Save it in that encoding.
-                    {“choice”:1}                      | utf-8        | The text is not UTF-8 (line 1, column 2). Save it in that encoding.
                     {"choice":1,"choice":2}           | unique-names | A name is used twice in one object: choice (line 1, column 21).
-                    {"choice":1,}                     | json         | The text is not valid JSON (line 1, column 13).
                     """)
     void whatCannotBeReadIsNamedWithItsPlace(String text, String rule, String message) {
         Proposal proposal = votes.open(Proposal.running(space.id()));

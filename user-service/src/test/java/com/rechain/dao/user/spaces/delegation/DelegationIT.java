@@ -114,34 +114,21 @@ class DelegationIT {
         assertThat(event).contains("\"basisPoints\":42").contains("\"topic\":\"treasury\"");
     }
 
+    /** {@link PutDelegationsRequestTest} has the cases for each constraint of the body. */
     @ParameterizedTest
     @ValueSource(
             strings = {
-                "{}",
-                "{\"scope\":{\"kind\":\"SPACE\"}}",
                 "{\"scope\":{\"kind\":\"GALAXY\"},\"delegates\":[]}",
-                "{\"scope\":{\"kind\":\"TOPIC\"},\"delegates\":[]}",
-                "{\"scope\":{\"kind\":\"TOPIC\",\"topic\":\" \"},\"delegates\":[]}",
-                "{\"scope\":{\"kind\":\"SPACE\",\"topic\":\"x\"},\"delegates\":[]}",
                 "{\"scope\":{\"kind\":\"PROPOSAL\"},\"delegates\":[]}",
-                "{\"scope\":{\"kind\":\"SPACE\"},\"delegates\":[null]}",
                 "{\"scope\":{\"kind\":\"SPACE\"},\"delegates\":[{}]}",
-                "{\"scope\":{\"kind\":\"SPACE\"},\"delegates\":[{\"delegateId\":\"BEN\",\"basisPoints\":0}]}",
-                "{\"scope\":{\"kind\":\"SPACE\"},\"delegates\":[{\"delegateId\":\"BEN\",\"basisPoints\":10001}]}",
                 "{\"scope\":{\"kind\":\"SPACE\"},\"delegates\":[{\"delegateId\":\"ADA\",\"basisPoints\":1}]}",
-                "{\"scope\":{\"kind\":\"SPACE\"},\"delegates\":[{\"delegateId\":\"BEN\",\"basisPoints\":6000},{\"delegateId\":\"CAY\",\"basisPoints\":4001}]}",
-                "{\"scope\":{\"kind\":\"SPACE\"},\"delegates\":[{\"delegateId\":\"BEN\",\"basisPoints\":1},{\"delegateId\":\"BEN\",\"basisPoints\":1}]}",
                 "{\"scope\":{\"kind\":\"SPACE\"},\"delegates\":[{\"delegateId\":\"BEN\",\"basisPoints\":1}],\"expiresAt\":\"2020-01-01T00:00:00Z\"}",
                 "{\"scope\":{\"kind\":\"SPACE\"},\"delegates\":[{\"delegateId\":\"BEN\",\"basisPoints\":1}],\"expiresAt\":\"soon\"}",
                 "{\"scope\":{\"kind\":\"SPACE\"},\"delegates\":[{\"delegateId\":\"BEN\",\"basisPoints\":1}],\"expiresAt\":\"+12000-01-01T00:00:00Z\"}",
-                // In lower case it has twice as many characters.
-                "{\"scope\":{\"kind\":\"TOPIC\",\"topic\":\"\u0130\u0130\u0130\u0130\u0130\u0130\u0130\u0130\u0130\u0130\u0130\u0130\u0130\u0130\u0130\u0130\u0130\u0130\u0130\u0130\u0130\u0130\u0130\u0130\u0130\u0130\u0130\u0130\u0130\u0130\"},\"delegates\":[]}"
             })
     void invalidDelegationsAreRefused(String template) {
         String body =
-                template.replace("ADA", ada.id().toString())
-                        .replace("BEN", ben.id().toString())
-                        .replace("CAY", cay.id().toString());
+                template.replace("ADA", ada.id().toString()).replace("BEN", ben.id().toString());
 
         ada.asks()
                 .contentType("application/json")

@@ -13,13 +13,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 @QuarkusTest
 class RepresentedTemplateIT {
     @ParameterizedTest
-    @CsvSource({
-        "COOPERATIVE, true, PRESENT_OR_REPRESENTED",
-        "COOPERATIVE, false, TURNOUT",
-        "COMPANY_BOARD, true, TURNOUT",
-        "TOKEN_COMMUNITY, true, CAST"
-    })
-    void onlyAQuorumOfMembersWithDelegationChanges(
+    @CsvSource({"COOPERATIVE, true, PRESENT_OR_REPRESENTED", "COOPERATIVE, false, TURNOUT"})
+    void theChoiceOfTheFounderIsStoredInTheSettings(
             String template, boolean countRepresented, String base) {
         Person owner = Person.create();
         String slug = Person.newHandle();

@@ -2,6 +2,7 @@ package com.rechain.dao.user.spaces.template;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.rechain.dao.tally.json.Parsed;
 import com.rechain.dao.tally.rules.ApprovalRule;
@@ -10,6 +11,7 @@ import com.rechain.dao.tally.rules.SystemName;
 import com.rechain.dao.tally.rules.Threshold;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Every template has a quorum, and rules that work with the voting systems. */
@@ -55,6 +57,20 @@ class SpaceTemplateTest {
         assertThat(TemplateView.of(template, true).offered()).isTrue();
         assertThat(TemplateView.of(template, false).offered())
                 .isEqualTo(template != SpaceTemplate.TOKEN_COMMUNITY);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "COOPERATIVE, true, PRESENT_OR_REPRESENTED",
+        "COOPERATIVE, false, TURNOUT",
+        "COMPANY_BOARD, true, TURNOUT",
+        "TOKEN_COMMUNITY, true, CAST"
+    })
+    void onlyAQuorumOfMembersWithDelegationCountsRepresentedMembers(
+            SpaceTemplate template, boolean countRepresented, String base) {
+        JsonNode rules = new ObjectMapper().valueToTree(template.terms().rules(countRepresented));
+
+        assertThat(rules.at("/quorum/base").textValue()).isEqualTo(base);
     }
 
     private static Rules rules(SpaceTemplate template, SystemName system) {
