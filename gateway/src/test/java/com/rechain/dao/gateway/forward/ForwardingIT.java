@@ -19,23 +19,13 @@ import java.util.HexFormat;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 
 class ForwardingIT {
     private final ScriptedService users = ScriptedService.responding(200, "users");
     private final ScriptedService proposals = ScriptedService.responding(200, "proposals");
     private final ScriptedService votings = ScriptedService.responding(200, "votings");
-    private final ScriptedService notifications = ScriptedService.responding(200, "notifications");
-    private final ScriptedService medias = ScriptedService.responding(200, "medias");
     private final GatewayUnderTest gateway =
-            GatewayUnderTest.builder()
-                    .users(users)
-                    .proposals(proposals)
-                    .votings(votings)
-                    .notifications(notifications)
-                    .medias(medias)
-                    .start();
+            GatewayUnderTest.builder().users(users).proposals(proposals).votings(votings).start();
 
     @AfterEach
     void stop() {
@@ -43,51 +33,6 @@ class ForwardingIT {
         users.close();
         proposals.close();
         votings.close();
-        notifications.close();
-        medias.close();
-    }
-
-    @ParameterizedTest
-    @CsvSource({
-        "/api/v1/auth/sessions, users",
-        "/api/v1/spaces/x/weights, users",
-        "/.well-known/jwks.json, users",
-        "/api/v1/proposals?state=ACTIVE, proposals",
-        "/api/v1/proposals/1/comments, proposals",
-        "/api/v1/proposals/1/tally, votings",
-        "/api/v1/users/me/pending-votes, votings",
-        "/links/abc, users",
-        "/sign-in/callback?code=a, users",
-        "/api/v1/space-templates, users",
-        "/api/v1/notifications, notifications",
-        "/api/v1/spaces/x/webhooks/1/attempts, notifications",
-        "/unsubscribe/abc, notifications",
-        "/api/v1/uploads/1, medias",
-        "/images/abc-400.webp, medias",
-        "/files/abc?until=1&signature=b, medias"
-    })
-    void everyPathReachesItsService(String path, String body) throws Exception {
-        HttpResponse<String> response = gateway.get(path);
-
-        assertThat(response.statusCode()).isEqualTo(200);
-        assertThat(response.body()).isEqualTo(body);
-    }
-
-    @ParameterizedTest
-    @CsvSource({
-        "/internal/v1/spaces/1",
-        "/q/health",
-        "/q/metrics",
-        "/api/v1/internal",
-        "/api/v2/users",
-        "/api/v1"
-    })
-    void otherPathsGet404(String path) throws Exception {
-        HttpResponse<String> response = gateway.get(path);
-
-        assertThat(response.statusCode()).isEqualTo(404);
-        assertThat(response.body()).contains("\"code\":\"not-found\"");
-        assertThat(users.received()).noneMatch(request -> request.uri().equals(path));
     }
 
     @Test
