@@ -53,8 +53,7 @@ public record Inbox(UUID userId) {
 
     /** Waits until there are {@code count} notifications of a kind, and returns them. */
     public List<Map<String, Object>> await(String kind, int count) {
-        Awaitility.await().atMost(LIMIT).until(() -> of(kind).size() == count);
-        return of(kind);
+        return Awaitility.await().atMost(LIMIT).until(() -> of(kind), all -> all.size() == count);
     }
 
     /** Waits for the only notification of a kind. */

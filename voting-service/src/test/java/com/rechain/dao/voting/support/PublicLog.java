@@ -60,7 +60,6 @@ public final class PublicLog {
     }
 
     private static Response await(String path) {
-        Votes.await(() -> given().get(path).statusCode() == 200);
-        return given().get(path);
+        return Votes.awaitOk(() -> given().get(path));
     }
 }

@@ -10,6 +10,7 @@ import com.rechain.dao.voting.box.electorate.freeze.ElectorateFreezer;
 import com.rechain.dao.voting.box.electorate.freeze.lease.FreezeLane;
 import com.rechain.dao.voting.box.electorate.store.Electorate;
 import com.rechain.dao.voting.counting.closing.VoteCloser;
+import io.restassured.response.Response;
 import jakarta.inject.Singleton;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -17,8 +18,10 @@ import java.time.Instant;
 import java.util.EnumSet;
 import java.util.Set;
 import java.util.UUID;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 
 /**
@@ -101,13 +104,28 @@ public class Votes {
         }
     }
 
-    /** Waits until a condition holds; fails when it takes two minutes. */
+    /**
+     * Waits until a condition holds; fails when it takes two minutes. The pauses grow, because most
+     * conditions send a request, which takes processor time from the awaited work.
+     */
     public static void await(BooleanSupplier condition) {
         long end = System.nanoTime() + Duration.ofMinutes(2).toNanos();
+        long pauseMillis = 20;
         while (!condition.getAsBoolean()) {
             assertThat(System.nanoTime()).as("waited for two minutes").isLessThan(end);
-            LockSupport.parkNanos(Duration.ofMillis(20).toNanos());
+            LockSupport.parkNanos(Duration.ofMillis(pauseMillis).toNanos());
+            pauseMillis = Math.min(pauseMillis + 15, 200);
         }
+    }
+
+    /** Repeats a request until its status is 200, and returns that response. */
+    public static Response awaitOk(Supplier<Response> request) {
+        AtomicReference<Response> last = new AtomicReference<>();
+        await(() -> {
+            last.set(request.get());
+            return last.get().statusCode() == 200;
+        });
+        return last.get();
     }
 
     private static void header(ConsumerRecord<String, String> event, String name, String value) {

@@ -142,8 +142,7 @@ public class SecretFixture {
     }
 
     static byte[] archive(VoterClient reader, Proposal proposal, String path) {
-        Votes.await(() -> reader.get(path, proposal).statusCode() == 200);
-        return reader.get(path, proposal).asByteArray();
+        return Votes.awaitOk(() -> reader.get(path, proposal)).asByteArray();
     }
 
     static List<Keeper> threeMembers(FakeSpace space) {
