@@ -157,7 +157,7 @@ class VoteSummaryIT {
     @Test
     @DisabledIfSystemProperty(
             named = "dao.backing",
-            matches = "vitess|containers",
+            matches = "vitess",
             disabledReason = "the statements are not recorded there")
     void boxesCountersAndBallotsAreReadOnceForAllVotes() {
         Proposal first = votes.open(running());
