@@ -2,6 +2,7 @@ package com.rechain.dao.tally;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.rechain.dao.tally.chain.Address;
 import com.rechain.dao.tally.log.MerkleTree;
 import com.rechain.dao.tally.rules.Provisions;
 import com.rechain.dao.tally.verify.VerifyMain;
@@ -98,7 +99,8 @@ class ReleasedTypesTest {
 
     private static List<String> classNames() throws Exception {
         List<String> names = new ArrayList<>();
-        for (Class<?> type : List.of(Provisions.class, MerkleTree.class, VerifyMain.class)) {
+        for (Class<?> type :
+                List.of(Provisions.class, MerkleTree.class, Address.class, VerifyMain.class)) {
             Path module = Path.of(type.getProtectionDomain().getCodeSource().getLocation().toURI());
             if (Files.isDirectory(module)) {
                 names.addAll(classNames(module));

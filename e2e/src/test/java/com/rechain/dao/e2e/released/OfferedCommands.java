@@ -38,8 +38,11 @@ final class OfferedCommands {
         commands.add("./dao bench", new CommandLine(Bench.class));
         commands.add("./dao chaos", new CommandLine(ChaosCommand.class));
         commands.add("./dao verify", quoted("verify/VerifyOptions.java", "--[a-z-]+"));
-        commands.add("./dao secret", quoted("verify/SecretMain.java", "vote|open"));
+        commands.add("./dao secret", quoted("verify/SecretMain.java", "vote|open|--[a-z-]+"));
         commands.add("./dao tally", quoted("cli", "--[a-z-]+"));
+        // Options lists further flags in one string, separated by spaces.
+        quoted("cli/Options.java", "(?: ?--[a-z][a-z-]*+)+")
+                .forEach(list -> commands.add("./dao tally", flags(list)));
         CommandLine backup = new CommandLine(BackupMain.class);
         commands.add(backup.getCommandName(), backup);
         return commands.offered;

@@ -22,9 +22,28 @@ final class AccountChecks {
     }
 
     private static void account(RestoredPlatform platform, Row row) {
+        if (row.hasOptional("home_space_id")) {
+            addressless(platform, row);
+            return;
+        }
         JsonNode shown = platform.get(row.text("id"), "/users/me").json();
-        row.assertShownAs(shown, "id", "handle", "displayName", "email", "emailVerifiedAt");
+        if (row.hasOptional("wallet_address")) {
+            row.assertShownAs(
+                    shown.path("wallet"), "chainId=wallet_chain_id", "address=wallet_address");
+        } else {
+            row.assertShownAs(shown, "email");
+        }
+        row.assertShownAs(shown, "id", "handle", "displayName", "emailVerifiedAt");
         row.assertShownAs(shown, "locale", "timeZone", "avatar", "status", "createdAt");
+    }
+
+    private static void addressless(RestoredPlatform platform, Row row) {
+        String space = row.text("home_space_id");
+        String path = "/spaces/%s/addressless-members/%s".formatted(space, row.text("id"));
+        row.assertShownAs(
+                platform.get(platform.ownerOf(space), path).json(),
+                "name=display_name",
+                "sharedAddress");
     }
 
     /** A session is listed until it expires. */

@@ -26,7 +26,7 @@ final class BackupFile {
     /** The name under which the stored files appear as a table: file_id, name, content as hex. */
     static final String FILES = "files";
 
-    private static final String NEWEST = "685fd273";
+    private static final String NEWEST = "84c56053";
     private static final Pattern TABLE = Pattern.compile("(\\w+)/(\\w+)\\.sql");
     private static final Pattern FILE = Pattern.compile("files/files/([^/]+)/(.+)");
     private static final Set<String> ABOUT_THE_BACKUP = Set.of("manifest.json", "checksums.txt");

@@ -16,21 +16,35 @@ final class NotificationChecks {
     private NotificationChecks() {}
 
     private static void notification(RestoredPlatform platform, Row row) {
+        if (!hasReader(platform, row)) {
+            return;
+        }
         JsonNode shown = shown(platform, row);
         row.assertShownAs(shown, "kind", "variant", "spaceId", "proposalId", "commentId");
         row.assertShownAs(shown, "actorId", "reason", "shownAt", "readAt");
     }
 
     private static void space(RestoredPlatform platform, Row row) {
-        for (Row about : platform.backup().rows(NOTIFICATIONS, "space_id", row.text("id"))) {
+        for (Row about : readable(platform, "space_id", row.text("id"))) {
             row.assertShownAs(shown(platform, about), "spaceName=name");
         }
     }
 
     private static void proposal(RestoredPlatform platform, Row row) {
-        for (Row about : platform.backup().rows(NOTIFICATIONS, "proposal_id", row.text("id"))) {
+        for (Row about : readable(platform, "proposal_id", row.text("id"))) {
             row.assertShownAs(shown(platform, about), "proposalTitle=title");
         }
+    }
+
+    private static List<Row> readable(RestoredPlatform platform, String column, String value) {
+        return platform.backup().rows(NOTIFICATIONS, column, value).stream()
+                .filter(row -> hasReader(platform, row))
+                .toList();
+    }
+
+    /** No route shows the notifications of a member without an address, who cannot sign in. */
+    private static boolean hasReader(RestoredPlatform platform, Row notification) {
+        return platform.canSignIn(notification.text("account_id"));
     }
 
     private static JsonNode shown(RestoredPlatform platform, Row notification) {

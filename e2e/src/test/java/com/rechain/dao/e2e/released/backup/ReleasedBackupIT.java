@@ -1,10 +1,15 @@
 package com.rechain.dao.e2e.released.backup;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.rechain.dao.devstack.launch.Parallel;
 import com.rechain.dao.e2e.support.LetterMeeting;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
@@ -69,5 +74,17 @@ class ReleasedBackupIT {
 
         LetterMeeting.begin(platform.signIn(platform.ownerOf(space)).api(), space, Map.of())
                 .voteByCode(platform.anyone());
+    }
+
+    /** They run side by side, because each mostly waits for its votes to close. */
+    @Order(4)
+    @Test
+    void runningMeetingsAndTokenVotesReachVerifiedResults() {
+        List<Runnable> endings = new ArrayList<>();
+        RunningMeeting.all(platform).forEach(meeting -> endings.add(meeting::finish));
+        RunningTokenVote.all(platform).forEach(vote -> endings.add(vote::finish));
+
+        assertThat(endings).hasSize(backup.tables().contains("proposals.meeting") ? 3 : 0);
+        Parallel.run(endings);
     }
 }

@@ -1,11 +1,11 @@
 package com.rechain.dao.e2e.released.backup;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.rechain.dao.devstack.backup.BackupProgram;
 import com.rechain.dao.devstack.binaries.Binaries;
+import com.rechain.dao.devstack.chain.Anvil;
 import com.rechain.dao.devstack.client.ApiClient;
 import com.rechain.dao.devstack.client.Reply;
 import com.rechain.dao.devstack.client.SignedIn;
@@ -31,10 +31,10 @@ import java.time.Clock;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
-import java.util.Base64;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 
 /** The current services on a restored backup, and clients that read from them. */
 final class RestoredPlatform implements AutoCloseable {
@@ -44,12 +44,6 @@ final class RestoredPlatform implements AutoCloseable {
     static final String OPERATOR = "nora";
 
     private static final String DEMO_PASSWORD = "seven gulls on a quiet pier";
-
-    /**
-     * The platforms that write backups for this test run with it. It seals keys of secret votes.
-     */
-    private static final String INTERNAL_SECRET =
-            Base64.getEncoder().encodeToString("this test value protects nothing".getBytes(UTF_8));
 
     private static final String SHARE_PASSWORD =
             """
@@ -67,17 +61,18 @@ final class RestoredPlatform implements AutoCloseable {
     private final Path state;
     private final Path files;
     private final EmbeddedBacking backing;
+    private final Optional<Anvil> chain;
     private final ShippedPlatform services;
     private final ApiClient anyone;
-    private final Map<String, SignedIn> signedIn = new HashMap<>();
-    private final Map<String, Reply> replies = new HashMap<>();
+    private final Map<String, SignedIn> signedIn = new ConcurrentHashMap<>();
+    private final Map<String, Reply> replies = new ConcurrentHashMap<>();
 
     RestoredPlatform(BackupFile backup, Path state) throws IOException {
         this.backup = backup;
         this.state = state;
         files = state.resolve("media");
-        Files.writeString(
-                state.resolve("secrets.properties"), "internal=" + INTERNAL_SECRET + "\n");
+        RecordedSecrets.writeTo(state);
+        chain = RecordedChain.of(backup, state);
         Binaries binaries = new Binaries(new Workspace(DaoRoot.path()).binaries());
         backing = new EmbeddedBacking(state, BackingPorts.free(), binaries);
         services =
@@ -85,8 +80,12 @@ final class RestoredPlatform implements AutoCloseable {
                         backing,
                         state,
                         shipped ->
-                                shipped.withVariable(
-                                        ServiceName.USER_SERVICE, "DAO_OPERATORS", OPERATOR));
+                                chain.map(shipped::withChain)
+                                        .orElse(shipped)
+                                        .withVariable(
+                                                ServiceName.USER_SERVICE,
+                                                "DAO_OPERATORS",
+                                                OPERATOR));
         anyone = ApiClient.of(URI.create(services.fleet().url()));
     }
 
@@ -100,6 +99,7 @@ final class RestoredPlatform implements AutoCloseable {
         assertThat(exitCode).as(Files.readString(log)).isZero();
         sharePassword();
         letTrusteesComeLate();
+        chain.ifPresent(Anvil::launch);
         services.start();
     }
 
@@ -109,6 +109,10 @@ final class RestoredPlatform implements AutoCloseable {
 
     String url() {
         return services.fleet().url();
+    }
+
+    String chainUrl() {
+        return chain.orElseThrow().chain().url();
     }
 
     ApiClient anyone() {
@@ -134,11 +138,18 @@ final class RestoredPlatform implements AutoCloseable {
     SignedIn signIn(String accountId) {
         return signedIn.computeIfAbsent(
                 accountId,
-                id ->
-                        SignedIn.signIn(
-                                anyone,
-                                backup.row("users.account", "id", id).text("email"),
-                                DEMO_PASSWORD));
+                id -> {
+                    Row account = backup.row("users.account", "id", id);
+                    return account.hasOptional("wallet_address")
+                            ? SignedIn.withWallet(anyone, RecordedChain.FOUNDER)
+                            : SignedIn.signIn(anyone, account.text("email"), DEMO_PASSWORD);
+                });
+    }
+
+    /** False for members without an address, and for token holders without an account. */
+    boolean canSignIn(String id) {
+        return backup.rows("users.account", "id", id).stream()
+                .anyMatch(account -> !account.hasOptional("home_space_id"));
     }
 
     /** The id of an owner of the space, who may read all of it. */
@@ -174,6 +185,7 @@ final class RestoredPlatform implements AutoCloseable {
     @Override
     public void close() {
         services.close();
+        chain.ifPresent(Anvil::close);
         backing.close();
     }
 

@@ -37,6 +37,11 @@ record Row(Map<String, String> values) {
         return !is(column, NULL);
     }
 
+    /** Like {@link #has}, for a column that the backups of older releases lack. */
+    boolean hasOptional(String column) {
+        return values.containsKey(column) && has(column);
+    }
+
     /** Whether the time in a column is in the past. */
     boolean hasPassed(String column) {
         return Instant.parse(text(column)).isBefore(Instant.now());

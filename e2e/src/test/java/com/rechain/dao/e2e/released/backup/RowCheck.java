@@ -18,6 +18,8 @@ record RowCheck(String table, BiConsumer<RestoredPlatform, Row> check) {
                         ProposalChecks.ALL,
                         SecretVoteChecks.ALL,
                         VoteChecks.ALL,
+                        MeetingChecks.ALL,
+                        TokenChecks.ALL,
                         LogChecks.ALL,
                         NotificationChecks.ALL,
                         FileChecks.ALL)

@@ -6,17 +6,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.rechain.dao.devstack.client.Reply;
 import com.rechain.dao.devstack.client.SignedIn;
-import com.rechain.dao.e2e.released.ProjectFiles;
-import com.rechain.dao.e2e.released.Release;
 import com.rechain.dao.e2e.support.Vote;
 import com.rechain.dao.e2e.support.Waiting;
 import com.rechain.dao.tally.verify.SecretMain;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
-import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
-import java.util.stream.Stream;
 
 /**
  * Reads trustees back, and ends the secret vote that ran during the backup. Its receipts and the
@@ -49,7 +45,7 @@ final class SecretVoteChecks {
 
     /** The voters chose For, Against and For, and the last has a weight of 5. */
     private static void election(RestoredPlatform platform, Row row) {
-        if (row.has("totals")) {
+        if (row.has("totals") || !row.has("sealed_keys")) {
             return;
         }
         String path = RestoredPlatform.API + "/proposals/" + row.text("proposal_id");
@@ -68,19 +64,12 @@ final class SecretVoteChecks {
         Waiting.until(
                 () -> Vote.scores(platform.anyone().get(path + "/tally")),
                 List.of("6", "1", "0")::equals);
-        LogChecks.verify(
-                platform,
-                row,
-                kept(platform, "receipt-")
-                        .flatMap(file -> Stream.of("--receipt", file))
-                        .toArray(String[]::new));
+        LogChecks.verify(platform, row, kept(platform).receiptOptions());
     }
 
     private static void open(RestoredPlatform platform, Row vote, SignedIn trustee) {
         String sheet =
-                kept(platform, "trustee-recovery-sheet-" + trustee.handle())
-                        .findFirst()
-                        .orElseThrow();
+                kept(platform).copies("trustee-recovery-sheet-" + trustee.handle()).getFirst();
         String[] words = {"open", platform.url() + "/p/" + vote.text("proposal_id"), sheet};
         Row box = platform.backup().row("voting.box", "proposal_id", vote.text("proposal_id"));
         SecretMain.Device device = platform.device(Instant.parse(box.text("ends_at")));
@@ -96,11 +85,7 @@ final class SecretVoteChecks {
         }
     }
 
-    /** The paths of copies of the files whose names begin like this. */
-    private static Stream<String> kept(RestoredPlatform platform, String beginning) {
-        List<Path> files = Release.of(platform.backup().toString()).files("votes/running");
-        return files.stream()
-                .filter(file -> file.getFileName().toString().startsWith(beginning))
-                .map(file -> platform.save(file.getFileName().toString(), ProjectFiles.text(file)));
+    private static KeptFiles kept(RestoredPlatform platform) {
+        return new KeptFiles(platform, "votes/running");
     }
 }

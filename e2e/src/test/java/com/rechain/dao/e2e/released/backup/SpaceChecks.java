@@ -12,6 +12,7 @@ final class SpaceChecks {
                     new RowCheck("users.space", SpaceChecks::space),
                     new RowCheck("users.space_settings", SpaceChecks::settings),
                     new RowCheck("users.membership", SpaceChecks::membership),
+                    new RowCheck("users.weight_scale", SpaceChecks::scale),
                     new RowCheck("users.weight_checkpoint", SpaceChecks::weight),
                     new RowCheck("users.delegation_set", SpaceChecks::delegation),
                     new RowCheck("users.delegation_part", SpaceChecks::delegate),
@@ -49,6 +50,10 @@ final class SpaceChecks {
         } else {
             assertThat(row.matching(members, "userId=account_id")).as("a former member").isEmpty();
         }
+    }
+
+    private static void scale(RestoredPlatform platform, Row row) {
+        row.assertShownAs(read(platform, row, ""), "weightDecimals", "weightUnit");
     }
 
     private static void weight(RestoredPlatform platform, Row row) {

@@ -21,6 +21,19 @@ final class UnreadTables {
             Map.ofEntries(
                     Map.entry("users.refresh_token", "Only hashes; the tokens are not known."),
                     Map.entry("users.mail_link", "The tokens need a secret that no backup holds."),
+                    Map.entry(
+                            "users.token_address",
+                            "The addresses that a scan has found; their balances are read."),
+                    Map.entry("users.token_reading", "Replaced every day; the balances are read."),
+                    Map.entry(
+                            "proposals.meeting_person",
+                            "An index of the people in meetings, which are read."),
+                    Map.entry(
+                            "users.used_token",
+                            "Prevents a second use of a challenge; it expires after a day."),
+                    Map.entry(
+                            "voting.ballot_reweighting",
+                            "The history of a delegate's weight; the ballot's current weight is read."),
                     Map.entry("users.roster", "A lock for changes of weights."),
                     Map.entry("users.signing_key_rotation", "A lock for the rotation of keys."),
                     Map.entry(

@@ -51,8 +51,11 @@ final class VoteChecks {
 
     private static void ballot(RestoredPlatform platform, Row row) {
         String[] fields = {"revision", "choice", "weight", "ballotHash"};
-        row.assertShownAs(ownBallot(platform, row), fields);
-        if (!isHidden(platform, row)) {
+        boolean signsIn = platform.canSignIn(row.text("voter_id"));
+        if (signsIn) {
+            row.assertShownAs(ownBallot(platform, row), fields);
+        }
+        if (!signsIn || !isHidden(platform, row)) {
             List<JsonNode> all = ProposalChecks.list(platform, row, "/ballots");
             row.assertShownAs(row.findIn(all, "voterId"), fields);
         }
@@ -60,6 +63,11 @@ final class VoteChecks {
 
     /** Of a ballot that was replaced, only the log tells. */
     private static void receipt(RestoredPlatform platform, Row row) {
+        if (!platform.canSignIn(row.text("voter_id"))) {
+            JsonNode listed = row.findIn(ProposalChecks.list(platform, row, "/ballots"), "voterId");
+            row.assertShownAs(listed, "revision", "reason", "castWeight=weight", "castAt");
+            return;
+        }
         JsonNode shown = ownBallot(platform, row);
         if (shown.path("revision").asInt() > Integer.parseInt(row.text("revision"))) {
             String proof =
@@ -100,8 +108,10 @@ final class VoteChecks {
         List<Row> ballots =
                 platform.backup().rows("voting.ballot", "proposal_id", row.text("proposal_id"));
         for (Row ballot : ballots) {
-            List<JsonNode> votes = platform.items(ballot.text("voter_id"), "/users/me/votes");
-            row.assertShownAs(row.findIn(votes, "proposalId"), "spaceId", "title");
+            if (platform.canSignIn(ballot.text("voter_id"))) {
+                List<JsonNode> votes = platform.items(ballot.text("voter_id"), "/users/me/votes");
+                row.assertShownAs(row.findIn(votes, "proposalId"), "spaceId", "title");
+            }
         }
         if (row.is("state", "OPEN") && row.hasPassed("ends_at")) {
             ApiClient owner = platform.signIn(platform.ownerOf(row.text("space_id"))).api();

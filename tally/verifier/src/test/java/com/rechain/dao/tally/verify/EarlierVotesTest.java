@@ -15,8 +15,10 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
-/** The verifier accepts votes that other programs have held: a release, and belenios-tool. */
+/** The verifier accepts votes that other programs have held: releases, and belenios-tool. */
 class EarlierVotesTest {
     private static final Path CONTRACTS = Path.of("../../contracts");
 
@@ -30,6 +32,31 @@ class EarlierVotesTest {
                     .hasSize(8)
                     .allSatisfy(
                             vote -> assertThat(verify(0, arguments(vote))).contains("\nVERIFIED"));
+        }
+    }
+
+    /** Without a node, a token vote has no better verdict. ReleasedBackupIT checks its chain. */
+    @ParameterizedTest
+    @CsvSource({
+        "votes/decided/secret, vote.json, 1, 0, VERIFIED",
+        "votes/decided/sealed, vote.json, 2, 0, VERIFIED",
+        "votes/decided/withdrawal, vote.json, 3, 0, VERIFIED",
+        "votes/decided/meeting-item, vote.json, 4, 0, VERIFIED",
+        "meetings/finished, meeting.json, 4, 0, VERIFIED",
+        "votes/decided/token, vote.json, 5, 3, CHAIN NOT CHECKED"
+    })
+    void aReleasedArchiveOfEachFormatIsVerified(
+            String name, String description, int format, int status, String verdict)
+            throws Exception {
+        try (FileSystem release =
+                        FileSystems.newFileSystem(CONTRACTS.resolve("released/84c56053.zip"));
+                FileSystem archive =
+                        FileSystems.newFileSystem(release.getPath(name, "archive.zip"))) {
+            assertThat(Files.readString(archive.getPath(description)))
+                    .contains("\"format\":" + format);
+            assertThat(verify(status, arguments(release.getPath(name))))
+                    .contains("\n" + verdict + ": ")
+                    .doesNotContain("WRONG");
         }
     }
 
