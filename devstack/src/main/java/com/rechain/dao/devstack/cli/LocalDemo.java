@@ -65,22 +65,35 @@ final class LocalDemo {
     }
 
     /**
-     * Creates what people see first, if the demo data are wanted and not complete.
+     * Registers the accounts that the welcome message names, if the demo data are wanted and not
+     * complete.
      *
-     * @return creates the rest, which takes about a minute
+     * @return creates all other demo data, while the platform is in use
      */
-    Runnable begin(String url, boolean withChain, Console console) {
-        Runnable spaces = beginSpaces(url, console);
-        Runnable token = withChain ? beginTokenCommunity(url, console) : () -> {};
-        return () -> Parallel.run(spaces, token);
+    Runnable prepare(String url, boolean withChain, Console console) {
+        Supplier<Runnable> beginSpaces = prepareSpaces(url, console);
+        return () -> {
+            Runnable spaces = beginSpaces.get();
+            Runnable token = withChain ? beginTokenCommunity(url, console) : () -> {};
+            if (wanted) {
+                // The journeys in browsers wait for this line.
+                console.print("  The demo's first votes are open");
+            }
+            Parallel.run(spaces, token);
+        };
     }
 
-    private Runnable beginSpaces(String url, Console console) {
+    private Supplier<Runnable> prepareSpaces(String url, Console console) {
         if (!wanted || isComplete()) {
-            return () -> {};
+            return () -> () -> {};
         }
         DemoData data = new DemoData(script, URI.create(url), Clock.systemUTC());
-        return begin("demo data", data::begin, workspace.demoMarker(), console);
+        try {
+            console.timed("demo accounts", data::registerFirstPeople);
+        } catch (IllegalStateException | UncheckedIOException e) {
+            throw failure(e);
+        }
+        return () -> begin("demo data", data::begin, workspace.demoMarker(), console);
     }
 
     /** The token community has its own marker, because a later start can add it. */
@@ -103,12 +116,16 @@ final class LocalDemo {
             console.ready(name, Duration.ofNanos(System.nanoTime() - begin));
             return () -> complete(rest, marker);
         } catch (IllegalStateException | UncheckedIOException e) {
-            throw new LaunchException(
-                    "Failed to create the demo data; ./dao up --no-demo starts without them."
-                            + " Cause: "
-                            + e.getMessage(),
-                    e);
+            throw failure(e);
         }
+    }
+
+    private static LaunchException failure(RuntimeException e) {
+        return new LaunchException(
+                "Failed to create the demo data; ./dao up --no-demo starts without them."
+                        + " Cause: "
+                        + e.getMessage(),
+                e);
     }
 
     private static void complete(Runnable rest, Path marker) {

@@ -92,17 +92,17 @@ final class LocalStack implements AutoCloseable {
         }
     }
 
-    /** Starts all but notification-service, and waits until the platform can be used. */
+    /** Starts the servers and the essential services, and waits until the platform can be used. */
     void start(Progress progress) {
         mail.start();
         anvil.ifPresent(chain -> progress.timed(Anvil.NAME, () -> launch(chain)));
         backing.start(progress);
         fleet.startEssential(progress);
-        fleet.startWithoutWaiting(ServiceName.MEDIA_SERVICE);
     }
 
-    /** Starts notification-service, which then handles what has happened so far. */
-    void startNotifications() {
+    /** Starts the services for uploads and mail, which then handle what has happened so far. */
+    void startOthers() {
+        fleet.startWithoutWaiting(ServiceName.MEDIA_SERVICE);
         fleet.startWithoutWaiting(ServiceName.NOTIFICATION_SERVICE);
     }
 

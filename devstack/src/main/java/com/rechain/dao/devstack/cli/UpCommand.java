@@ -87,6 +87,7 @@ final class UpCommand implements Callable<Integer> {
                 kind == BackingMode.CONTAINERS
                         ? "Starting REChain DAO, with MySQL, Redis and Kafka in containers (the first start downloads their images)"
                         : "Starting REChain DAO");
+        console.print("  That takes about a minute on two slow cores");
         try {
             run(stack, training, demo, console);
         } catch (RuntimeException e) {
@@ -105,9 +106,9 @@ final class UpCommand implements Callable<Integer> {
                 stack.processes()
                         .during(() -> {
                             console.timed("total", () -> stack.start(console));
-                            return demo.begin(stack.url(), chain, console);
+                            return demo.prepare(stack.url(), chain, console);
                         });
-        stack.startNotifications();
+        stack.startOthers();
         WelcomeMessage welcome = new WelcomeMessage(stack.url(), console);
         welcome.show(demo, chain);
         if (shortRun || trains) {

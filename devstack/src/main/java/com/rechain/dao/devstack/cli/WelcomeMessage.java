@@ -31,7 +31,8 @@ final class WelcomeMessage {
             show(demo.script(), demo.operator().isPresent());
         }
         if (demo.exists() && !demo.isComplete()) {
-            console.print("  Demo      more votes and first results appear within a minute");
+            console.print(
+                    "  Demo      is being created: its votes appear within a minute, and its results within three");
         }
         if (withChain) {
             showChain(demo.hasTokenCommunity());

@@ -25,6 +25,11 @@ public final class DemoData {
         this.clock = clock;
     }
 
+    /** Registers the people who are offered for a first sign-in. */
+    public void registerFirstPeople() {
+        people.welcome(script.signIn().handles());
+    }
+
     /** Creates everything, and returns when the short votes have a result. */
     public void create() {
         begin().run();
