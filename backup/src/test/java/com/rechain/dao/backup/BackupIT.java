@@ -22,13 +22,8 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.DisabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
-@DisabledIfSystemProperty(
-        named = "dao.backing",
-        matches = "containers",
-        disabledReason = "starts servers of its own")
 class BackupIT {
     private static final UUID SPACE = UUID.fromString("01234567-89ab-7def-8123-456789abcdef");
     private static final String PICTURE = "files/ab/picture-400.webp";

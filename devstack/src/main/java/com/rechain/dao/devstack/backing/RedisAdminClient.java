@@ -11,7 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** Sends administration commands to a Redis server. */
-final class RedisAdminClient {
+public final class RedisAdminClient {
     private static final int TIMEOUT_MILLIS = 10_000;
 
     private RedisAdminClient() {}
@@ -33,7 +33,7 @@ final class RedisAdminClient {
         }
     }
 
-    static List<String> ask(int port, String... command) {
+    public static List<String> ask(int port, String... command) {
         return ask(port, List.of(command));
     }
 

@@ -11,7 +11,6 @@ import com.rechain.dao.devstack.embedded.BackingPorts;
 import com.rechain.dao.devstack.launch.Parallel;
 import com.rechain.dao.devstack.launch.Progress;
 import java.nio.file.Path;
-import java.util.stream.Stream;
 
 /**
  * The backing servers in containers: MySQL with a replica, Redis and Kafka. An object for the same
@@ -19,38 +18,39 @@ import java.util.stream.Stream;
  */
 public final class ContainerBacking implements BackingServices {
     private final Containers containers;
-    private final boolean keepsData;
+    private final Lifetime lifetime;
     private final Secrets secrets;
     private final Account root;
-    private final ContainerServer primary;
-    private final ContainerServer replica;
-    private final ContainerServer redis;
-    private final ContainerServer kafka;
+    private final BackingServer primary;
+    private final BackingServer replica;
+    private final BackingServer redis;
+    private final BackingServer kafka;
 
-    private ContainerBacking(Path state, BackingPorts ports, boolean keepsData) {
+    public ContainerBacking(
+            Path state, BackingPorts ports, Lifetime lifetime, ContainerRunner runner) {
         this.containers = new Containers(state);
-        this.keepsData = keepsData;
+        this.lifetime = lifetime;
         this.secrets = Secrets.in(state);
         this.root = new Account("root", secrets.value("db.root"));
         this.primary =
-                new ContainerServer(
+                runner.server(
                         ContainerSpec.mysql(
                                 ContainerSpec.PRIMARY, ports.primary(), root.password()),
                         containers,
                         () -> primary().answers());
         this.replica =
-                new ContainerServer(
+                runner.server(
                         ContainerSpec.mysql(
                                 ContainerSpec.REPLICA, ports.replica(), root.password()),
                         containers,
                         () -> replica().answers());
         this.redis =
-                new ContainerServer(
+                runner.server(
                         ContainerSpec.redis(ports.redis()),
                         containers,
                         () -> Redis.answers(ports.redis()));
         this.kafka =
-                new ContainerServer(
+                runner.server(
                         ContainerSpec.kafka(ports.kafka()),
                         containers,
                         () -> KafkaReadiness.answers(ports.kafka()));
@@ -58,18 +58,17 @@ public final class ContainerBacking implements BackingServices {
 
     /** Servers whose data stay until {@link Containers#deleteData}. */
     public static ContainerBacking persistent(Path state, BackingPorts ports) {
-        return new ContainerBacking(state, ports, true);
+        return new ContainerBacking(state, ports, Lifetime.PERSISTENT, ContainerServer::new);
     }
 
     /** Servers whose data are deleted when the JVM that has started them ends. */
     public static ContainerBacking temporary(Path state, BackingPorts ports) {
-        return new ContainerBacking(state, ports, false);
+        return new ContainerBacking(state, ports, Lifetime.TEMPORARY, ContainerServer::new);
     }
 
     @Override
     public void start(Progress progress) {
-        Stream.of(primary, redis, kafka).forEach(ContainerServer::pull);
-        containers.prepare(keepsData);
+        containers.prepare(lifetime);
         Parallel.start(
                 () -> progress.timed("kafka", () -> startAndAwait(kafka)),
                 () -> progress.timed("redis", () -> startAndAwait(redis)),

@@ -27,7 +27,7 @@ final class ContainerServer extends ProcessServer {
     }
 
     /** Downloads the image if it is missing, without the time limit of a start. */
-    void pull() {
+    private void pull() {
         if (!Docker.succeeds("image", "inspect", image)) {
             Docker.run("pull", "--quiet", image);
         }
@@ -36,6 +36,7 @@ final class ContainerServer extends ProcessServer {
     @Override
     public void start() {
         if (!alive()) {
+            pull();
             remove();
             // An engine in a virtual machine may release the port after the container has ended.
             if (!Await.until(ENGINE_DELAY, () -> !Ports.taken(port()))) {

@@ -12,7 +12,7 @@ import java.util.Optional;
  * @param port its port in the container
  * @param data the folder in the container that is kept in a volume
  */
-record ContainerSpec(
+public record ContainerSpec(
         String name,
         String image,
         int hostPort,
@@ -20,10 +20,10 @@ record ContainerSpec(
         Optional<String> data,
         Map<String, String> environment,
         List<String> command) {
-    static final String PRIMARY = "mysql-primary";
-    static final String REPLICA = "mysql-replica";
-    static final String REDIS = "redis";
-    static final String KAFKA = "kafka";
+    public static final String PRIMARY = "mysql-primary";
+    public static final String REPLICA = "mysql-replica";
+    public static final String REDIS = "redis";
+    public static final String KAFKA = "kafka";
 
     private static final String KAFKA_DATA = "/var/lib/kafka/data";
 

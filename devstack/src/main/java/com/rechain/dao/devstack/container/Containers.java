@@ -67,12 +67,13 @@ public final class Containers {
         Docker.run(removeVolumes());
     }
 
-    /** Creates the network, and makes sure that no container outlives this JVM. */
-    void prepare(boolean keepsData) {
+    /** Creates the network, and arranges the removal of the containers. */
+    void prepare(Lifetime lifetime) {
         if (!isInitialized()) {
             // MySQL does not start on what an interrupted first start has left.
             deleteData();
-        } else if (!Docker.succeeds(withNames(WITH_VOLUME, "volume", "inspect"))) {
+        } else if (lifetime == Lifetime.PERSISTENT
+                && !Docker.succeeds(withNames(WITH_VOLUME, "volume", "inspect"))) {
             throw new LaunchException(
                     ("Docker no longer has the volumes %s-* with the data. Switch back to the"
                                     + " engine that has them (docker context ls), or start anew"
@@ -80,10 +81,15 @@ public final class Containers {
                             .formatted(prefix));
         }
         List<String[]> cleanUp = new ArrayList<>(List.of(removeContainers(), removeNetwork()));
-        if (!keepsData) {
+        if (lifetime != Lifetime.PERSISTENT) {
             cleanUp.add(removeVolumes());
         }
-        OrphanGuard.runAtEnd(cleanUp.stream().map(c -> "docker " + String.join(" ", c)).toList());
+        List<String> commands = cleanUp.stream().map(c -> "docker " + String.join(" ", c)).toList();
+        if (lifetime == Lifetime.SHARED) {
+            write(state.resolve("remove"), commands);
+        } else {
+            OrphanGuard.runAtEnd(commands);
+        }
         if (!Docker.succeeds("network", "inspect", prefix)) {
             Docker.run("network", "create", prefix);
         }
@@ -95,8 +101,13 @@ public final class Containers {
     }
 
     void markInitialized() {
+        write(marker(), List.of(prefix));
+    }
+
+    private static void write(Path file, List<String> lines) {
         try {
-            Files.writeString(marker(), prefix + "\n");
+            Files.createDirectories(file.getParent());
+            Files.write(file, lines);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -110,12 +121,12 @@ public final class Containers {
         return state.resolve("containers");
     }
 
-    String network() {
+    public String network() {
         return prefix;
     }
 
     /** The name of a server's container, and of its volume. */
-    String nameOf(String server) {
+    public String nameOf(String server) {
         return prefix + "-" + server;
     }
 

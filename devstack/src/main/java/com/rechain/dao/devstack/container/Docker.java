@@ -15,7 +15,7 @@ public final class Docker {
         return succeeds("version");
     }
 
-    static boolean succeeds(String... arguments) {
+    public static boolean succeeds(String... arguments) {
         try {
             run(arguments);
             return true;
@@ -25,7 +25,7 @@ public final class Docker {
     }
 
     /** Returns what the command has printed, and throws it if the command fails. */
-    static String run(String... arguments) {
+    public static String run(String... arguments) {
         List<String> command = Stream.concat(Stream.of("docker"), Stream.of(arguments)).toList();
         try {
             Process docker = new ProcessBuilder(command).redirectErrorStream(true).start();

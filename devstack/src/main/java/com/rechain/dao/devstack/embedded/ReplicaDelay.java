@@ -5,7 +5,7 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
 
-/** Delays a MariaDB replica, for tests. */
+/** Delays a replica, for tests. */
 public final class ReplicaDelay {
     private ReplicaDelay() {}
 
@@ -13,11 +13,17 @@ public final class ReplicaDelay {
     public static void set(Database replica, int seconds) throws SQLException {
         try (Connection connection = replica.connect();
                 Statement sql = connection.createStatement()) {
-            sql.execute("STOP SLAVE");
+            boolean isMariaDb =
+                    connection.getMetaData().getDatabaseProductVersion().contains("MariaDB");
+            String change =
+                    isMariaDb
+                            ? "CHANGE MASTER TO MASTER_DELAY = "
+                            : "CHANGE REPLICATION SOURCE TO SOURCE_DELAY = ";
+            sql.execute("STOP REPLICA");
             try {
-                sql.execute("CHANGE MASTER TO MASTER_DELAY = " + seconds);
+                sql.execute(change + seconds);
             } finally {
-                sql.execute("START SLAVE");
+                sql.execute("START REPLICA");
             }
         }
     }

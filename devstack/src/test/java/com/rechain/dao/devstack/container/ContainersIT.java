@@ -43,8 +43,7 @@ class ContainersIT {
                         List.of("redis-server", "--appendonly", "yes", "--appendfsync", "always"));
         containers = new Containers(state);
         server = new ContainerServer(spec, containers, () -> Redis.answers(port));
-        server.pull();
-        containers.prepare(false);
+        containers.prepare(Lifetime.TEMPORARY);
         server.start();
         server.awaitReady();
     }
@@ -86,7 +85,7 @@ class ContainersIT {
         containers.deleteData();
 
         assertThat(Docker.run("volume", "ls")).doesNotContain(containers.network());
-        assertThatThrownBy(() -> containers.prepare(true))
+        assertThatThrownBy(() -> containers.prepare(Lifetime.PERSISTENT))
                 .hasMessageStartingWith("Docker no longer has the volumes");
     }
 

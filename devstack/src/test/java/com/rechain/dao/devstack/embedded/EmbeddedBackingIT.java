@@ -30,13 +30,8 @@ import org.apache.kafka.common.serialization.StringSerializer;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.DisabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
-@DisabledIfSystemProperty(
-        named = "dao.backing",
-        matches = "containers",
-        disabledReason = "tests the embedded servers")
 class EmbeddedBackingIT {
     private static final Duration LIMIT = Duration.ofSeconds(30);
 

@@ -31,7 +31,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.DisabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
 
@@ -40,10 +39,6 @@ import org.junit.jupiter.api.parallel.Isolated;
  * go on.
  */
 @Isolated
-@DisabledIfSystemProperty(
-        named = "dao.backing",
-        matches = "containers",
-        disabledReason = "the suite runs the embedded servers")
 class BackupDrillIT {
     private static final int VOTERS = 8;
 

@@ -38,14 +38,9 @@ import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.DisabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Searches all that the platform keeps for the choices of a secret vote, and of an open one. */
-@DisabledIfSystemProperty(
-        named = "dao.backing",
-        matches = "containers",
-        disabledReason = "the suite runs the embedded servers")
 class SecrecyIT {
     private static final List<String> OPTIONS =
             List.of("A", "B", "C", "D", "E", "F", "G", "H", "I");

@@ -1,8 +1,10 @@
 package com.rechain.dao.test.backing;
 
 import com.rechain.dao.devstack.backing.BackingServices;
+import com.rechain.dao.devstack.container.Docker;
 import com.rechain.dao.devstack.workspace.BackingMode;
 import com.rechain.dao.devstack.workspace.Workspace;
+import com.rechain.dao.test.backing.container.ContainerLauncher;
 import com.rechain.dao.test.backing.embedded.EmbeddedLauncher;
 import com.rechain.dao.test.backing.vitess.VitessLauncher;
 import com.rechain.dao.test.folder.DaoRoot;
@@ -48,12 +50,23 @@ enum BackingKind {
         }
     };
 
-    /** The way that {@code -Ddao.backing} names; {@code auto} takes what this machine can run. */
+    /** The kind that {@code -Ddao.backing} names. The parent POM lists its values. */
     static BackingKind chosen() {
         String named = System.getProperty("dao.backing", "auto");
-        if (!named.equals("auto")) {
-            return valueOf(named.toUpperCase(Locale.ROOT));
-        }
+        return switch (named) {
+            case "auto" -> Docker.answers() ? CONTAINERS : withoutDocker();
+            case "local" -> local();
+            default -> valueOf(named.toUpperCase(Locale.ROOT));
+        };
+    }
+
+    private static BackingKind withoutDocker() {
+        System.out.println(
+                "Docker does not answer: the tests use the embedded MariaDB and Redis 6, not MySQL and Redis 8.");
+        return local();
+    }
+
+    private static BackingKind local() {
         return switch (BackingMode.ofThisMachine(new Workspace(DaoRoot.path()))) {
             case EMBEDDED -> EMBEDDED;
             case CONTAINERS -> CONTAINERS;

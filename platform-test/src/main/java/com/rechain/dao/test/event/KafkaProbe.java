@@ -30,6 +30,11 @@ public final class KafkaProbe {
 
     public KafkaProbe(BackingServices backing) {
         settings.setProperty("bootstrap.servers", backing.kafka().address());
+        // Each call has its own client. Closing it waits for the open fetch, by default 500 ms.
+        settings.setProperty("fetch.max.wait.ms", "50");
+        settings.setProperty("linger.ms", "0");
+        settings.setProperty("metric.reporters", "");
+        settings.setProperty("enable.metrics.push", "false");
     }
 
     /** Waits for the first event with that type and key. */

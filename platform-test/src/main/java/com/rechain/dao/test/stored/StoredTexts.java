@@ -20,8 +20,12 @@ public final class StoredTexts {
                 OR data_type LIKE '%blob' OR data_type IN ('json', 'varbinary'))
             ORDER BY table_name, column_name\
             """;
+    // MySQL converts bytes that are not UTF-8 to NULL, so these are also read as Latin-1.
     private static final String FIND =
-            "SELECT 1 FROM `%s` WHERE LOCATE(?, LOWER(CONVERT(`%s` USING utf8mb4))) > 0 LIMIT 1";
+            """
+            SELECT 1 FROM `%1$s` WHERE LOCATE(?, LOWER(COALESCE(CONVERT(`%2$s` USING utf8mb4),
+              CONVERT(CONVERT(`%2$s` USING latin1) USING utf8mb4)))) > 0 LIMIT 1\
+            """;
 
     private StoredTexts() {}
 

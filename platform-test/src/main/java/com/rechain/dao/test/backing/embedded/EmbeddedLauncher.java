@@ -49,7 +49,7 @@ public final class EmbeddedLauncher {
      * Delays the replica on request. Then a test that reads what was just written, and sends no
      * token, fails every time.
      */
-    private static void delayReplica(BackingServices backing) {
+    public static void delayReplica(BackingServices backing) {
         int seconds = Integer.getInteger("dao.backing.replica-delay", 0);
         if (seconds > 0) {
             try {
