@@ -54,8 +54,8 @@
         <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
         <!-- Of the test forks. Never undefined: that would kill them. Quarkus' threads reset their locals on JDK 24+ only with add-opens.
              The other options save processor time in a run of a few minutes; QuickJvm of devstack and the file of directives explain them. -->
-        <argLine>--add-opens java.base/java.lang=ALL-UNNAMED -XX:+UseSerialGC -XX:NewSize=384m -XX:MetaspaceSize=256m -XX:ReservedCodeCacheSize=400m -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote -XX:+DisplayVMOutputToStderr "-XX:CompilerDirectivesFile=${maven.multiModuleProjectDirectory}/.mvn/compiler-directives.json"</argLine>
-        <!-- The servers of the integration tests: embedded | containers | vitess | auto (embedded if they can run, else containers). -->
+        <argLine>--add-opens java.base/java.lang=ALL-UNNAMED -XX:+UseSerialGC -XX:NewSize=384m -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages -Xlog:pagesize=off -Dsun.net.httpserver.nodelay=true -XX:MetaspaceSize=256m -XX:ReservedCodeCacheSize=400m -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote -XX:+DisplayVMOutputToStderr "-XX:CompilerDirectivesFile=${maven.multiModuleProjectDirectory}/.mvn/compiler-directives.json"</argLine>
+        <!-- The servers of the integration tests: containers | embedded | vitess | local (as ./dao up) | auto (containers if Docker answers). -->
         <dao.backing>auto</dao.backing>
         <!-- A test that takes longer hangs. It fails then, and the log has what each thread was doing. -->
         <dao.test.timeout>10 m</dao.test.timeout>
@@ -140,6 +140,9 @@
         <dependency-plugin.version>3.9.0</dependency-plugin.version>
         <cyclonedx.version>2.9.1</cyclonedx.version>
         <flatten.version>1.7.3</flatten.version>
+        <enforcer.phase>validate</enforcer.phase>
+        <sbom.phase>package</sbom.phase>
+        <lint.phase>none</lint.phase>
         <flatten.phase>install</flatten.phase>
         <shade.skip>false</shade.skip>
         <jandex.version>3.5.2</jandex.version>
@@ -527,24 +530,6 @@
                     <configuration>
                         <parameters>true</parameters>
                         <showWarnings>true</showWarnings>
-                        <!-- In Maven's own JVM, which gets faster from module to module. Error Prone reaches into the compiler: .mvn/jvm.config allows that. -->
-                        <compilerArgs>
-                            <arg>-XDcompilePolicy=simple</arg>
-                            <arg>--should-stop=ifError=FLOW</arg>
-                            <arg>-Xplugin:ErrorProne ${errorprone.options} -XepDisableWarningsInGeneratedCode -XepOpt:NullAway:AnnotatedPackages=com.rechain.dao -Xep:NullAway:ERROR -XepOpt:NullAway:ExcludedFieldAnnotations=jakarta.inject.Inject,org.eclipse.microprofile.config.inject.ConfigProperty,org.junit.jupiter.api.io.TempDir,io.quarkus.test.common.http.TestHTTPResource,jakarta.persistence.Id,jakarta.persistence.Column,jakarta.persistence.Embedded,jakarta.persistence.EmbeddedId</arg>
-                        </compilerArgs>
-                        <annotationProcessorPaths>
-                            <path>
-                                <groupId>com.google.errorprone</groupId>
-                                <artifactId>error_prone_core</artifactId>
-                                <version>${errorprone.version}</version>
-                            </path>
-                            <path>
-                                <groupId>com.uber.nullaway</groupId>
-                                <artifactId>nullaway</artifactId>
-                                <version>${nullaway.version}</version>
-                            </path>
-                        </annotationProcessorPaths>
                     </configuration>
                 </plugin>
                 <plugin>
@@ -578,6 +563,12 @@
                         <summaryFile>${project.build.directory}/failsafe-reports/failsafe-summary${dao.lane}.xml</summaryFile>
                         <!-- What hangs outside a test, for example a service that does not stop, ends here. -->
                         <forkedProcessTimeoutInSeconds>${dao.group.seconds}</forkedProcessTimeoutInSeconds>
+                        <!-- Groups of tests share containers, so ./dao test removes them and Testcontainers' reaper must not. -->
+                        <environmentVariables>
+                            <TESTCONTAINERS_REUSE_ENABLE>true</TESTCONTAINERS_REUSE_ENABLE>
+                            <TESTCONTAINERS_RYUK_DISABLED>true</TESTCONTAINERS_RYUK_DISABLED>
+                            <TESTCONTAINERS_HOST_OVERRIDE>127.0.0.1</TESTCONTAINERS_HOST_OVERRIDE>
+                        </environmentVariables>
                         <systemPropertyVariables>
                             <java.util.logging.manager>${log.manager}</java.util.logging.manager>
                             <junit.jupiter.execution.timeout.default>${dao.test.timeout}</junit.jupiter.execution.timeout.default>
@@ -661,6 +652,7 @@
                 <executions>
                     <execution>
                         <id>the-machine-and-the-dependencies</id>
+                        <phase>${enforcer.phase}</phase>
                         <goals>
                             <goal>enforce</goal>
                         </goals>
@@ -710,7 +702,7 @@
                 <executions>
                     <execution>
                         <id>name-every-part</id>
-                        <phase>package</phase>
+                        <phase>${sbom.phase}</phase>
                         <goals>
                             <goal>makeBom</goal>
                         </goals>
@@ -723,7 +715,7 @@
                 <executions>
                     <execution>
                         <id>no-dependency-without-use</id>
-                        <phase>verify</phase>
+                        <phase>${lint.phase}</phase>
                         <goals>
                             <goal>analyze-only</goal>
                         </goals>
@@ -769,7 +761,7 @@
                 </configuration>
                 <executions>
                     <execution>
-                        <phase>verify</phase>
+                        <phase>${lint.phase}</phase>
                         <goals>
                             <goal>check</goal>
                         </goals>
@@ -782,14 +774,8 @@
                 <executions>
                     <execution>
                         <id>default-testCompile</id>
-                        <!-- Tests lean on fields that JUnit and Quarkus fill in: Error Prone checks them, NullAway does not. -->
                         <configuration>
                             <skip>${skipTestCompile}</skip>
-                            <compilerArgs combine.self="override">
-                                <arg>-XDcompilePolicy=simple</arg>
-                                <arg>--should-stop=ifError=FLOW</arg>
-                                <arg>-Xplugin:ErrorProne ${errorprone.options} -XepDisableWarningsInGeneratedCode -Xep:NullAway:OFF</arg>
-                            </compilerArgs>
                         </configuration>
                     </execution>
                 </executions>
@@ -856,6 +842,7 @@
                         <executions>
                             <execution>
                                 <id>only-the-needed-parts-of-tally</id>
+                                <phase>${enforcer.phase}</phase>
                                 <goals>
                                     <goal>enforce</goal>
                                 </goals>
@@ -881,10 +868,73 @@
             </build>
         </profile>
         <profile>
-            <!-- Runs integration tests on what an earlier build has compiled, checked and packaged: ./dao test does so. -->
-            <id>built</id>
+            <!-- For ./dao check: Error Prone, NullAway, the format and unused dependencies. -->
+            <id>lint</id>
             <properties>
-                <enforcer.skip>true</enforcer.skip>
+                <lint.phase>package</lint.phase>
+            </properties>
+            <build>
+                <plugins>
+                    <plugin>
+                        <artifactId>maven-compiler-plugin</artifactId>
+                        <configuration>
+                            <!-- In Maven's own JVM, which gets faster from module to module. Error Prone reaches into the compiler: .mvn/jvm.config allows that. -->
+                            <compilerArgs>
+                                <arg>-XDcompilePolicy=simple</arg>
+                                <arg>--should-stop=ifError=FLOW</arg>
+                                <arg>-Xplugin:ErrorProne ${errorprone.options} -XepDisableWarningsInGeneratedCode -XepOpt:NullAway:AnnotatedPackages=com.rechain.dao -Xep:NullAway:ERROR -XepOpt:NullAway:ExcludedFieldAnnotations=jakarta.inject.Inject,org.eclipse.microprofile.config.inject.ConfigProperty,org.junit.jupiter.api.io.TempDir,io.quarkus.test.common.http.TestHTTPResource,jakarta.persistence.Id,jakarta.persistence.Column,jakarta.persistence.Embedded,jakarta.persistence.EmbeddedId</arg>
+                            </compilerArgs>
+                            <annotationProcessorPaths>
+                                <path>
+                                    <groupId>com.google.errorprone</groupId>
+                                    <artifactId>error_prone_core</artifactId>
+                                    <version>${errorprone.version}</version>
+                                </path>
+                                <path>
+                                    <groupId>com.uber.nullaway</groupId>
+                                    <artifactId>nullaway</artifactId>
+                                    <version>${nullaway.version}</version>
+                                </path>
+                            </annotationProcessorPaths>
+                        </configuration>
+                        <executions>
+                            <execution>
+                                <id>default-testCompile</id>
+                                <!-- Tests lean on fields that JUnit and Quarkus fill in: Error Prone checks them, NullAway does not. -->
+                                <configuration>
+                                    <compilerArgs combine.self="override">
+                                        <arg>-XDcompilePolicy=simple</arg>
+                                        <arg>--should-stop=ifError=FLOW</arg>
+                                        <arg>-Xplugin:ErrorProne ${errorprone.options} -XepDisableWarningsInGeneratedCode -Xep:NullAway:OFF</arg>
+                                    </compilerArgs>
+                                </configuration>
+                            </execution>
+                        </executions>
+                    </plugin>
+                </plugins>
+            </build>
+        </profile>
+        <profile>
+            <!-- For ./dao up and ./dao test. Maven does not even download a plugin whose phase is "none". -->
+            <id>quick</id>
+            <properties>
+                <enforcer.phase>none</enforcer.phase>
+                <sbom.phase>none</sbom.phase>
+            </properties>
+        </profile>
+        <profile>
+            <!-- Uses what an earlier build has packaged. With -Ddao.partial, it applies to each module that ./dao has not marked. -->
+            <id>built</id>
+            <activation>
+                <property>
+                    <name>dao.partial</name>
+                </property>
+                <file>
+                    <missing>${basedir}/target/dao.rebuild</missing>
+                </file>
+            </activation>
+            <properties>
+                <enforcer.phase>none</enforcer.phase>
                 <maven.main.skip>true</maven.main.skip>
                 <maven.resources.skip>true</maven.resources.skip>
                 <skipTestCompile>true</skipTestCompile>
@@ -892,11 +942,17 @@
                 <exec.skip>true</exec.skip>
                 <jandex.skip>true</jandex.skip>
                 <quarkus.build.skip>true</quarkus.build.skip>
-                <cyclonedx.skip>true</cyclonedx.skip>
+                <sbom.phase>none</sbom.phase>
                 <shade.skip>true</shade.skip>
                 <mdep.skip>true</mdep.skip>
-                <mdep.analyze.skip>true</mdep.analyze.skip>
-                <spotless.check.skip>true</spotless.check.skip>
+                <lint.phase>none</lint.phase>
+            </properties>
+        </profile>
+        <profile>
+            <!-- Together with "built": runs the unit tests as they were compiled. -->
+            <id>unit-tests</id>
+            <properties>
+                <skipUnitTests>false</skipUnitTests>
             </properties>
         </profile>
         <profile>
@@ -948,7 +1004,7 @@
             </build>
         </profile>
         <profile>
-            <!-- Shows the warnings of Error Prone too, for the modules that are compiled: mvn -Padvice clean test-compile -->
+            <!-- Shows the warnings of Error Prone too, for the modules that are compiled: mvn -Plint,advice clean test-compile -->
             <id>advice</id>
             <properties>
                 <errorprone.options/>

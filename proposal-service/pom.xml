@@ -37,12 +37,6 @@
         </dependency>
 
         <dependency>
-            <!-- Brings JUnit, REST Assured, AssertJ and ArchUnit. -->
-            <groupId>com.rechain.dao</groupId>
-            <artifactId>platform-test</artifactId>
-            <scope>test</scope>
-        </dependency>
-        <dependency>
             <groupId>org.awaitility</groupId>
             <artifactId>awaitility</artifactId>
             <scope>test</scope>
@@ -57,4 +51,24 @@
             </plugin>
         </plugins>
     </build>
+
+    <profiles>
+        <profile>
+            <!-- A profile, so that ./dao up does not build platform-test. -->
+            <id>tests</id>
+            <activation>
+                <property>
+                    <name>!maven.test.skip</name>
+                </property>
+            </activation>
+            <dependencies>
+                <dependency>
+                    <!-- Brings JUnit, REST Assured, AssertJ and ArchUnit. -->
+                    <groupId>com.rechain.dao</groupId>
+                    <artifactId>platform-test</artifactId>
+                    <scope>test</scope>
+                </dependency>
+            </dependencies>
+        </profile>
+    </profiles>
 </project>

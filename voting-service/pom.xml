@@ -53,12 +53,6 @@
         </dependency>
 
         <dependency>
-            <!-- Brings JUnit, REST Assured, AssertJ and ArchUnit. -->
-            <groupId>com.rechain.dao</groupId>
-            <artifactId>platform-test</artifactId>
-            <scope>test</scope>
-        </dependency>
-        <dependency>
             <groupId>com.fasterxml.jackson.dataformat</groupId>
             <artifactId>jackson-dataformat-yaml</artifactId>
             <scope>test</scope>
@@ -75,6 +69,23 @@
     </build>
 
     <profiles>
+        <profile>
+            <!-- A profile, so that ./dao up does not build platform-test. -->
+            <id>tests</id>
+            <activation>
+                <property>
+                    <name>!maven.test.skip</name>
+                </property>
+            </activation>
+            <dependencies>
+                <dependency>
+                    <!-- Brings JUnit, REST Assured, AssertJ and ArchUnit. -->
+                    <groupId>com.rechain.dao</groupId>
+                    <artifactId>platform-test</artifactId>
+                    <scope>test</scope>
+                </dependency>
+            </dependencies>
+        </profile>
         <profile>
             <!-- On shards the integration tests are followed by a look at where their statements went. -->
             <id>routes</id>

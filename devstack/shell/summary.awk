@@ -28,6 +28,8 @@ END {
     show("left-out", is_strict ? "Left out, which fails this run (--strict):" : "Left out on this machine:")
     show("failed", "Failed:")
     printf "\nTook %s. The logs are target/tests-<name>.log.\n", took
+    # Checks have no tests to count.
+    if (!failed && !noted["left-out"] && !passed && !skipped) { print "OK"; exit }
     printf "%s: %d passed, %d failed", failed ? "FAILED" : noted["left-out"] ? "INCOMPLETE" : "OK", passed, count["test-failed"]
     print skipped ? ", " skipped " skipped" : ""
     exit failed

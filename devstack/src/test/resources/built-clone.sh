@@ -31,9 +31,11 @@ create README.md SECURITY.md LICENSE NOTICE docker/brand/logo.svg platform/pom.x
 for module in tally tally/proofs; do
     create "$module/pom.xml" "$module/target/flattened.pom" "$module/target/$(echo "$module" | tr / -)-7.8.0.jar"
 done
+mkdir -p tally/counting/target tally/chain/target tally/verifier/target platform/core/target platform/service/target \
+    platform/service-list/target devstack/kafka-broker/target
 for service in "$SOURCES"/*-service gateway; do
     create "${service##*/}/target/quarkus-app/service-runner.jar"
 done
-create tally/target/dao-verify.jar web/target/classes/site/downloads/dao-verify.html target/sbom.json \
+create tally/target/dao-verify.jar web/target/classes/site/downloads/dao-verify.html target/sbom.json web/target/sbom-web.json \
     backup/target/backup-7.7.0.jar backup/target/backup-7.8.0.jar backup/target/runtime.classpath \
     devstack/target/runtime.classpath .dao/aot/images/untrained target/dao.built

@@ -17,12 +17,12 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /**
- * Runs {@code ./dao test} on a machine without Node, shellcheck and Docker, with a Maven that ends
- * with success and writes the given report for integration tests.
+ * Runs {@code ./dao test} on a machine without shellcheck, browsers and Docker, with a Maven that
+ * ends with success and writes the given report for integration tests.
  */
 class TestCommandTest {
     private static final String PROGRAMS =
-            "awk cat cp cut date dirname find grep head mkdir mktemp mv rm sed sort tail touch tr wc";
+            "sh sleep cmp awk cat cp cut date dirname find grep head mkdir mktemp mv rm sed sort tail touch tr wc";
     private static final String MAVEN =
             """
             #!/bin/sh
@@ -33,16 +33,22 @@ class TestCommandTest {
             for word in "$@"; do
                 case $word in
                     -Ddao.reports=*) reports=${word#*=} ;;
-                    -DskipITs) report=$here/unit-report ;;
+                    package) report=$here/unit-report ;;
                 esac
             done
             echo '[INFO] a line of Maven'
             [ -n "$reports" ] || exit 0
             mkdir -p "$reports/tally"
             cp "$report" "$reports/tally/TEST-a.xml"
-            echo '[INFO] --- maven-failsafe-plugin:3.5.4:verify (default) @ tally ---'
+            echo '[INFO] --- maven-jar-plugin:3.4.2:jar (default-jar) @ tally ---'
             [ ! -f "$here/second-report" ] || [ "$report" != "$here/report" ] || cp "$here/second-report" "$here/report"
             echo 'kafka started in 4.5s'
+            """;
+    private static final String NPM =
+            """
+            #!/bin/sh
+            mkdir -p node_modules
+            [ "$2" != test ] || { mkdir -p "$DAO_REPORTS" && cp "${0%/*}/unit-report" "$DAO_REPORTS/TEST-web.xml"; }
             """;
     private static final String PASSED = "<testcase name=\"counts\" classname=\"a.VoteIT\"/>\n";
     private static final String ABORTED =
@@ -75,6 +81,12 @@ class TestCommandTest {
         for (String program : PROGRAMS.split(" ", -1)) {
             Files.createSymbolicLink(bin.resolve(program), onThePath(program));
         }
+        Files.writeString(root.resolve("pom.xml"), "<module>tally</module>\n");
+        Path node = Files.createDirectories(root.resolve("web/tools/node"));
+        Files.copy(Path.of("../web/tools/node/with-node"), node.resolve("with-node"));
+        Files.createFile(root.resolve("web/package-lock.json"));
+        program("node", "#!/bin/sh\necho v24.0.0");
+        program("npm", NPM);
         program("mvn", MAVEN);
         program("uname", "#!/bin/sh\necho Linux x86_64");
         Files.writeString(bin.resolve("unit-report"), PASSED + PASSED);
@@ -82,21 +94,22 @@ class TestCommandTest {
     }
 
     @Test
-    void aRunHasALineForEachModuleAndGroupAndNamesWhatTheMachineLacks() throws Exception {
+    void aRunHasALineForEachModuleAndGroupAndNeedsNoFurtherTool() throws Exception {
         Run run = test();
 
         assertThat(run.output())
                 .containsPattern("tally +2 passed")
                 .containsPattern("journeys +ok .* 1 passed")
-                .contains("web-unit: needs Node", "apt-get install shellcheck")
+                .containsPattern("web-unit +ok .* 2 passed")
                 .doesNotContain("a line of Maven");
         assertThat(root.resolve("target/tests-journeys.log")).content().contains("a line of Maven");
-        assertThat(run.verdict()).isEqualTo("INCOMPLETE: 3 passed, 0 failed");
+        assertThat(run.verdict()).isEqualTo("OK: 5 passed, 0 failed");
+        assertThat(bin.resolve("runs")).content().doesNotContain("-Plint");
         assertThat(run.exitCode()).isZero();
     }
 
     @ParameterizedTest
-    @CsvSource({"--strict", "--web-unit", "--browser", "--containers", "--compose", "--cluster"})
+    @CsvSource({"--scripts", "--browser", "--containers", "--compose", "--cluster"})
     void aStepThatIsDueAndCannotRunFails(String option) throws Exception {
         Run run = test(option);
 
@@ -177,10 +190,34 @@ class TestCommandTest {
 
     @Test
     void theRecordedStatementsAreComparedAfterAllOtherGroups() throws Exception {
+        program("docker", "#!/bin/sh");
+
         assertThat(test("--integration").verdict()).isEqualTo("OK: 11 passed, 0 failed");
 
         assertThat(Files.readAllLines(bin.resolve("runs")).getLast())
-                .contains("-Ddao.lane=-statements");
+                .contains("-Ddao.lane=-statements", "-Ddao.backing=containers");
+    }
+
+    @Test
+    void withoutDockerTheIntegrationTestsFallBackAndSaySo() throws Exception {
+        Run run = test("--integration");
+
+        assertThat(run.output()).contains("use the embedded MariaDB");
+        assertThat(run.verdict()).isEqualTo("INCOMPLETE: 11 passed, 0 failed");
+        assertThat(test("--integration", "--strict").exitCode()).isEqualTo(1);
+    }
+
+    @Test
+    void lintCompilesAgainWhatWasCompiledWithoutIt() throws Exception {
+        Path status =
+                root.resolve(
+                        "tally/target/maven-status/maven-compiler-plugin/compile/default-compile");
+        Files.createFile(Files.createDirectories(status).resolve("inputFiles.lst"));
+
+        assertThat(test("--java-lint", "--web-lint").exitCode()).isZero();
+
+        assertThat(status).isEmptyDirectory();
+        assertThat(bin.resolve("runs")).content().contains("-Plint");
     }
 
     @ParameterizedTest(name = "{0} fails, and {1} is listed: exit code {2}")
@@ -231,7 +268,7 @@ class TestCommandTest {
 
     @Test
     void aStrictRunRefusesAPlatformThatItHasNotStarted() throws Exception {
-        for (String present : List.of("npm", "node", "chromium", "firefox", "curl")) {
+        for (String present : List.of("chromium", "firefox", "curl")) {
             program(present, "#!/bin/sh");
         }
 
@@ -245,7 +282,7 @@ class TestCommandTest {
         assertThat(bin.resolve("runs"))
                 .content()
                 .contains(
-                        " verify -pl tally,tally/counting,tally/proofs,tally/chain,tally/verifier ");
+                        " verify -Pquick -pl tally,tally/counting,tally/proofs,tally/chain,tally/verifier ");
         assertThat(test("--java", "--integraton").exitCode()).isEqualTo(2);
     }
 
@@ -260,7 +297,7 @@ class TestCommandTest {
 
         assertThat(test("--journeys").verdict()).isEqualTo("OK: 1 passed, 0 failed");
         assertThat(Files.readAllLines(bin.resolve("runs")).getLast())
-                .contains("-Ddao.backing=containers -Ddao.backing.complete=true", "JourneyIT");
+                .contains("-Ddao.backing=local", "JourneyIT");
     }
 
     @Test

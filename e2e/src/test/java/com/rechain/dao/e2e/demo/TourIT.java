@@ -8,10 +8,12 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Isolated;
 
 /** Runs the blocks of {@code docs/tour.md}, in order, in one shell. */
+@Order(1)
 @Isolated("expects to be the only user")
 class TourIT {
     @Test

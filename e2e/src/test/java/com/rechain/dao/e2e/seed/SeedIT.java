@@ -32,10 +32,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Isolated;
 
 /** Seeded data passes all checks and can be used like data that was created through the API. */
+@Order(Integer.MAX_VALUE)
 @Isolated("compares whole databases")
 class SeedIT {
     private static final int USERS = 300;

@@ -16,7 +16,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Runs where libvips is installed, as it is in the images. */
-class VipsEncoderTest extends EncoderTest {
+class VipsEncoderIT extends EncoderTest {
     private static Encoder encoder;
 
     @BeforeEach

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** Runs where libvips is installed, as it is in the images. */
-class VipsColourTest extends ColourTest {
+class VipsColourIT extends ColourTest {
     private static Encoder encoder;
 
     @BeforeEach
