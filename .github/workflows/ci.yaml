@@ -14,30 +14,59 @@ concurrency:
   cancel-in-progress: true
 
 jobs:
+  build:
+    name: build and lint
+    runs-on: ubuntu-24.04
+    timeout-minutes: 30
+    steps:
+      - uses: actions/checkout@v5
+      - uses: ./.github/actions/toolchain
+      - run: ./dao check --all
+      # With the sources and exact times, by which ./dao knows that nothing has changed. Class paths point into ~/.m2.
+      - run: tar --zstd --format=posix --exclude=.git -cPf "$RUNNER_TEMP/build.tar.zst" "$PWD" ~/.m2/repository
+      - uses: actions/upload-artifact@v6
+        with:
+          name: build
+          path: ${{ runner.temp }}/build.tar.zst
+          compression-level: 0
+          retention-days: 1
+
+  # TestGroupsTest checks that every group of --integration is named here.
   test:
-    name: ./dao test ${{ matrix.steps }}
+    name: ./dao test ${{ matrix.steps }} ${{ matrix.groups }}
+    needs: build
     runs-on: ubuntu-24.04
     timeout-minutes: 45
     strategy:
       fail-fast: false
       matrix:
-        steps: ['', --integration, --tools --releases, --browser, --containers --sample, --compose]
+        include:
+          - {steps: --java --web-unit --journeys}
+          - {steps: --integration, groups: suite}
+          - {steps: --integration, groups: user-service media-service}
+          - {steps: --integration, groups: voting-service gateway}
+          - {steps: --integration, groups: proposal-service notification-service}
+          - {steps: --integration, groups: platform backup release}
+          - {steps: --web-journeys}
+          - {steps: --pages}
+          - {steps: --tools --releases}
+          - {steps: --compose}
     env:
       CHROMIUM: /usr/bin/google-chrome
+      DAO_TEST_GROUPS: ${{ matrix.groups }}
     steps:
       - uses: actions/checkout@v5
-      - uses: actions/setup-java@v5
-        with:
-          distribution: temurin
-          java-version: '25'
-          cache: maven
-      - uses: actions/setup-node@v6
-        with:
-          node-version: '24'
+      - uses: ./.github/actions/toolchain
+        with: {restore-build: true}
       - run: >-
           sudo apt-get update && sudo DEBIAN_FRONTEND=noninteractive apt-get install -y --no-install-recommends
-          haproxy imagemagick libvips42t64 nginx-light postfix prometheus prometheus-alertmanager shellcheck
+          haproxy imagemagick libvips42t64 nginx-light postfix prometheus prometheus-alertmanager
       - run: ./dao test --strict ${{ matrix.steps }}
+      - uses: actions/upload-artifact@v6
+        if: contains(matrix.groups, '-service')
+        with:
+          name: statements-${{ strategy.job-index }}
+          path: '*-service/target/statements.jsonl'
       - name: keep the logs and reports of a failure
         if: failure()
         uses: actions/upload-artifact@v6
@@ -46,6 +75,21 @@ jobs:
           path: |
             target/tests-*.log
             target/test-reports
+
+  statements:
+    name: the SQL that the tests have recorded
+    needs: test
+    runs-on: ubuntu-24.04
+    timeout-minutes: 15
+    steps:
+      - uses: actions/checkout@v5
+      - uses: ./.github/actions/toolchain
+        with: {restore-build: true}
+      - uses: actions/download-artifact@v6
+        with:
+          pattern: statements-*
+          merge-multiple: true
+      - run: DAO_TEST_GROUPS=statements ./dao test --strict --integration
 
   docs:
     runs-on: ubuntu-24.04

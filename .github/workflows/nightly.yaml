@@ -18,9 +18,9 @@ jobs:
       fail-fast: false
       matrix:
         include:
-          - name: the fixed part, tools and pages
+          - name: checks, unit tests, journeys, tools and pages
             command: >-
-              ./dao test --strict --java --scripts --web-unit --journeys --integration --tools --releases --pages
+              ./dao test --strict --java-lint --scripts --web-lint --java --web-unit --journeys --tools --releases --pages
               --web-journeys
           - name: Schemathesis and h2spec
             command: e2e/src/test/install-strangers && ./dao test --strict --strangers
@@ -28,7 +28,9 @@ jobs:
             command: go install go.k6.io/k6@v1.8.1 && ./dao test --strict --lab
           - name: images
             command: ./dao test --strict --compose --jib
-          - name: all integration tests in containers
+          - name: integration tests on MariaDB
+            command: ./dao test --strict --integration -Ddao.backing=embedded
+          - name: integration tests on MySQL, with more rounds of races
             command: ./dao test --strict --containers -Ddao.backing.complete=true
           - name: shards
             command: .github/start-vitess && ./dao test --strict --vitess
@@ -70,7 +72,7 @@ jobs:
           path: |
             target/test-reports
             target/tests-*.log
-            **/target/sbom.json
+            **/target/sbom*.json
             perf/results
 
   # belenios-tool comes from Debian.

@@ -2,10 +2,8 @@ package com.rechain.dao.devstack.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
@@ -14,123 +12,138 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Runs {@code .ci/run} with stand-ins for {@code ./dao} and for the programs of the machine. */
+/** Runs {@code .ci/run} in a small repository, with stand-ins for {@code ./dao} and the machine. */
 @EnabledOnOs(value = OS.LINUX, disabledReason = "CI runs on Linux")
 class CiRunTest {
-    private static final String PRESENT =
-            "mvn setsid ps curl shellcheck nginx haproxy python3 node postfix promtool amtool npm ssh-agent chromium firefox-esr docker k6 timeout";
-    private static final String NO_TIME = "-1";
-    private static final List<String> ALWAYS =
-            List.of("test --strict", "test --strict --integration", "test --strict --web-journeys");
+    private static final String FIXED = "check --all; test --strict; --integration; --web-journeys";
+    private static final String NO_TIME = "DAO_CI_MINUTES=-1";
+    private static final String BATCH = "voting-service/src/main/java/CounterBatch.java";
 
     @TempDir Path folder;
-    @TempDir Path bin;
-    private Path root;
 
     @BeforeEach
-    void aCloneAndAMachine() throws IOException {
-        root = folder.resolve("clone");
-        Files.copy(
-                Path.of("../.ci/run"), Files.createDirectories(root.resolve(".ci")).resolve("run"));
-        Files.copy(Path.of("../.ci/heavy-steps"), root.resolve(".ci/heavy-steps"));
-        script(
-                root.resolve("dao"),
-                "echo \"$*\" >>calls; [ \"$2\" != --fault ] || { echo was acknowledged but is not stored; false; }");
-        script(
-                Files.createDirectories(root.resolve("e2e/src/test")).resolve("install-strangers"),
-                "true");
-        Files.createSymbolicLink(bin.resolve("grep"), TestCommandTest.onThePath("grep"));
-        Path tests = Files.createDirectories(root.resolve("voting-service/src/test"));
-        script(tests.resolve("install-log-peers"), "true");
-        script(tests.resolve("install-belenios-tool"), "true");
-        for (String program : PRESENT.split(" ", -1)) {
-            script(bin.resolve(program), "true");
-        }
-        for (String installer : List.of("apt-get", "micromamba", "go")) {
-            script(bin.resolve(installer), "false");
-        }
-        script(bin.resolve("node"), "echo v24.0.0");
-        script(bin.resolve("dirname"), "echo \"${1%/*}\"");
-        script(bin.resolve("convert"), "echo 'Version: ImageMagick 7'");
-        script(
-                bin.resolve("ldconfig"),
-                "echo libcrypt.so.1 libsystemd.so.0 libstdc++.so.6 libvips.so.42");
+    void aCloneAndAMachine() throws Exception {
+        Shell.run(folder, "sh \"$SOURCES/devstack/src/test/resources/ci-clone.sh\"");
     }
 
     @ParameterizedTest
     @CsvSource({
-        "user-service/src/main/resources/db/V9.sql, --containers --sample",
-        "voting-service/src/main/java/BoxRows.java, --containers --sample",
-        "web/src/main.tsx, --pages --sample",
-        "gateway/Dockerfile, --compose --jib --sample",
-        "perf/k6/vote.js, --tools; docs check; --lab --sample",
-        "helm/rechain-dao/values.yaml web/src/main.tsx, --tools; docs check; --pages --sample",
-        "contracts/openapi/gateway.yaml tally/proofs/src/main/java/log/Tree.java, --strangers; --slow"
+        "user-service/src/main/resources/db/V9.sql, text, releases cluster",
+        "user-service/src/main/java/Purge.java, DELETE FROM session, releases",
+        BATCH + ", UPDATE counter, releases shards",
+        "platform/service/src/main/java/Outbox.java, Sql.of(text), releases shards",
+        "voting-service/src/main/java/ExportRows.java, text, ''",
+        "voting-service/src/test/java/BoxIT.java, SELECT 1, ''",
+        "web/src/main.tsx, text, pages",
+        "gateway/Dockerfile, text, compose cluster",
+        "perf/k6/vote.js, text, tools lab",
+        "helm/rechain-dao/values.yaml, text, tools cluster",
+        "contracts/openapi/gateway.yaml, text, strangers",
+        "tally/proofs/src/main/java/log/Tree.java, text, slow"
     })
-    void theChangedFilesChooseTheHeavyStep(String changed, String heavy) throws Exception {
-        assertThat(run(104, changed, NO_TIME)).isZero();
+    void theChangedFilesAndTheirContentMakeStepsDue(String file, String content, String steps)
+            throws Exception {
+        commit(file, content);
 
-        assertThat(heavySteps()).isEqualTo(heavy);
-    }
-
-    @ParameterizedTest
-    @CsvSource({
-        "102, --containers --sample",
-        "103, --pages --sample",
-        "104, --vitess --sample",
-        "109, --slow"
-    })
-    void theNumberOfCommitsChoosesItIfNoChangeDoes(int commits, String heavy) throws Exception {
-        assertThat(run(commits, "README.md", NO_TIME)).isZero();
-
-        assertThat(heavySteps()).isEqualTo(heavy);
+        assertThat(due()).isEqualTo(steps);
     }
 
     @Test
-    void timeThatIsLeftGoesToTheStepsThatWereAskedForAndThenToTheOthers() throws Exception {
-        assertThat(run(109, "docker/run web/index.html", "70")).isZero();
+    void deletedSqlIsAChangeOfSql() throws Exception {
+        commit(BATCH, "SELECT 1");
+        ci("", "shards");
+        assertThat(due()).isEqualTo("releases");
 
-        assertThat(heavySteps())
-                .startsWith("--pages --sample; --compose --jib --sample; --slow; --tools")
-                .contains("--vitess", "--releases", "chaos");
+        Files.delete(folder.resolve("clone").resolve(BATCH));
+
+        assertThat(due()).isEqualTo("shards");
     }
 
     @Test
-    void aStepThatWasAskedForAndDoesNotFitIsNamed() throws Exception {
-        assertThat(run(100, "docker/run web/index.html", NO_TIME)).isZero();
+    void withNothingDueTheFixedPartIsAllGood() throws Exception {
+        assertThat(ci("", "")).startsWith("0 ==> all good");
+        assertThat(calls()).isEqualTo(FIXED);
+    }
 
-        assertThat(folder.resolve("output"))
+    @Test
+    void aStepStaysDueUntilItHasPassed() throws Exception {
+        commit("web/index.html", "text");
+        commit("README.md", "text");
+
+        assertThat(ci(NO_TIME, "")).matches("0 .*still due.*: pages").doesNotContain("all good");
+        assertThat(ci("FAILING=--pages", "")).isEqualTo("1 ==> failed; still due: pages");
+        assertThat(ci("", "pages")).startsWith("0 ==> all good");
+        assertThat(folder.resolve("clone/.ci/passed"))
                 .content()
-                .contains("NOT RUN, for lack of time: .ci/run compose");
+                .contains("pages " + Shell.run(folder, "git -C clone rev-parse HEAD"));
+    }
+
+    @Test
+    void theOldestDebtComesFirstAndTheClusterRunsOnlyByItsName() throws Exception {
+        commit("docker/run", "first");
+        commit("web/index.html", "text");
+        commit("pom.xml", "text");
+        commit("docker/run", "second");
+
+        assertThat(ci("", "")).matches("0 .*still due.*: cluster");
+        assertThat(ci("", "cluster")).startsWith("0 ==> all good");
+        assertThat(calls())
+                .isEqualTo(
+                        FIXED
+                                + "; --compose --jib; --pages; --tools; docs check; images; --cluster");
+    }
+
+    @Test
+    void aStepWithoutAKnownCommitIsDue() throws Exception {
+        commit(".ci/passed", "tools never\npages " + "1".repeat(40) + "\n");
+
+        assertThat(ci("", "")).matches("0 .*still due.*: cluster");
+        assertThat(calls())
+                .contains(
+                        "--tools",
+                        "--releases",
+                        "--strangers",
+                        "--pages",
+                        "--vitess",
+                        "--compose",
+                        "--plant-loss",
+                        "--slow",
+                        "--lab");
+    }
+
+    @Test
+    void aPassWithUncommittedChangesIsNotRecorded() throws Exception {
+        commit("web/index.html", "text");
+        Files.writeString(folder.resolve("clone/Fix.java"), "text");
+
+        assertThat(ci("", "pages")).matches("0 .*still due.*: pages");
     }
 
     /** {@code timeout} starts Vitess. */
     @ParameterizedTest
     @CsvSource({
-        "102, docker",
-        "104, timeout",
-        "105, docker",
-        "107, k6",
-        "103, chromium",
-        "103, firefox-esr"
+        "'', docker",
+        "shards, timeout",
+        "compose, docker",
+        "lab, k6",
+        "'', chromium",
+        "'', firefox-esr"
     })
-    void aStepThatIsDueAndLacksAProgramFailsTheRun(int commits, String program) throws Exception {
-        Files.delete(bin.resolve(program));
+    void aStepThatLacksAProgramFailsTheRun(String step, String program) throws Exception {
+        Files.delete(folder.resolve("bin").resolve(program));
 
-        assertThat(run(commits, "README.md", NO_TIME)).isNotZero();
-        assertThat(folder.resolve("output")).content().endsWith("==> failed\n");
+        assertThat(ci("", step)).matches("[1-9]\\d* ==> failed");
     }
 
     @Test
     void aCloneAloneStartsVitessWithItsOwnScript() throws Exception {
-        script(bin.resolve("timeout"), "echo \"$2\" >started");
+        ci("", "shards");
 
-        assertThat(run(104, "README.md", NO_TIME)).isZero();
-        assertThat(root.resolve("started")).hasContent(".github/start-vitess");
+        assertThat(folder.resolve("started")).content().contains(" .github/start-vitess ");
     }
 
     @Test
-    void threeCommitsOfThePagesRunAllTheirFiles() throws IOException {
+    void threeCommitsOfThePagesRunAllTheirFiles() throws Exception {
         String turns =
                 """
                 . ./shell/web
@@ -146,40 +159,30 @@ class CiRunTest {
                 .containsExactly("--shard=1/3", "--shard=2/3", "--shard=3/3");
     }
 
-    @Test
-    void aFailedTestFailsTheRun() throws Exception {
-        script(root.resolve("dao"), "[ \"$3\" != --pages ]");
-
-        assertThat(run(103, "README.md", NO_TIME)).isEqualTo(1);
+    private void commit(String file, String content) throws Exception {
+        Path path = folder.resolve("clone").resolve(file);
+        Files.createDirectories(path.getParent());
+        Files.writeString(path, content);
+        Shell.run(folder, "cd clone; git add -A; git commit -q -m change");
     }
 
-    /** The calls of {@code ./dao} after the fixed part. */
-    private String heavySteps() throws IOException {
-        List<String> calls = Files.readAllLines(root.resolve("calls"));
-        assertThat(calls.subList(0, ALWAYS.size())).isEqualTo(ALWAYS);
-        return String.join("; ", calls.subList(ALWAYS.size(), calls.size()))
+    private String due() throws Exception {
+        return Shell.run(folder, "clone/.ci/run --due").strip().replace('\n', ' ');
+    }
+
+    /** Returns the exit status and the last line. */
+    private String ci(String variable, String step) throws Exception {
+        String script =
+                """
+                set +e
+                env -i "PATH=$PWD/bin" "HOME=$PWD" %s bash clone/.ci/run %s >output 2>&1
+                echo "$? $(tail -n 1 output)"
+                """;
+        return Shell.run(folder, script.formatted(variable, step)).strip();
+    }
+
+    private String calls() throws Exception {
+        return String.join("; ", Files.readAllLines(folder.resolve("calls")))
                 .replace("test --strict ", "");
-    }
-
-    private int run(int commits, String changed, String minutes)
-            throws IOException, InterruptedException {
-        script(
-                bin.resolve("git"),
-                "if [ $1 = diff ]; then printf '%%s\\n' %s; else echo %d; fi"
-                        .formatted(changed, commits));
-        ProcessBuilder builder = new ProcessBuilder("bash", root.resolve(".ci/run").toString());
-        builder.environment().clear();
-        builder.environment().put("PATH", bin.toString());
-        builder.environment().put("DAO_CI_MINUTES", minutes);
-        builder.environment().put("HOME", folder.toString());
-        return builder.redirectErrorStream(true)
-                .redirectOutput(folder.resolve("output").toFile())
-                .start()
-                .waitFor();
-    }
-
-    private static void script(Path file, String body) throws IOException {
-        Files.writeString(file, "#!/bin/sh\n" + body + "\n");
-        assertThat(file.toFile().setExecutable(true)).isTrue();
     }
 }

@@ -77,8 +77,6 @@ class TestGroupsTest {
                 "strangers",
                 "releases",
                 "tools",
-                "containers",
-                "containers-sample",
                 "vitess",
                 "vitess-sample",
                 "compose",
@@ -108,6 +106,22 @@ class TestGroupsTest {
                                 .containsPattern(
                                         "dao test --strict(\\s+--\\S+)*?\\s+" + step + "\\s"));
         assertThat(workflow).contains("./dao chaos");
+    }
+
+    @Test
+    void theWorkflowRunsEveryGroupOfIntegrationTestsOnce() throws IOException {
+        String script = ". ./shell/groups; test_groups integration; test_groups recorded";
+        Stream<String> groups =
+                new ProcessBuilder("sh", "-c", script).start().inputReader().lines();
+        String workflow = Files.readString(ROOT.resolve(".github/workflows/ci.yaml"));
+
+        assertThat(
+                        Pattern.compile("(?:groups: |GROUPS=)([a-z -]+)")
+                                .matcher(workflow)
+                                .results()
+                                .flatMap(job -> Stream.of(job.group(1).split(" "))))
+                .containsExactlyInAnyOrderElementsOf(
+                        groups.map(line -> line.split(" ", 2)[0]).toList());
     }
 
     private static List<Group> groups(String... steps) throws IOException {
