@@ -26,6 +26,7 @@ import java.nio.charset.StandardCharsets;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
@@ -53,7 +54,7 @@ class SeedIT {
     }
 
     @Test
-    void allChecksPassAlsoAfterAMeeting() {
+    void allChecksPassAlsoAfterAMeetingAndDuringASecretVote() {
         Community club = Community.of(2);
         SignedIn teller = club.members().getFirst();
         Assembly meeting =
@@ -68,6 +69,7 @@ class SeedIT {
         Map<String, ?> urn = Map.of("totals", List.of("1", "0", "0"), "blank", "1");
         countOnPaper(meeting, 0, teller, Map.of("version", 0, "rows", named));
         countOnPaper(meeting, 1, teller, Map.of("version", 0, "rows", unnamed, "urn", urn));
+        club.openVote(Duration.ofHours(1), Community.SECRET);
 
         // Events of other tests may still be on their way between services.
         Waiting.until(this::holds, holds -> holds);

@@ -63,6 +63,10 @@ final class GatewayChecks {
 
     private void tally(UUID id) {
         Reply tally = anonymous.get("/api/v1/proposals/" + id + "/tally");
+        if (tally.text("code").equals("result-sealed")) {
+            // A hidden or secret vote has no public tally before its result.
+            return;
+        }
         voting.each(
                 CAST,
                 List.of(id),
