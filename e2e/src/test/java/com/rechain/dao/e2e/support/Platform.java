@@ -18,6 +18,9 @@ import java.util.Optional;
 public final class Platform {
     private static final class Chosen {
         private static final URI URL = start();
+        // Shared, because each client keeps a thread and a connection until it is
+        // garbage-collected.
+        private static final ApiClient CLIENT = ApiClient.of(URL);
         private static final Optional<String> FIRST_FAILURE =
                 FirstJourney.on(URL, votingInstances());
     }
@@ -58,7 +61,7 @@ public final class Platform {
      * throughout.
      */
     public static ApiClient anyone() {
-        return ApiClient.of(url()).withAttempts(runsAsProcesses() || isUpAlready() ? 1 : ATTEMPTS);
+        return Chosen.CLIENT.withAttempts(runsAsProcesses() || isUpAlready() ? 1 : ATTEMPTS);
     }
 
     /** Waits until the processes work again after a fault, so that the next test meets none. */
