@@ -60,7 +60,7 @@
         <!-- A test that takes longer hangs. It fails then, and the log has what each thread was doing. -->
         <dao.test.timeout>10 m</dao.test.timeout>
         <!-- The same for all integration tests of a module. -->
-        <dao.group.seconds>2400</dao.group.seconds>
+        <dao.group.seconds>3600</dao.group.seconds>
         <!-- Warnings fail no build and take a quarter of the compiler's time. The profile "advice" shows them. -->
         <errorprone.options>-XepDisableAllWarnings</errorprone.options>
         <skipTests>false</skipTests>

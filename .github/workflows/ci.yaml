@@ -44,7 +44,7 @@ jobs:
           - {steps: --java --web-unit --journeys}
           - {steps: --integration, groups: suite}
           - {steps: --integration, groups: user-service media-service}
-          - {steps: --integration, groups: voting-service gateway}
+          - {steps: --integration, groups: voting-service gateway budgets}
           - {steps: --integration, groups: proposal-service notification-service}
           - {steps: --integration, groups: platform backup release}
           - {steps: --web-journeys}

@@ -189,13 +189,15 @@ class TestCommandTest {
     }
 
     @Test
-    void theRecordedStatementsAreComparedAfterAllOtherGroups() throws Exception {
+    void budgetsAndRecordedStatementsAreCheckedAfterAllOtherGroups() throws Exception {
         program("docker", "#!/bin/sh");
 
-        assertThat(test("--integration").verdict()).isEqualTo("OK: 11 passed, 0 failed");
+        assertThat(test("--integration").verdict()).isEqualTo("OK: 12 passed, 0 failed");
 
-        assertThat(Files.readAllLines(bin.resolve("runs")).getLast())
-                .contains("-Ddao.lane=-statements", "-Ddao.backing=containers");
+        assertThat(Files.readAllLines(bin.resolve("runs")).reversed().subList(0, 2))
+                .allMatch(run ->
+                        run.matches(
+                                ".*-Ddao.lane=-(statements|budgets) .*-Ddao.backing=containers"));
     }
 
     @Test
@@ -203,7 +205,7 @@ class TestCommandTest {
         Run run = test("--integration");
 
         assertThat(run.output()).contains("use the embedded MariaDB");
-        assertThat(run.verdict()).isEqualTo("INCOMPLETE: 11 passed, 0 failed");
+        assertThat(run.verdict()).isEqualTo("INCOMPLETE: 12 passed, 0 failed");
         assertThat(test("--integration", "--strict").exitCode()).isEqualTo(1);
     }
 
@@ -308,7 +310,7 @@ class TestCommandTest {
         Run run = test("--integration");
 
         assertThat(run.output()).contains("integration: released data, backups");
-        assertThat(run.verdict()).isEqualTo("INCOMPLETE: 8 passed, 0 failed");
+        assertThat(run.verdict()).isEqualTo("INCOMPLETE: 9 passed, 0 failed");
     }
 
     private void program(String name, String script) throws IOException {

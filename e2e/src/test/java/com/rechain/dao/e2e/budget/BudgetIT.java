@@ -50,7 +50,6 @@ import org.junit.jupiter.api.parallel.Isolated;
  * target/budgets.txt}.
  */
 @Isolated
-@Order(2)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class BudgetIT {

@@ -6,7 +6,10 @@ import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 
 /** What the services send to one database server, as the server itself logs it. */
 final class GeneralLog implements AutoCloseable {
@@ -49,16 +52,26 @@ final class GeneralLog implements AutoCloseable {
 
     List<Statement> read() throws SQLException {
         List<Statement> found = new ArrayList<>();
+        // MariaDB logs statements that were sent together as one row. MySQL logs a row for each,
+        // and all but the last end with a semicolon.
+        Map<Long, Integer> openTrips = new HashMap<>();
         try (var select = connection.createStatement();
                 ResultSet row = select.executeQuery(READ)) {
             while (row.next()) {
-                for (String text : row.getString(3).split(";\n", -1)) {
+                String logged = row.getString(3).strip();
+                int trip =
+                        Objects.requireNonNullElse(openTrips.remove(row.getLong(2)), row.getRow());
+                if (logged.endsWith(";")) {
+                    openTrips.put(row.getLong(2), trip);
+                    logged = logged.substring(0, logged.length() - 1);
+                }
+                for (String text : logged.split(";\n", -1)) {
                     found.add(
                             new Statement(
                                     isPrimary,
                                     row.getString(1),
                                     row.getLong(2),
-                                    row.getRow(),
+                                    trip,
                                     row.getDouble(4),
                                     text.strip()));
                 }

@@ -14,7 +14,6 @@ import java.util.Map;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.assertj.core.api.SoftAssertions;
-import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Isolated;
 
@@ -23,7 +22,6 @@ import org.junit.jupiter.api.parallel.Isolated;
  * target/meeting-budgets.txt}.
  */
 @Isolated
-@Order(3)
 class MeetingBudgetIT {
     private static final Pattern ROW =
             Pattern.compile("(?m)^\\| `([A-Z]+ /[^`]+)`([^|]*) \\| (\\d+) \\|");
