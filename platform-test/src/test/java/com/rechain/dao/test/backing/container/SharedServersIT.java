@@ -24,7 +24,7 @@ import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
         named = "dao.backing",
         matches = "containers",
         disabledReason = "needs Docker")
-class TestServersIT {
+class SharedServersIT {
     private final BackingServices backing = SharedBacking.get();
 
     @Test
