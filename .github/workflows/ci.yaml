@@ -53,7 +53,7 @@ jobs:
           - {steps: --compose}
     env:
       CHROMIUM: /usr/bin/google-chrome
-      DAO_TEST_GROUPS: ${{ matrix.groups }}
+      DAO_CI_GROUPS: ${{ matrix.groups }}
     steps:
       - uses: actions/checkout@v5
       - uses: ./.github/actions/toolchain
@@ -89,7 +89,7 @@ jobs:
         with:
           pattern: statements-*
           merge-multiple: true
-      - run: DAO_TEST_GROUPS=statements ./dao test --strict --integration
+      - run: DAO_CI_GROUPS=statements ./dao test --strict --integration
 
   docs:
     runs-on: ubuntu-24.04
