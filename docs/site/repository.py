@@ -48,9 +48,9 @@ def read(path: str) -> str:
 
 
 def on_config(config: MkDocsConfig) -> None:
-    """Makes a section of the navigation from each table under "The manual" in the README."""
-    manual = read("README.md").split("\n## The manual\n")[1].split("\n## ")[0]
-    config.nav = [{"Start": "README.md"}]
+    """Makes a section of the navigation from each table in the manual's index."""
+    manual = LINK_PATH.sub(lambda link: posixpath.normpath(f"docs/{link[0]}"), read("docs/README.md"))
+    config.nav = [{"Start": "README.md"}, {"Index": "docs/README.md"}]
     for readers, rows in re.findall(r"\n\n\| (.+?) \|.*((?:\n\|.*)+)", manual):
         links = re.findall(r"\[([^]]+)\]\(([^)#]+\.md)\)", rows)
         config.nav.append({readers.capitalize(): [{title[0].upper() + title[1:]: path} for title, path in links]})

@@ -1,9 +1,11 @@
-// Holds the pages that the README lists for members and admins to the words of the app and its mails.
+// Holds the pages that the index lists for members and admins to the words of the app and its mails.
 import { expect, it } from "vitest";
 import { captures, read, repositoryFiles } from "./pages";
 
-const [table = ""] = captures(read("README.md"), /\| members and admins \|(.*?)\n\n/gs);
-const pages = captures(table, /\((docs\/[\w-]+\.md)\)/g).filter((file) => file !== "docs/terms.md");
+const [table = ""] = captures(read("docs/README.md"), /\| members and admins \|(.*?)\n\n/gs);
+const pages = captures(table, /\(([\w-]+\.md)\)/g)
+  .map((file) => `docs/${file}`)
+  .filter((file) => file !== "docs/terms.md");
 const [replaced = ""] = captures(read("docs/terms.md"), /^\| `en` \| (.+) \|$/gm);
 const replacedWords = new RegExp(`\\b(${replaced.replaceAll(", ", "|").replaceAll("…", "\\w*")})\\b`, "gi");
 
