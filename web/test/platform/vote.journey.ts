@@ -2,6 +2,7 @@
 import type { Locator, Page } from "playwright-core";
 import { describe, expect, it } from "vitest";
 import { expectAccessible, journeyOnPlatform, PASSWORD } from "../journeys/harness";
+import { mailTo } from "./mailbox";
 
 const { open } = journeyOnPlatform();
 
@@ -92,6 +93,12 @@ describe("a member", () => {
     await stored(page).waitFor({ timeout: 60_000 });
     await page.reload();
     await page.getByRole("button", { name: "Change my vote" }).waitFor();
+  });
+
+  it("of the demo gets the mail that announces a vote", async () => {
+    const mail = await mailTo("grace@example.org", /^Vote now: /);
+
+    expect(mail.text).toContain("http://localhost:8080/");
   });
 
   it("reads offline what was open before", async () => {

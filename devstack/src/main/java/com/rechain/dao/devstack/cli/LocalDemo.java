@@ -6,6 +6,7 @@ import com.rechain.dao.devstack.demo.token.DemoHolders;
 import com.rechain.dao.devstack.demo.token.TokenDemo;
 import com.rechain.dao.devstack.launch.LaunchException;
 import com.rechain.dao.devstack.launch.Parallel;
+import com.rechain.dao.devstack.mail.MailPorts;
 import com.rechain.dao.devstack.workspace.Console;
 import com.rechain.dao.devstack.workspace.Workspace;
 import java.io.IOException;
@@ -93,7 +94,14 @@ final class LocalDemo {
         } catch (IllegalStateException | UncheckedIOException e) {
             throw failure(e);
         }
-        return () -> begin("demo data", data::begin, workspace.demoMarker(), console);
+        return () -> begin("demo data", () -> beginWithMail(data), workspace.demoMarker(), console);
+    }
+
+    /** The addresses come second, because notification-service is still starting. */
+    private static Runnable beginWithMail(DemoData data) {
+        Runnable rest = data.begin();
+        data.confirmFirstPeople(URI.create(MailPorts.FIXED.pageUrl()));
+        return rest;
     }
 
     /** The token community has its own marker, because a later start can add it. */

@@ -32,7 +32,7 @@ final class WelcomeMessage {
         }
         if (demo.exists() && !demo.isComplete()) {
             console.print(
-                    "  Demo      is being created: its votes appear within a minute, and its results within three");
+                    "  Demo      is being created: its votes and mails appear within two minutes, and its results within four");
         }
         if (withChain) {
             showChain(demo.hasTokenCommunity());
@@ -57,7 +57,7 @@ final class WelcomeMessage {
                 "  Speed     this run uses only Java's first compiler: it starts sooner, and is slower under load.");
         console.print(
                 untilTrained
-                        ? "            Do not measure it. After the training, the next start has full speed."
+                        ? "            The services are then prepared in the background, so the next start has full speed."
                         : "            Do not measure it. Start without --short-run for full speed.");
     }
 

@@ -30,6 +30,16 @@ public final class DemoData {
         people.welcome(script.signIn().handles());
     }
 
+    /**
+     * Confirms the addresses of the people who are offered for a first sign-in. The others get no
+     * mail, so that the page of mails stays short.
+     */
+    public void confirmFirstPeople(URI mailCatcher) {
+        script.signIn()
+                .handles()
+                .forEach(new DemoAddresses(people, ApiClient.of(mailCatcher))::confirm);
+    }
+
     /** Creates everything, and returns when the short votes have a result. */
     public void create() {
         begin().run();
