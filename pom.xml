@@ -54,7 +54,7 @@
         <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
         <!-- Of the test forks. Never undefined: that would kill them. Quarkus' threads reset their locals on JDK 24+ only with add-opens.
              The other options save processor time in a run of a few minutes; QuickJvm of devstack and the file of directives explain them. -->
-        <argLine>--add-opens java.base/java.lang=ALL-UNNAMED -XX:+UseSerialGC -XX:NewSize=384m -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages -Xlog:pagesize=off -Dsun.net.httpserver.nodelay=true -XX:MetaspaceSize=256m -XX:ReservedCodeCacheSize=400m -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote -XX:+DisplayVMOutputToStderr "-XX:CompilerDirectivesFile=${maven.multiModuleProjectDirectory}/.mvn/compiler-directives.json"</argLine>
+        <argLine>--add-opens java.base/java.lang=ALL-UNNAMED -XX:+UseSerialGC -XX:NewSize=384m -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages -Xlog:pagesize=off -Dsun.net.httpserver.nodelay=true -XX:MetaspaceSize=256m -XX:ReservedCodeCacheSize=400m -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote -XX:-C1ProfileCalls -XX:-C1ProfileVirtualCalls -XX:-C1ProfileInlinedCalls -XX:-C1ProfileBranches -XX:-C1ProfileCheckcasts -XX:TypeProfileLevel=0 -XX:+DisplayVMOutputToStderr "-XX:CompilerDirectivesFile=${maven.multiModuleProjectDirectory}/.mvn/compiler-directives.json"</argLine>
         <!-- The servers of the integration tests: containers | embedded | vitess | local (as ./dao up) | auto (containers if Docker answers). -->
         <dao.backing>auto</dao.backing>
         <!-- A test that takes longer hangs. It fails then, and the log has what each thread was doing. -->
