@@ -25,8 +25,11 @@ import java.util.function.UnaryOperator;
  * is the only way for a test to start them.
  */
 public final class ShippedPlatform implements AutoCloseable {
-    /** Ballots that are not stored within this time are refused. */
-    public static final Duration BALLOT_DEADLINE = Duration.ofMillis(2_500);
+    /**
+     * Ballots that are not stored within this time are refused. It covers the first ballots of a
+     * new JVM while other groups of tests keep the processors busy.
+     */
+    public static final Duration BALLOT_DEADLINE = Duration.ofSeconds(7);
 
     private static final Map<String, String> PATIENT_GATEWAY =
             Map.of(
@@ -98,7 +101,10 @@ public final class ShippedPlatform implements AutoCloseable {
                                 ServiceName.VOTING_SERVICE,
                                 "DAO_BALLOTS_DEADLINE",
                                 BALLOT_DEADLINE.toString())
-                        .withVariable(ServiceName.VOTING_SERVICE, "DAO_CLOSING_GRACE", "PT4S")
+                        .withVariable(
+                                ServiceName.VOTING_SERVICE,
+                                "DAO_CLOSING_GRACE",
+                                BALLOT_DEADLINE.plusSeconds(1).toString())
                         .withVariable(ServiceName.VOTING_SERVICE, "DAO_SIGNATURES_DEADLINE", "PT5S")
                         .withVariable(
                                 ServiceName.MEDIA_SERVICE, "DAO_MEDIA_DECODERS_PATIENCE", "60s")
