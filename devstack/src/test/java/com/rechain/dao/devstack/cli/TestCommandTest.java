@@ -201,6 +201,34 @@ class TestCommandTest {
     }
 
     @Test
+    void oneBuildServesTheUnitTestsAndTheJourney() throws Exception {
+        test();
+
+        List<String> runs = Files.readAllLines(bin.resolve("runs"));
+        assertThat(runs.getFirst()).contains("-DskipUnitTests=true").doesNotContain("-Pbuilt");
+        assertThat(runs.subList(1, runs.size()))
+                .hasSize(2)
+                .allMatch(run -> run.contains("-Pbuilt"));
+    }
+
+    @Test
+    void aFailedBuildIsNamedAndNoTestOfJavaRuns() throws Exception {
+        program(
+                "mvn",
+                MAVEN.replace("echo '[INFO] a line of Maven'", "echo '[ERROR] Vote.java'; exit 1"));
+
+        Run run = test();
+
+        assertThat(run.output())
+                .contains(
+                        "[ERROR] Vote.java",
+                        "java: not run, because",
+                        "journeys: not run, because");
+        assertThat(Files.readAllLines(bin.resolve("runs"))).hasSize(1);
+        assertThat(run.exitCode()).isEqualTo(1);
+    }
+
+    @Test
     void withoutDockerTheIntegrationTestsFallBackAndSaySo() throws Exception {
         Run run = test("--integration");
 
