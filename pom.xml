@@ -70,6 +70,8 @@
         <!-- The profile "built" sets it, to run tests as they were compiled before. -->
         <maven.test.skip>false</maven.test.skip>
         <skipTestCompile>${maven.test.skip}</skipTestCompile>
+        <!-- The programs of others that e2e downloads. With "built", only the groups that run them turn this off. -->
+        <skipTestPrograms>false</skipTestPrograms>
         <!-- Tells apart what test runs write that go side by side. -->
         <dao.lane/>
 
@@ -945,6 +947,7 @@
                 <sbom.phase>none</sbom.phase>
                 <shade.skip>true</shade.skip>
                 <mdep.skip>true</mdep.skip>
+                <skipTestPrograms>true</skipTestPrograms>
                 <lint.phase>none</lint.phase>
             </properties>
         </profile>

@@ -144,6 +144,7 @@
                                 </artifactItem>
                             </artifactItems>
                             <outputDirectory>${project.build.directory}/newrelic</outputDirectory>
+                            <skip>${skipTestPrograms}</skip>
                             <stripVersion>true</stripVersion>
                         </configuration>
                     </execution>
@@ -167,6 +168,7 @@
                                 </artifactItem>
                             </artifactItems>
                             <outputDirectory>${project.build.directory}/generator</outputDirectory>
+                            <skip>${skipTestPrograms}</skip>
                             <stripVersion>true</stripVersion>
                         </configuration>
                     </execution>
