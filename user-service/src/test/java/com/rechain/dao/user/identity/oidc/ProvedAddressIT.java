@@ -1,7 +1,7 @@
 package com.rechain.dao.user.identity.oidc;
 
+import static com.rechain.dao.user.support.FreshReads.fresh;
 import static com.rechain.dao.user.support.signin.ProviderVisit.newPerson;
-import static io.restassured.RestAssured.given;
 import static org.hamcrest.Matchers.equalTo;
 import static org.hamcrest.Matchers.not;
 import static org.hamcrest.Matchers.notNullValue;
@@ -45,7 +45,7 @@ class ProvedAddressIT {
                 .body("code", equalTo("email-taken"));
 
         ada.asks().get("/api/v1/users/me").then().body("email", equalTo(ada.email()));
-        given().get("/api/v1/users/" + ada.id()).then().body("handle", equalTo(ada.handle()));
+        fresh().get("/api/v1/users/" + ada.id()).then().body("handle", equalTo(ada.handle()));
     }
 
     @Test
