@@ -4,6 +4,7 @@ import com.rechain.dao.perf.bench.result.BenchReport;
 import com.rechain.dao.perf.bench.result.BenchmarkResult;
 import com.rechain.dao.perf.bench.result.MarkdownPage;
 import com.rechain.dao.perf.bench.result.ResultFile;
+import com.rechain.dao.perf.bench.suite.visit.HeldCrowd;
 import com.rechain.dao.perf.bench.trial.Benchmark;
 import com.rechain.dao.perf.bench.trial.Trial;
 import com.rechain.dao.perf.cli.CommandLines;
@@ -55,6 +56,12 @@ public final class Bench implements PerfCommand {
     @Option(names = "--profile", description = "Records flame graphs.")
     boolean profile;
 
+    @Option(
+            names = "--hold",
+            paramLabel = "today|released",
+            description = "Holds a crowd on that build, and changes it by the lines that you type.")
+    String held = "";
+
     @Option(names = "--list", description = "Lists all rows and their goals.")
     boolean list;
 
@@ -74,6 +81,9 @@ public final class Bench implements PerfCommand {
         CommandLines.requireAlone(parsed, "--list", "--compare");
         if (compared.size() > 2) {
             throw new UsageException("--compare was given twice.");
+        }
+        if (!held.matches("|today|released") || (!held.isEmpty() && !names.isEmpty())) {
+            throw new UsageException("--hold needs 'today' or 'released', and no row.");
         }
         if (warmUpSeconds < 1) {
             throw new UsageException(
@@ -112,7 +122,10 @@ public final class Bench implements PerfCommand {
     }
 
     private int measure(Path root) throws IOException {
-        List<Benchmark> rows = Benchmarks.named(names);
+        List<Benchmark> rows =
+                held.isEmpty()
+                        ? Benchmarks.named(names)
+                        : List.of(new HeldCrowd(held.equals("released")));
         Instant began = Clock.systemUTC().instant().truncatedTo(ChronoUnit.SECONDS);
         String revision = GitRevision.of(root, COMMIT_DIGITS);
         String commit = revision.isEmpty() ? "unknown" : revision;

@@ -16,6 +16,7 @@ import com.rechain.dao.perf.bench.suite.resource.DbConnectionsBenchmark;
 import com.rechain.dao.perf.bench.suite.resource.FloodBenchmark;
 import com.rechain.dao.perf.bench.suite.resource.MemoryBenchmark;
 import com.rechain.dao.perf.bench.suite.resource.MixedBenchmark;
+import com.rechain.dao.perf.bench.suite.scaling.ScalingBenchmark;
 import com.rechain.dao.perf.bench.suite.secret.LastMinuteBenchmark;
 import com.rechain.dao.perf.bench.suite.secret.SecretBenchmark;
 import com.rechain.dao.perf.bench.suite.session.LoginBenchmark;
@@ -23,9 +24,9 @@ import com.rechain.dao.perf.bench.suite.session.RefreshBenchmark;
 import com.rechain.dao.perf.bench.suite.token.HoldersBenchmark;
 import com.rechain.dao.perf.bench.suite.token.SignedVotesBenchmark;
 import com.rechain.dao.perf.bench.suite.upload.UploadsBenchmark;
+import com.rechain.dao.perf.bench.suite.visit.CrowdBenchmark;
 import com.rechain.dao.perf.bench.suite.visit.VisitsBenchmark;
 import com.rechain.dao.perf.bench.suite.vote.ExportBenchmark;
-import com.rechain.dao.perf.bench.suite.vote.LogBenchmark;
 import com.rechain.dao.perf.bench.suite.vote.ShardsBenchmark;
 import com.rechain.dao.perf.bench.suite.vote.StreamsBenchmark;
 import com.rechain.dao.perf.bench.suite.vote.TallyBenchmark;
@@ -51,7 +52,6 @@ final class Benchmarks {
                     new VotesBenchmark(),
                     new SignedVotesBenchmark(),
                     new HoldersBenchmark(),
-                    new LogBenchmark(),
                     new SecretBenchmark(),
                     new LastMinuteBenchmark(),
                     new ShardsBenchmark(),
@@ -64,7 +64,9 @@ final class Benchmarks {
                     new NotificationsBenchmark(),
                     new UploadsBenchmark(),
                     new MixedBenchmark(),
+                    new CrowdBenchmark(),
                     new VisitsBenchmark(),
+                    new ScalingBenchmark(),
                     new FloodBenchmark(),
                     new MemoryBenchmark(),
                     new DbConnectionsBenchmark(),

@@ -37,7 +37,7 @@ public record VisitCost(
         return JsonFile.readComplete(
                 file,
                 VisitCost.class,
-                "is missing, incomplete or damaged: ./dao bench visits creates it");
+                "is missing, incomplete or damaged: ./dao bench crowd creates it");
     }
 
     public void write(Path file) throws IOException {

@@ -42,6 +42,7 @@ public final class OpenLoop implements AutoCloseable {
     private Duration watched = Duration.ZERO;
     private boolean precise = true;
     private boolean usedInTurn;
+    private int maxConnections = MAX_CONNECTIONS;
     private int lost;
 
     private record Stream(Connection connection, long endsAt) {}
@@ -130,6 +131,20 @@ public final class OpenLoop implements AutoCloseable {
         }
     }
 
+    /** Opens a connection for the next request, like a user who arrives. */
+    public void connectOne() {
+        try {
+            idle.addFirst(connect());
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    /** Gives a request a new connection if none is free, because people do not wait for others. */
+    public void neverQueue() {
+        maxConnections = Integer.MAX_VALUE;
+    }
+
     /** The number of connections that the target closed although it should have kept them. */
     public int lost() {
         await(0, nothing);
@@ -176,7 +191,7 @@ public final class OpenLoop implements AutoCloseable {
         // A browser cannot use the connection of a stream again, so each has a new one.
         boolean isStream = due.request().isStream();
         Connection free = isStream ? null : idle.pollFirst();
-        if (free == null && !isStream && all.size() - streams.size() >= MAX_CONNECTIONS) {
+        if (free == null && !isStream && all.size() - streams.size() >= maxConnections) {
             waiting.addLast(due);
             return;
         }

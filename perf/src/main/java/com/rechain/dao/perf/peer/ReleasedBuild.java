@@ -17,7 +17,7 @@ import java.util.stream.Stream;
  */
 public record ReleasedBuild(Path folder, Map<ServiceName, Path> caches) {
     /** The commit of the release. */
-    public static final String COMMIT = "685fd273";
+    public static final String COMMIT = "84c56053";
 
     private static final String FOLDER = "DAO_PERF_RELEASED";
 

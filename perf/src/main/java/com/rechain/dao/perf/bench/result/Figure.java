@@ -31,8 +31,7 @@ public record Figure(
         List<Double> generatorMicros,
         String reason) {
     /** The figures without a goal that should rise although they are no rates. */
-    private static final Set<String> RISING =
-            Set.of("reads that met a cache", "people in the comparison");
+    private static final Set<String> RISING = Set.of("reads that met a cache");
 
     public Figure {
         rounds = List.copyOf(rounds);

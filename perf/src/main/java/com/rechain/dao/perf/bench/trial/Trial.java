@@ -117,10 +117,10 @@ public final class Trial implements AutoCloseable {
         }
     }
 
-    /** Starts the services of a built checkout without AOT caches, which another one may lack. */
-    public TemporaryPlatform startUntrained(Path checkout) {
+    /** Starts the services without AOT caches. */
+    public TemporaryPlatform startUntrained() {
         close();
-        return start(checkout, settings -> settings.withAot(AotMode.OFF));
+        return start(root, settings -> settings.withAot(AotMode.OFF));
     }
 
     private TemporaryPlatform start(Path checkout, UnaryOperator<FleetSettings> settings) {

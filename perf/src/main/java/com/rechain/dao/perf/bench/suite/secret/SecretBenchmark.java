@@ -55,7 +55,7 @@ public final class SecretBenchmark implements Benchmark {
 
     @Override
     public void measure(Trial trial) throws Exception {
-        TemporaryPlatform platform = trial.startUntrained(trial.root());
+        TemporaryPlatform platform = trial.startUntrained();
         BenchElection election =
                 BenchElection.open(platform.databases(), BenchElection.VOTERS, Duration.ofHours(2));
         Space space = Space.create(platform.anonymous().withAttempts(10), "bench", "Bench");

@@ -60,7 +60,7 @@ record BrowserRequests(Person person, Visitors.Group space, UUID proposal, List<
         Map<String, String> headers = new HashMap<>();
         headers.put("Authorization", "Bearer " + person.token());
         headers.put(
-                "Accept", path.endsWith("/stream") ? PlannedRequest.EVENTS : "application/json");
+                "Accept", path.contains("/stream") ? PlannedRequest.EVENTS : "application/json");
         headers.put("Accept-Encoding", "gzip, deflate, br");
         if (body != null) {
             headers.put("Content-Type", "application/json");

@@ -5,7 +5,6 @@ import com.fasterxml.jackson.core.type.TypeReference;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -18,16 +17,18 @@ record VisitScript(Map<String, List<List<Line>>> steps) {
     /**
      * One request.
      *
-     * @param once whether only a newly loaded app sends it
+     * @param when "once" if only a newly loaded app sends it, "later" if only others do, or empty
      * @param path with placeholders such as {@code {proposal}}
      */
-    record Line(boolean once, String method, String path) {
-        /** Reads {@code [once] METHOD path}. */
+    record Line(String when, String method, String path) {
+        /** Reads {@code [once|later] METHOD path}. */
         @JsonCreator
         static Line parse(String text) {
             List<String> words = List.of(text.split(" ", -1));
             return new Line(
-                    words.getFirst().equals("once"), words.get(words.size() - 2), words.getLast());
+                    words.size() > 2 ? words.getFirst() : "",
+                    words.get(words.size() - 2),
+                    words.getLast());
         }
 
         String route() {
@@ -41,23 +42,22 @@ record VisitScript(Map<String, List<List<Line>>> steps) {
                 new ObjectMapper().readValue(file.toFile(), new TypeReference<>() {}));
     }
 
-    /** The script for a release that lacks the routes below this path. */
-    VisitScript without(String path) {
-        Map<String, List<List<Line>>> kept = new LinkedHashMap<>(steps);
-        kept.replaceAll((_, waves) ->
-                waves.stream()
-                        .map(wave ->
-                                wave.stream()
-                                        .filter(line -> !line.path().startsWith(path))
-                                        .toList())
-                        .toList());
-        return new VisitScript(kept);
+    static VisitScript today(Path root) throws IOException {
+        return read(root, "today");
+    }
+
+    /** The requests of the released web app. */
+    static VisitScript released(Path root) throws IOException {
+        return read(root, "released");
     }
 
     /** The waves of a step, without empty ones. */
     List<List<Line>> waves(String step, boolean isNewTab) {
         return Objects.requireNonNull(steps.get(step), step).stream()
-                .map(wave -> wave.stream().filter(line -> isNewTab || !line.once()).toList())
+                .map(wave ->
+                        wave.stream()
+                                .filter(line -> !line.when().equals(isNewTab ? "later" : "once"))
+                                .toList())
                 .filter(wave -> !wave.isEmpty())
                 .toList();
     }

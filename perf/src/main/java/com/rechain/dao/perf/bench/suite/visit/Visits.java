@@ -4,15 +4,14 @@ import com.rechain.dao.perf.bench.suite.visit.VisitScript.Line;
 import com.rechain.dao.perf.capacity.VisitCost;
 import com.rechain.dao.perf.load.OpenLoop;
 import com.rechain.dao.perf.load.PlannedRequest;
+import com.rechain.dao.perf.load.Response;
 import java.util.ArrayDeque;
 import java.util.Deque;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
-import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.ThreadLocalRandom;
-import org.HdrHistogram.Histogram;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /** Lets people open pages, and times each from its first request to its last response. */
 final class Visits {
@@ -23,18 +22,18 @@ final class Visits {
     private static final int PAGES_OF_A_TAB = 20;
 
     private static final int VOTES_PER_COMMENT = 25;
+    private static final Pattern CODE = Pattern.compile("\"(?:code\":|missing\":\\[)\"([\\w-]+)");
 
     private final List<Person> people;
     private final VisitScript script;
     private final OpenLoop generator;
-    private final Map<String, Histogram> times = new HashMap<>();
-    private final Map<String, Integer> errors = new TreeMap<>();
-    private long opened;
+    private final Outcomes outcomes;
 
-    Visits(List<Person> people, VisitScript script, OpenLoop generator) {
+    Visits(List<Person> people, VisitScript script, OpenLoop generator, Outcomes outcomes) {
         this.people = people;
         this.script = script;
         this.generator = generator;
+        this.outcomes = outcomes;
     }
 
     /** The pages that so many people open in a second. */
@@ -42,30 +41,8 @@ final class Visits {
         return (double) people / VisitCost.PAUSE.toSeconds();
     }
 
-    /** Lets the next page be opened by this person. */
-    void beginWith(int number) {
-        opened = number;
-    }
-
-    /** Forgets the times and the errors. */
-    void reset() {
-        times.clear();
-        errors.clear();
-    }
-
-    /** The 95th percentile of a step, in milliseconds. */
-    double p95(String step) {
-        return histogram(step).getValueAtPercentile(95) / 1e3;
-    }
-
-    /** The number of responses that were no success, by status and route. */
-    Map<String, Integer> errors() {
-        return new TreeMap<>(errors);
-    }
-
-    /** The first request of the next page that somebody opens. The others follow by themselves. */
-    PlannedRequest nextPage() {
-        long n = opened++;
+    /** The first request of the n-th page that somebody opens. The others follow by themselves. */
+    PlannedRequest page(long n) {
         int number = (int) (n % people.size());
         Person person = people.get(number);
         Visitors.Group space = person.space();
@@ -96,8 +73,16 @@ final class Visits {
                 : List.of(page, "vote");
     }
 
-    private Histogram histogram(String step) {
-        return times.computeIfAbsent(step, _ -> new Histogram(3));
+    private static String codeOf(Response response) {
+        Matcher code = CODE.matcher(response.body());
+        return code.find() ? " " + code.group(1) : "";
+    }
+
+    /** A page that lacks a part counts as refused. */
+    private static int statusOf(Response response) {
+        String body = response.body();
+        boolean lacksAPart = body.endsWith("\"]}") && body.contains("\"missing\":[\"");
+        return lacksAPart ? Outcomes.UNAVAILABLE : response.status();
     }
 
     /** The first of some steps that one person takes in a row. */
@@ -108,6 +93,7 @@ final class Visits {
         private final Deque<List<Line>> waves;
         private final long began = System.nanoTime();
         private int unanswered;
+        private boolean hasFailed;
 
         Step(List<String> steps, BrowserRequests requests, boolean isNewTab) {
             this.steps = steps;
@@ -125,21 +111,28 @@ final class Visits {
         }
 
         private PlannedRequest request(Line line) {
-            return requests.of(line, response -> answered(line, response.status()));
+            long sent = System.nanoTime();
+            return requests.of(line, response -> answered(line, response, sent));
         }
 
-        private void answered(Line line, int status) {
+        private void answered(Line line, Response response, long sent) {
+            int status = statusOf(response);
             if (status / 100 != 2) {
-                errors.merge(status + " " + line.route(), 1, Integer::sum);
+                outcomes.error(status, line.route() + codeOf(response), System.nanoTime() - sent);
+                hasFailed = true;
             }
             if (--unanswered > 0) {
+                return;
+            }
+            if (hasFailed) {
+                outcomes.failed(steps.getFirst());
                 return;
             }
             if (!waves.isEmpty()) {
                 generator.follow(begin());
                 return;
             }
-            histogram(steps.getFirst()).recordValue((System.nanoTime() - began) / 1_000);
+            outcomes.served(steps.getFirst(), System.nanoTime() - began);
             if (steps.size() > 1) {
                 generator.follow(
                         new Step(steps.subList(1, steps.size()), requests, isNewTab).begin());

@@ -5,22 +5,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.rechain.dao.perf.bench.suite.visit.VisitScript.Line;
 import java.io.IOException;
 import java.nio.file.Path;
-import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class VisitScriptTest {
-    @Test
-    void aReleaseIsNotAskedForRoutesThatItLacks() throws IOException {
-        VisitScript script = VisitScript.read(Path.of(".."), "today");
-
-        assertThat(script.without("/api/v1/spaces").routes())
-                .hasSizeBetween(1, script.routes().size() - 1)
-                .noneMatch(route -> route.contains(" /api/v1/spaces"));
-    }
-
-    @Test
-    void everyStepHasRequestsAndOnlyANewTabRefreshes() throws IOException {
-        VisitScript script = VisitScript.read(Path.of(".."), "today");
-        Line refresh = new Line(true, "POST", BrowserRequests.REFRESH);
+    @ParameterizedTest
+    @ValueSource(strings = {"today", "released"})
+    void everyStepHasRequestsAndOnlyANewTabRefreshes(String name) throws IOException {
+        VisitScript script = VisitScript.read(Path.of(".."), name);
+        Line refresh = new Line("once", "POST", BrowserRequests.REFRESH);
 
         assertThat(script.steps())
                 .containsOnlyKeys(

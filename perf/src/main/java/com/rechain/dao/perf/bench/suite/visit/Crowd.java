@@ -1,0 +1,165 @@
+package com.rechain.dao.perf.bench.suite.visit;
+
+import com.rechain.dao.perf.bench.trial.MeasuredLoad;
+import com.rechain.dao.perf.bench.trial.Trial;
+import com.rechain.dao.perf.load.OpenLoop;
+import com.rechain.dao.perf.load.PlannedRequest;
+import com.rechain.dao.perf.measure.CpuTime;
+import com.rechain.dao.perf.platform.TemporaryPlatform;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.List;
+import java.util.UUID;
+import java.util.function.LongFunction;
+
+/** The people on a platform. Their connections and streams stay open from one load to the next. */
+final class Crowd implements AutoCloseable {
+    static final Duration ROUND = Duration.ofSeconds(20);
+    static final int FIRST = 300;
+
+    private static final Duration EVENING = Duration.ofMinutes(1);
+
+    /** A quarter of the pages has a stream, so that a fifth of the people is watching. */
+    private static final Duration WATCHED = Duration.ofSeconds(24);
+
+    private static final Duration STRETCH = Duration.ofSeconds(10);
+    private static final double BUSY = 0.9;
+    private static final double GROWTH = 1.25;
+    private static final double OVERLOADED_MILLIS = 2_000;
+
+    private final Trial trial;
+    private final TemporaryPlatform platform;
+    private final Visitors visitors;
+    private VisitScript script;
+    private OpenLoop generator;
+    private int connected;
+    private long opened;
+
+    /** Fills {@code platform}, which must be that of {@code trial}. */
+    Crowd(Trial trial, TemporaryPlatform platform, VisitScript script)
+            throws SQLException, InterruptedException {
+        this.trial = trial;
+        this.platform = platform;
+        this.script = script;
+        visitors = Visitors.seed(platform.databases());
+        visitors.callVote(platform.anonymous());
+        generator = generator();
+    }
+
+    TemporaryPlatform platform() {
+        return platform;
+    }
+
+    void follow(VisitScript other) {
+        script = other;
+    }
+
+    /** The first {@code count} people, signed in. */
+    List<Person> people(int count) {
+        return visitors.signedIn(platform.anonymous(), Math.min(count, Visitors.PEOPLE));
+    }
+
+    /**
+     * Lets more and more people come, as long as the machine bears them, and at most {@code most}.
+     * Returns how many it then bears.
+     */
+    int warmUp(int first, int most, Duration time) {
+        long end = System.nanoTime() + time.toNanos();
+        int people = Math.min(first, most);
+        double bearable;
+        do {
+            Round round = visit("warm-up", people, STRETCH);
+            // The compilers give way to requests.
+            bearable = people * BUSY / (round.load().busy() * (1 - round.load().compiling() / 2));
+            double next =
+                    round.outcomes().highestP95() > OVERLOADED_MILLIS
+                            ? people * 0.7
+                            : Math.min(bearable, people * GROWTH);
+            people = Math.clamp((int) next, Math.min(FIRST, most), most);
+        } while (end - System.nanoTime() > STRETCH.toNanos());
+        return (int) bearable;
+    }
+
+    /** Lets so many people open pages. For more than there are, they open them more often. */
+    Round visit(String what, int count, Duration time) {
+        return visit(what, count, time, _ -> List.of());
+    }
+
+    /** The same with further requests beside the n-th page. */
+    Round visit(String what, int count, Duration time, LongFunction<List<PlannedRequest>> beside) {
+        List<Person> people = people(count);
+        if (people.size() > connected) {
+            generator.connect(people.size() - connected);
+            connected = people.size();
+        }
+        Outcomes outcomes = new Outcomes();
+        Visits visits = new Visits(people, script, generator, outcomes);
+        return round(
+                "%s, %d people".formatted(what, count),
+                Visits.rate(count),
+                time,
+                outcomes,
+                n -> {
+                    beside.apply(n).forEach(generator::follow);
+                    return visits.page(opened++);
+                });
+    }
+
+    /** The minute in which all people follow the mail about a new vote, on new connections. */
+    Round evening() {
+        leave();
+        List<Person> people = people(Visitors.PEOPLE);
+        UUID vote = visitors.callVote(platform.anonymous());
+        Outcomes outcomes = new Outcomes();
+        Visits visits = new Visits(people, script, generator, outcomes);
+        Round round =
+                round(
+                        "evening",
+                        (double) people.size() / EVENING.toSeconds(),
+                        EVENING,
+                        outcomes,
+                        n -> {
+                            generator.connectOne();
+                            return visits.fromMail(n, visitors.everyone(), vote);
+                        });
+        leave();
+        return round;
+    }
+
+    /** Closes all connections. The next load opens new ones. */
+    void leave() {
+        generator.close();
+        generator = generator();
+        connected = 0;
+    }
+
+    @Override
+    public void close() {
+        generator.close();
+    }
+
+    private OpenLoop generator() {
+        OpenLoop loop = new OpenLoop(platform.gateway());
+        loop.relax();
+        loop.neverQueue();
+        loop.watchStreamsFor(WATCHED);
+        return loop;
+    }
+
+    private Round round(
+            String what,
+            double rate,
+            Duration time,
+            Outcomes outcomes,
+            LongFunction<PlannedRequest> plan) {
+        CpuTime before = CpuTime.withoutCompilers(platform.processes());
+        MeasuredLoad load = trial.load(what, generator, rate, time, plan);
+        Round round =
+                new Round(
+                        load,
+                        outcomes,
+                        CpuTime.withoutCompilers(platform.processes()).since(before));
+        round.print();
+        return round;
+    }
+}

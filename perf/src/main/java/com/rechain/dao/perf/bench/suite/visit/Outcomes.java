@@ -1,0 +1,89 @@
+package com.rechain.dao.perf.bench.suite.visit;
+
+import java.util.Map;
+import java.util.TreeMap;
+import org.HdrHistogram.Histogram;
+
+/** What the people of one load have got: the times of their steps, and the errors. */
+final class Outcomes {
+    static final String VOTE = "vote";
+    static final int UNAVAILABLE = 503;
+
+    private static final int TOO_MANY = 429;
+
+    private final Map<String, Histogram> times = new TreeMap<>();
+    private final Map<String, Integer> failedSteps = new TreeMap<>();
+    private final Map<String, Integer> errors = new TreeMap<>();
+    private long slowestRefusal;
+    private int otherErrors;
+
+    /** Counts a step whose requests have all succeeded. */
+    void served(String step, long nanos) {
+        times.computeIfAbsent(step, _ -> new Histogram(3)).recordValue(nanos / 1_000);
+    }
+
+    /** Counts a step that a person gave up. */
+    void failed(String step) {
+        failedSteps.merge(step, 1, Integer::sum);
+    }
+
+    /** Counts a response that was no success; its status is 0 if none came. */
+    void error(int status, String route, long nanos) {
+        errors.merge(status + " " + route, 1, Integer::sum);
+        if (status == UNAVAILABLE || status == TOO_MANY) {
+            slowestRefusal = Math.max(slowestRefusal, nanos);
+        } else {
+            otherErrors++;
+        }
+    }
+
+    /** The 95th percentile of each step, in milliseconds. */
+    Map<String, Double> p95() {
+        Map<String, Double> p95 = new TreeMap<>();
+        times.forEach((step, all) -> p95.put(step, all.getValueAtPercentile(95) / 1e3));
+        return p95;
+    }
+
+    /** That of the slowest step; infinite if none was served. */
+    double highestP95() {
+        return p95().values().stream().max(Double::compare).orElse(Double.POSITIVE_INFINITY);
+    }
+
+    /** By status and route. */
+    Map<String, Integer> errors() {
+        return errors;
+    }
+
+    int errorCount() {
+        return errors.values().stream().mapToInt(Integer::intValue).sum();
+    }
+
+    /** The errors that were no refusal: timeouts, lost connections and faults. */
+    int otherErrors() {
+        return otherErrors;
+    }
+
+    double slowestRefusalMillis() {
+        return slowestRefusal / 1e6;
+    }
+
+    long served(String step) {
+        Histogram all = times.get(step);
+        return all == null ? 0 : all.getTotalCount();
+    }
+
+    long servedPages() {
+        return Visits.PAGES.stream().mapToLong(this::served).sum();
+    }
+
+    /** The share of these steps that failed, from 0 to 1. */
+    double failedShare(Iterable<String> steps) {
+        double failed = 0;
+        double all = 0;
+        for (String step : steps) {
+            failed += failedSteps.getOrDefault(step, 0);
+            all += failedSteps.getOrDefault(step, 0) + served(step);
+        }
+        return all == 0 ? 0 : failed / all;
+    }
+}

@@ -1,0 +1,166 @@
+package com.rechain.dao.perf.bench.suite.visit;
+
+import com.rechain.dao.devstack.client.SignedIn;
+import com.rechain.dao.perf.bench.suite.visit.VisitScript.Line;
+import com.rechain.dao.perf.bench.trial.FigureCollector;
+import com.rechain.dao.perf.bench.trial.MaxRateSearch;
+import com.rechain.dao.perf.bench.trial.MixedRequests;
+import com.rechain.dao.perf.bench.trial.Target;
+import com.rechain.dao.perf.bench.trial.Trial;
+import com.rechain.dao.perf.load.LoadResult;
+import com.rechain.dao.perf.load.PlannedRequest;
+import com.rechain.dao.perf.measure.Memory;
+import com.rechain.dao.perf.measure.PrometheusMetrics;
+import com.rechain.dao.perf.platform.Space;
+import com.rechain.dao.perf.platform.Sql;
+import com.rechain.dao.perf.platform.TemporaryPlatform;
+import com.rechain.dao.perf.workload.Photographs;
+import java.io.IOException;
+import java.net.URI;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+
+/** Measures the owner's table of targets, on a platform with all its people. */
+final class OwnersTargets {
+    private static final Target HEALTH = Target.of("API health check: p95", "ms").atMost(50);
+    private static final Target LOGIN = Target.of("user login: p95", "ms").atMost(200);
+    private static final Target LIST = Target.of("proposal list: p95", "ms").atMost(300);
+    private static final Target VOTE = Target.of("vote submission: p95", "ms").atMost(400);
+    private static final Target UPLOAD = Target.of("file upload: p95", "ms").atMost(2_000);
+    private static final Target RATE = Target.of("requests per second", "/s").atLeast(1_000);
+    private static final Target CONNECTIONS = Target.of("database connections", "").atMost(100);
+    private static final Target HITS = Target.of("cache hit rate", "%").atLeast(90);
+    private static final Target ERRORS = Target.of("error rate", "%").atMost(0.1);
+    private static final Target MEMORY = Target.of("memory usage", "%").atMost(80);
+
+    static final List<Target> ALL =
+            List.of(HEALTH, LOGIN, LIST, VOTE, UPLOAD, RATE, CONNECTIONS, HITS, ERRORS, MEMORY);
+
+    private static final Duration PROBED = Duration.ofMinutes(1);
+    private static final int PAGES_OF_A_SECOND = (int) Visits.rate(Visitors.PEOPLE);
+    private static final int SECONDS_FOR_AN_UPLOAD = 3;
+    private static final int REQUESTS_FOR_A_BALLOT = 10;
+    private static final double MAX_MILLIS = 300;
+    private static final String BALLOT = "PUT /api/v1/proposals/{proposal}/ballot";
+
+    private final Trial trial;
+    private final Crowd crowd;
+    private final TemporaryPlatform platform;
+    private final Space space;
+    private final List<SignedIn> members;
+    private final byte[] photograph = Photographs.shrunken(1);
+    private long uploaded;
+
+    OwnersTargets(Trial trial, Crowd crowd) {
+        this.trial = trial;
+        this.crowd = crowd;
+        platform = crowd.platform();
+        space = trial.space();
+        members = space.members(20);
+    }
+
+    /** Response times, hit rate, error rate and memory, in a minute with all people. */
+    void underTheCrowd() throws IOException, InterruptedException {
+        List<Person> people = crowd.people(Visitors.PEOPLE);
+        Round _ = crowd.visit("first probes", Visitors.PEOPLE, Crowd.ROUND, n -> probes(n, people));
+        List<PrometheusMetrics> before = metrics();
+        Round round = crowd.visit("with probes", Visitors.PEOPLE, PROBED, n -> probes(n, people));
+        List<PrometheusMetrics> after = metrics();
+
+        FigureCollector figures = trial.figures();
+        LoadResult result = round.load().result();
+        Map.of(HEALTH, "health", LOGIN, "login", LIST, "list", UPLOAD, "upload")
+                .forEach((target, kind) -> figures.add(target, result.kind(kind).millis(95)));
+        figures.add(VOTE, round.outcomes().p95().getOrDefault(Outcomes.VOTE, Double.NaN));
+        long failed = Math.max(result.failed(), round.outcomes().errorCount());
+        figures.add(ERRORS, 100.0 * failed / (result.succeeded() + result.failed()));
+
+        double hits = 0;
+        double misses = 0;
+        for (int i = 0; i < after.size(); i++) {
+            PrometheusMetrics grown = after.get(i).since(before.get(i));
+            hits += grown.sum("dao_gateway_page_parts_total", "from=\"memory\"");
+            hits += grown.sum("dao_cache_get_seconds_count", "outcome=\"hit\"");
+            misses += grown.sum("dao_cache_get_seconds_count", "outcome=\"miss\"");
+        }
+        figures.add(HITS, 100 * hits / (hits + misses));
+
+        long bytes = 0;
+        for (long pid : platform.processes().values()) {
+            bytes += Memory.proportional(pid);
+        }
+        figures.add(MEMORY, 100.0 * bytes / Memory.ofMachine("MemTotal"));
+        figures.note("all processes take %,d MiB".formatted(bytes >> 20));
+    }
+
+    /** The highest rate of lists and ballots, and the most connections since the start. */
+    void atTheLimit() throws Exception {
+        crowd.leave();
+        List<Person> people = crowd.people(Visitors.PEOPLE);
+        MaxRateSearch search =
+                new MaxRateSearch(
+                        trial,
+                        "lists and ballots",
+                        platform.gateway(),
+                        500,
+                        MAX_MILLIS,
+                        n ->
+                                request(
+                                        people.get((int) (n % people.size())),
+                                        n % REQUESTS_FOR_A_BALLOT == 0 ? BALLOT : RouteCosts.LIST));
+        for (int round = 0; round < trial.roundCount(); round++) {
+            trial.figures().add(RATE, search.highestHeld());
+        }
+        trial.figures()
+                .add(
+                        CONNECTIONS,
+                        Stream.of(platform.backing().primary(), platform.backing().replica())
+                                .mapToLong(server ->
+                                        Sql.on(server)
+                                                .list(
+                                                        "SHOW GLOBAL STATUS LIKE 'Max_used_connections'",
+                                                        row -> row.getLong(2))
+                                                .getFirst())
+                                .sum());
+    }
+
+    /** What is sent beside the n-th page: each kind once a second, and fewer uploads. */
+    private List<PlannedRequest> probes(long n, List<Person> people) {
+        long second = n / PAGES_OF_A_SECOND;
+        SignedIn member = members.get((int) (second % members.size()));
+        return switch ((int) (n % PAGES_OF_A_SECOND)) {
+            case 0 -> List.of(PlannedRequest.get("/health").ofKind("health"));
+            case 40 -> List.of(MixedRequests.login(member).ofKind("login"));
+            case 80 ->
+                    List.of(
+                            request(people.get((int) (second + 1)), RouteCosts.LIST)
+                                    .ofKind("list"));
+            case 120 -> second % SECONDS_FOR_AN_UPLOAD == 0 ? List.of(upload(member)) : List.of();
+            default -> List.of();
+        };
+    }
+
+    private PlannedRequest upload(SignedIn member) {
+        return PlannedRequest.upload(
+                        "/api/v1/uploads?name=photograph&spaceId=" + space.id(),
+                        member.accessToken(),
+                        "image/jpeg",
+                        Photographs.numbered(photograph, uploaded++))
+                .ofKind("upload");
+    }
+
+    private static PlannedRequest request(Person person, String route) {
+        return RouteCosts.requests(person, route).of(Line.parse(route), _ -> {});
+    }
+
+    private List<PrometheusMetrics> metrics() throws IOException, InterruptedException {
+        List<PrometheusMetrics> all = new ArrayList<>();
+        for (URI management : platform.management().values()) {
+            all.add(PrometheusMetrics.of(management));
+        }
+        return all;
+    }
+}
