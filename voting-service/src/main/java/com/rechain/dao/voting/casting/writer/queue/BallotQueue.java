@@ -19,6 +19,7 @@ final class BallotQueue {
     private final BatchWriter writer;
     private final WriterMetrics metrics;
     private final BallotWriterConfig config;
+    private final Company company = new Company();
     private final Thread thread;
     private volatile boolean stopping;
 
@@ -80,16 +81,25 @@ final class BallotQueue {
     private List<QueuedBallot> collect(QueuedBallot first) throws InterruptedException {
         List<QueuedBallot> batch = new ArrayList<>(config.batch());
         batch.add(first);
-        long until = System.nanoTime() + config.linger().toNanos();
+        long began = System.nanoTime();
+        boolean waits = !stopping && company.isExpected(began);
+        long until = began + config.linger().toNanos();
+        long patientUntil =
+                waits
+                        ? Math.max(
+                                until, began + config.companyWait().toNanos() - first.waitedNanos())
+                        : until;
         queue.drainTo(batch, config.batch() - 1);
         while (batch.size() < config.batch()) {
-            QueuedBallot next = queue.poll(until - System.nanoTime(), TimeUnit.NANOSECONDS);
+            long end = batch.size() < Company.ENOUGH ? patientUntil : until;
+            QueuedBallot next = queue.poll(end - System.nanoTime(), TimeUnit.NANOSECONDS);
             if (next == null) {
                 break;
             }
             batch.add(next);
             queue.drainTo(batch, config.batch() - batch.size());
         }
+        company.took(batch.size(), waits, System.nanoTime());
         return batch;
     }
 

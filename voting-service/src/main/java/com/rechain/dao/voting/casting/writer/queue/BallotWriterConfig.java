@@ -34,6 +34,13 @@ public interface BallotWriterConfig {
     Duration linger();
 
     /**
+     * How long it waits for three more while ballots come often. A lone ballot never waits for
+     * this.
+     */
+    @WithDefault("100ms")
+    Duration companyWait();
+
+    /**
      * The longest time from receiving a ballot to its response. A ballot that is still queued then
      * is not written and gets a 503.
      */

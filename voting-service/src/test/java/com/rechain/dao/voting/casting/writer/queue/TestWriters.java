@@ -53,6 +53,11 @@ public class TestWriters {
         }
 
         @Override
+        public Duration companyWait() {
+            return others.companyWait();
+        }
+
+        @Override
         public int counterShards() {
             return others.counterShards();
         }

@@ -1,0 +1,52 @@
+package com.rechain.dao.voting.casting.writer.queue;
+
+import java.time.Duration;
+
+/**
+ * Decides whether a ballot waits for others to share its transaction. It does so only while ballots
+ * come often, and while waiting has brought company: a program that sends one ballot after the
+ * other would wait in vain. Used by one thread.
+ */
+final class Company {
+    /** More than these save little for each ballot. */
+    static final int ENOUGH = 4;
+
+    /** Ballots come often if {@link #ENOUGH} of them were taken within this time. */
+    private static final long OFTEN = Duration.ofMillis(500).toNanos();
+
+    private static final int LONELY_WAITS = 4;
+    private static final int FIRST_PAUSE = 8;
+    private static final int LONGEST_PAUSE = 512;
+
+    private final long[] takenAt = new long[ENOUGH];
+    private long taken;
+    private int lonely;
+    private int pause;
+    private int paused;
+
+    /** Whether the first ballot of a batch should wait. */
+    boolean isExpected(long now) {
+        return paused == 0 && taken >= ENOUGH && now - takenAt[(int) (taken % ENOUGH)] < OFTEN;
+    }
+
+    /**
+     * Notes a batch.
+     *
+     * @param hasWaited what {@link #isExpected} said for it
+     */
+    void took(int ballots, boolean hasWaited, long now) {
+        for (int i = 0; i < Math.min(ballots, ENOUGH); i++) {
+            takenAt[(int) (taken++ % ENOUGH)] = now;
+        }
+        if (ballots > 1) {
+            lonely = 0;
+            pause = 0;
+            paused = 0;
+        } else if (!hasWaited) {
+            paused = Math.max(0, paused - 1);
+        } else if (++lonely >= LONELY_WAITS) {
+            pause = Math.clamp(2L * pause, FIRST_PAUSE, LONGEST_PAUSE);
+            paused = pause;
+        }
+    }
+}
