@@ -50,7 +50,7 @@ public class MyVotes {
     }
 
     /** A ballot and the state of its vote. */
-    private record Cast(
+    record Cast(
             BoxStatus box,
             UUID spaceId,
             @Nullable String title,
@@ -71,6 +71,11 @@ public class MyVotes {
                         Sql.of(CAST)
                                 .with(voterId, castAt, castAt, proposalId, limit + 1)
                                 .list(connection, MyVotes::cast));
+        return page(rows, limit);
+    }
+
+    /** The page of ballots that were read in their order, with one more if there is one. */
+    Page<MyVote> page(List<Cast> rows, int limit) {
         Page<Cast> page =
                 Page.of(rows, limit, last -> Cursor.encode(last.firstCastAt(), last.proposalId()));
         Map<UUID, String> missing =

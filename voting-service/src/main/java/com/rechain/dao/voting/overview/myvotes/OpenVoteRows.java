@@ -126,7 +126,7 @@ final class OpenVoteRows {
                 .add(Sql.marks(spaceIds.size()), spaceIds.toArray());
     }
 
-    private static OpenVote vote(ResultSet row) throws SQLException {
+    static OpenVote vote(ResultSet row) throws SQLException {
         WeightScale scale = WeightScale.read(row);
         boolean hasEntry = row.getBigDecimal(6) != null;
         PendingVote vote =

@@ -5,7 +5,7 @@ import com.rechain.dao.platform.cache.TieredCache;
 import com.rechain.dao.platform.cache.spec.CacheSpec;
 import com.rechain.dao.platform.domain.member.MemberChanges;
 import com.rechain.dao.platform.domain.userservice.PeopleApi.JoinedSpace;
-import com.rechain.dao.platform.storage.announce.AnnouncementLease;
+import com.rechain.dao.platform.lease.AnnouncementLease;
 import com.rechain.dao.platform.storage.replica.ReplicaReads;
 import com.rechain.dao.platform.storage.sql.SqlFunction;
 import com.rechain.dao.voting.box.electorate.invitee.InviteeOutcome;
@@ -15,11 +15,13 @@ import io.quarkus.runtime.Startup;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.sql.Connection;
 import java.time.Clock;
+import java.time.Instant;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -78,7 +80,8 @@ class OpenVotes {
         return admitted(
                 voterId,
                 joined,
-                connection -> OpenVoteRows.pending(connection, voterId, spaceIds, after, limit));
+                connection -> OpenVoteRows.pending(connection, voterId, spaceIds, after, limit),
+                votes -> votes);
     }
 
     /** See {@link OpenVoteRows#all}. */
@@ -87,11 +90,23 @@ class OpenVotes {
         return admitted(
                 voterId,
                 joined,
-                connection -> OpenVoteRows.all(connection, voterId, spaceIds, first, limit));
+                connection -> OpenVoteRows.all(connection, voterId, spaceIds, first, limit),
+                votes -> votes);
+    }
+
+    /** See {@link OverviewRows}. Includes spaces that the person has left. */
+    OverviewRows overview(UUID voterId, List<JoinedSpace> joined) {
+        Set<UUID> spaceIds = withFormer(voterId, joined);
+        Instant now = clock.instant();
+        return admitted(
+                voterId,
+                joined,
+                connection -> OverviewRows.read(connection, voterId, spaceIds, now),
+                OverviewRows::open);
     }
 
     /** The ids of these spaces, and of all in which the person has had a vote. */
-    Set<UUID> withFormer(UUID voterId, List<JoinedSpace> joined) {
+    private Set<UUID> withFormer(UUID voterId, List<JoinedSpace> joined) {
         // A wallet gets votes without a change of memberships, which the cache would miss.
         boolean isWallet = voterId.version() == WALLET_ID_VERSION;
         Set<UUID> spaceIds =
@@ -103,12 +118,15 @@ class OpenVotes {
         return spaceIds;
     }
 
-    private List<OpenVote> admitted(
-            UUID voterId, List<JoinedSpace> joined, SqlFunction<Connection, List<OpenVote>> query) {
-        List<OpenVote> votes = reads.read(query);
-        return votes.stream().anyMatch(vote -> vote.mayAdmit(joined))
+    private <T> T admitted(
+            UUID voterId,
+            List<JoinedSpace> joined,
+            SqlFunction<Connection, T> query,
+            Function<T, List<OpenVote>> votes) {
+        T found = reads.read(query);
+        return votes.apply(found).stream().anyMatch(vote -> vote.mayAdmit(joined))
                         && invitees.admit(voterId, joined) == InviteeOutcome.INVITED
                 ? reads.read(ReplicaReads.NEWEST, query).value()
-                : votes;
+                : found;
     }
 }

@@ -30,7 +30,7 @@ public class PendingVotes {
     }
 
     /** A page of the list; it can have fewer votes than {@code limit} although more follow. */
-    Page<PendingVote> of(UUID voterId, int limit, @Nullable String cursor) {
+    public Page<PendingVote> of(UUID voterId, int limit, @Nullable String cursor) {
         List<JoinedSpace> joined = members.spacesOf(voterId).orElse(List.of());
         return page(voterId, joined, open.pending(voterId, joined, cursor, limit + 1), limit);
     }

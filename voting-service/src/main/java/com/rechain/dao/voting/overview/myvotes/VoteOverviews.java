@@ -14,13 +14,9 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Stream;
 
-/**
- * Puts the lists of a person's votes together: one statement reads the open ones, one those with a
- * ballot.
- */
+/** Puts the lists of a person's votes together, usually from one statement. */
 @ApplicationScoped
 class VoteOverviews {
-    private static final int MAX_OPEN = 60;
 
     private final Memberships members;
     private final OpenVotes open;
@@ -47,11 +43,11 @@ class VoteOverviews {
     VoteOverview of(UUID userId) {
         Optional<List<JoinedSpace>> spaces = members.spacesOf(userId);
         List<JoinedSpace> joined = spaces.orElse(List.of());
-        List<OpenVote> all = open.all(userId, joined, open.withFormer(userId, joined), MAX_OPEN);
+        OverviewRows rows = open.overview(userId, joined);
+        List<OpenVote> all = rows.open();
         List<OpenVote> votable = all.stream().filter(OpenVote::canVote).toList();
-        // Many votes without a right to vote can crowd out the others. Each list is then read by
-        // itself.
-        boolean isCrowded = all.size() == MAX_OPEN && votable.size() <= PageLimit.DEFAULT;
+        // Of very many open votes, the database picks those that end first, for each list.
+        boolean isCrowded = rows.isCut();
         Page<PendingVote> waiting =
                 pending.page(
                         userId,
@@ -63,7 +59,7 @@ class VoteOverviews {
         List<IneligibleVote> others =
                 isCrowded ? ineligible.of(userId, joined) : IneligibleVotes.among(all, joined);
         List<MyVote> cast =
-                voted.of(userId, PageLimit.DEFAULT, null).items().stream()
+                voted.page(rows.cast(), PageLimit.DEFAULT).items().stream()
                         .filter(vote -> !voted.isOpenInAMeeting(vote))
                         .toList();
         return new VoteOverview(

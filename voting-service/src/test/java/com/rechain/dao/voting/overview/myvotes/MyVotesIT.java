@@ -9,6 +9,7 @@ import com.rechain.dao.platform.http.Caching;
 import com.rechain.dao.platform.id.Ids;
 import com.rechain.dao.platform.storage.sql.Primary;
 import com.rechain.dao.platform.storage.sql.Sql;
+import com.rechain.dao.platform.time.Micros;
 import com.rechain.dao.test.fake.FakeSpace;
 import com.rechain.dao.test.fake.FakeUserService;
 import com.rechain.dao.voting.support.Ledger;
@@ -21,7 +22,9 @@ import jakarta.inject.Inject;
 import java.math.BigInteger;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.time.Instant;
 import java.util.List;
+import java.util.UUID;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledIfSystemProperty;
 
@@ -34,6 +37,9 @@ class MyVotesIT {
     private static final String OVERVIEW = "/api/v1/users/me/vote-overview";
     private static final String OTHER_VOTE =
             "INSERT INTO box (proposal_id, space_id, choices, rules, rules_hash, starts_at, ends_at, state, published_at) VALUES (?, ?, '', '', '', ?, ?, 'OPEN', ?)";
+
+    private static final String OTHER_ELECTORATE =
+            "INSERT INTO electorate (proposal_id, space_id, taken_at, state, next_attempt_at) VALUES (?, ?, ?, 'READY', ?)";
 
     private static final String OTHER_BALLOT =
             "INSERT INTO ballot (proposal_id, voter_id, revision, choice, weight, ballot_hash, cast_at) VALUES (?, ?, 1, '1', 1, '', ?)";
@@ -262,6 +268,47 @@ class MyVotesIT {
                 () -> title.equals(voter.with().get(VOTES).jsonPath().getString("items[0].title")));
 
         assertThat(ledger.title(proposal.id())).isEqualTo(title);
+    }
+
+    @Test
+    void theOverviewHasTheSameOrderAsTheListsHoweverManyVotesAreOpen() {
+        FakeSpace space = users.aSpace();
+        VoterClient voter = VoterClient.of(space.aMember(1));
+        Proposal later = votes.open(Proposal.running(space.id()));
+        Proposal sooner = votes.open(endingEarlier(Proposal.running(space.id())));
+        Proposal first = votes.open(Proposal.running(space.id()));
+        Proposal second = votes.open(Proposal.running(space.id()));
+        voter.cast(second, 1).then().statusCode(201);
+        voter.cast(first, 1).then().statusCode(201);
+        awaitPending(voter, sooner, later);
+        JsonPath few = voter.with().get(OVERVIEW).jsonPath();
+
+        primary.call(connection -> {
+            for (int i = 0; i < OverviewRows.MAX_OPEN; i++) {
+                UUID id = Ids.next();
+                Instant end = sooner.endsAt().minusSeconds(1);
+                Sql.of(OTHER_VOTE)
+                        .with(id, space.id(), later.startsAt(), end, later.startsAt())
+                        .update(connection);
+                Sql.of(OTHER_ELECTORATE).with(id, space.id(), end, end).update(connection);
+            }
+            return null;
+        });
+        try {
+            String now = "voting-service=" + Micros.of(Instant.now());
+            JsonPath many = voter.with().header("Freshness-Token", now).get(OVERVIEW).jsonPath();
+
+            for (JsonPath overview : List.of(few, many)) {
+                assertThat(overview.getList("pending.items.proposalId"))
+                        .isEqualTo(ids(sooner, later));
+                assertThat(overview.getList("voted.proposalId")).isEqualTo(ids(first, second));
+            }
+            assertThat(many.getList("ineligible")).hasSize(20);
+        } finally {
+            ledger.tamper(
+                    "UPDATE box SET state = 'CANCELED' WHERE space_id = ? AND rules = ''",
+                    space.id());
+        }
     }
 
     @Test

@@ -1,0 +1,109 @@
+package com.rechain.dao.voting.overview.myvotes;
+
+import com.rechain.dao.platform.http.paging.PageLimit;
+import com.rechain.dao.platform.id.Ids;
+import com.rechain.dao.platform.storage.sql.Columns;
+import com.rechain.dao.platform.storage.sql.Sql;
+import com.rechain.dao.voting.box.BoxState;
+import com.rechain.dao.voting.box.BoxStatus;
+import com.rechain.dao.voting.overview.myvotes.MyVotes.Cast;
+import com.rechain.dao.voting.overview.myvotes.OpenVoteRows.OpenVote;
+import java.sql.Connection;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.List;
+import java.util.UUID;
+
+/**
+ * The one statement of a start page. It finds the open votes by their spaces and a person's newest
+ * ballots by the person, and sorts no open votes.
+ *
+ * @param open the votes without a ballot, by their end; not all of them if {@link #isCut}
+ * @param cast the newest ballots, with one more than a page has
+ */
+record OverviewRows(List<OpenVote> open, List<Cast> cast) {
+    static final int MAX_OPEN = 200;
+
+    // The columns 1 to 11 are those of OpenVoteRows.
+    private static final String OPEN =
+            """
+            (SELECT box.proposal_id, box.space_id, box.title, box.starts_at, box.ends_at,
+                entry.own_weight + entry.received_weight - entry.overridden_weight,
+                electorate.weight_decimals, electorate.weight_unit, box.has_invitees,
+                IF(entry.own_weight + entry.received_weight > entry.overridden_weight, 1, 0),
+                electorate.block_hash, ballot.choice, ballot.cast_at, box.state, box.outcome
+            FROM box FORCE INDEX (ix_box_state_space_ends_at)
+            STRAIGHT_JOIN electorate ON electorate.proposal_id = box.proposal_id
+            LEFT JOIN electorate_entry entry ON entry.proposal_id = box.proposal_id AND entry.voter_id = ?
+            LEFT JOIN ballot FORCE INDEX (PRIMARY) ON ballot.proposal_id = box.proposal_id AND ballot.voter_id = ?
+            WHERE box.state = 'OPEN' AND box.meeting IS NULL AND ballot.voter_id IS NULL AND box.ends_at > ?
+                AND box.space_id IN \
+            """;
+
+    private static final String CAST =
+            """
+             LIMIT ?)
+            UNION ALL
+            (SELECT box.proposal_id, box.space_id, box.title, box.starts_at, box.ends_at,
+                NULL, NULL, NULL, NULL, NULL, NULL, ballot.choice, ballot.cast_at, box.state, box.outcome
+            FROM ballot FORCE INDEX (ix_ballot_voter_cast_at) STRAIGHT_JOIN box ON box.proposal_id = ballot.proposal_id
+            WHERE ballot.voter_id = ? ORDER BY ballot.cast_at DESC, ballot.proposal_id DESC LIMIT ?)\
+            """;
+
+    /** The order of ids in the database. */
+    private static final Comparator<UUID> BY_BYTES =
+            Comparator.comparing(Ids::toBytes, Arrays::compareUnsigned);
+
+    private static final Comparator<PendingVote> BY_END =
+            Comparator.comparing(PendingVote::endsAt)
+                    .thenComparing(PendingVote::spaceId, BY_BYTES)
+                    .thenComparing(PendingVote::proposalId, BY_BYTES);
+
+    static OverviewRows read(
+            Connection connection, UUID voterId, Collection<UUID> spaceIds, Instant now)
+            throws SQLException {
+        Collection<UUID> spaces = spaceIds.isEmpty() ? List.of(Ids.BEFORE_ALL) : spaceIds;
+        List<OpenVote> open = new ArrayList<>();
+        List<Cast> cast = new ArrayList<>();
+        Sql.of(OPEN)
+                .with(voterId, voterId, now)
+                .add(Sql.marks(spaces.size()), spaces.toArray())
+                .add(CAST, MAX_OPEN, voterId, PageLimit.DEFAULT + 1)
+                .list(
+                        connection,
+                        row ->
+                                row.getString(12) == null
+                                        ? open.add(OpenVoteRows.vote(row))
+                                        : cast.add(cast(row)));
+        // A union promises no order.
+        open.sort(Comparator.comparing(OpenVote::vote, BY_END));
+        cast.sort(
+                Comparator.comparing(Cast::firstCastAt)
+                        .thenComparing(Cast::proposalId, BY_BYTES)
+                        .reversed());
+        return new OverviewRows(open, cast);
+    }
+
+    boolean isCut() {
+        return open.size() == MAX_OPEN;
+    }
+
+    private static Cast cast(ResultSet row) throws SQLException {
+        return new Cast(
+                new BoxStatus(
+                        Columns.id(row, 1),
+                        BoxState.valueOf(row.getString(14)),
+                        row.getString(15),
+                        Columns.instant(row, 4),
+                        Columns.instant(row, 5)),
+                Columns.id(row, 2),
+                row.getString(3),
+                row.getString(12),
+                Columns.instant(row, 13));
+    }
+}
