@@ -122,6 +122,81 @@ components:
       - ANSWERED
       - FAILED
       - LOST
+    PageOfProposal:
+      type: object
+      required:
+      - missing
+      properties:
+        proposal:
+          type: object
+          description: "The answer of /proposals/{id}"
+        overview:
+          type: object
+          description: "The answer of /spaces/{idOrSlug}/overview for its space"
+        comments:
+          type: object
+          description: "The answer of /proposals/{id}/comments?limit=50, unless it is a draft"
+        result:
+          type: object
+          description: "The answer of /proposals/{id}/result, once the vote is decided"
+        people:
+          type: object
+          description: "The answer of /users for the authors that the other parts name"
+        unread:
+          type: object
+          description: "With unread=true, the answer of /notifications?limit=1&unread=true"
+        missing:
+          type: array
+          description: The parts whose service has refused or not answered in time
+          items:
+            type: string
+    PageOfSpace:
+      type: object
+      required:
+      - missing
+      properties:
+        overview:
+          type: object
+          description: "The answer of /spaces/{idOrSlug}/overview"
+        proposals:
+          type: object
+          description: "The answer of /proposals for the space, the newest first"
+        summaries:
+          type: object
+          description: "The answer of /vote-summaries for those proposals, in which voted is always false"
+        people:
+          type: object
+          description: "The answer of /users for the authors that the other parts name"
+        unread:
+          type: object
+          description: "With unread=true, the answer of /notifications?limit=1&unread=true"
+        missing:
+          type: array
+          description: The parts whose service has refused or not answered in time
+          items:
+            type: string
+    PageOfStart:
+      type: object
+      required:
+      - missing
+      properties:
+        votes:
+          type: object
+          description: "The answer of /users/me/vote-overview"
+        meetings:
+          type: object
+          description: "The answer of /meetings?mine=true"
+        people:
+          type: object
+          description: "The answer of /users for the authors that the other parts name"
+        unread:
+          type: object
+          description: "With unread=true, the answer of /notifications?limit=1&unread=true"
+        missing:
+          type: array
+          description: The parts whose service has refused or not answered in time
+          items:
+            type: string
     Problem:
       type: object
       required:
@@ -149,14 +224,22 @@ components:
           type: string
           enum:
           - malformed-request
+          - not-found
           - payload-too-large
           - request-timeout
           - too-many-requests
+          - unauthenticated
           - unsupported-media-type
           description: "The stable code of the error, for programs"
         traceId:
           type: string
           description: Finds the request in the logs
+  securitySchemes:
+    accessToken:
+      description: The access token of a sign-in
+      type: http
+      scheme: bearer
+      bearerFormat: JWT
 tags:
 - name: browsers
 paths:
@@ -222,6 +305,148 @@ paths:
         "429":
           description: "too-many-requests: the address has sent 60 reports in this\
             \ minute"
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+  /api/v1/pages/proposals/{id}:
+    get:
+      summary: All that the page of a proposal shows
+      description: "For the web app: the answers of several routes in one. If proposal fails, its error is the response."
+      operationId: pageOfProposal
+      tags:
+      - browsers
+      security:
+      - accessToken: []
+      parameters:
+      - name: id
+        in: path
+        required: true
+        schema:
+          type: string
+      - name: unread
+        in: query
+        description: Whether to add the number of unread notifications
+        schema:
+          type: boolean
+      responses:
+        "200":
+          description: The parts of the page
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/PageOfProposal"
+        "400":
+          description: "malformed-request: a query parameter"
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+        "401":
+          description: "unauthenticated"
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+        "404":
+          description: "not-found: it does not exist, or you may not see it"
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+        default:
+          description: "An error of the main part or of the gateway"
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+  /api/v1/pages/spaces/{idOrSlug}:
+    get:
+      summary: All that the page of a space shows
+      description: "For the web app: the answers of several routes in one. If overview fails, its error is the response."
+      operationId: pageOfSpace
+      tags:
+      - browsers
+      security:
+      - accessToken: []
+      parameters:
+      - name: idOrSlug
+        in: path
+        required: true
+        schema:
+          type: string
+      - name: unread
+        in: query
+        description: Whether to add the number of unread notifications
+        schema:
+          type: boolean
+      responses:
+        "200":
+          description: The parts of the page
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/PageOfSpace"
+        "400":
+          description: "malformed-request: a query parameter"
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+        "401":
+          description: "unauthenticated"
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+        "404":
+          description: "not-found: it does not exist, or you may not see it"
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+        default:
+          description: "An error of the main part or of the gateway"
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+  /api/v1/pages/start:
+    get:
+      summary: All that my start page shows
+      description: "For the web app: the answers of several routes in one. If votes fails, its error is the response."
+      operationId: pageOfStart
+      tags:
+      - browsers
+      security:
+      - accessToken: []
+      parameters:
+      - name: unread
+        in: query
+        description: Whether to add the number of unread notifications
+        schema:
+          type: boolean
+      responses:
+        "200":
+          description: The parts of the page
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/PageOfStart"
+        "400":
+          description: "malformed-request: a query parameter"
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+        "401":
+          description: "unauthenticated"
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+        default:
+          description: "An error of the main part or of the gateway"
           content:
             application/problem+json:
               schema:

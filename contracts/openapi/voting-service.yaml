@@ -7094,6 +7094,20 @@ paths:
       - votes
       parameters:
       - $ref: "#/components/parameters/Id"
+      - description: "With status, that event also has the field pending: up to 100\
+          \ votes, as /users/me/pending-votes lists them"
+        name: pending
+        in: query
+        schema:
+          type: boolean
+          default: false
+      - description: "For signed-in callers, the stream begins with an event named\
+          \ mine. The field status of its data is the answer of /ballot/status"
+        name: status
+        in: query
+        schema:
+          type: boolean
+          default: false
       - name: Last-Event-ID
         in: header
         schema:

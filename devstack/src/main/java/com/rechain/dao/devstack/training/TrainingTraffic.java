@@ -134,9 +134,9 @@ final class TrainingTraffic {
                                         .with("Cookie", cookie)
                                         .with("X-Requested-With", "training")
                                         .send("POST", "/api/v1/auth/refresh", null));
-                case 21 -> api.get("/api/v1/users/me/vote-overview");
-                case 22 -> api.get("/api/v1/notifications?limit=1&unread=true");
-                case 23 -> api.get("/api/v1/spaces/" + space + "/overview");
+                case 21 -> api.get("/api/v1/pages/start?unread=true");
+                case 22 -> api.get("/api/v1/pages/spaces/" + space);
+                case 23 -> api.get(proposal.replace("/proposals/", "/pages/proposals/"));
                 case 24 ->
                         api.get(
                                 "/api/v1/vote-summaries?id="

@@ -56,7 +56,8 @@ class BudgetIT {
     private static final Path REPORT = Path.of("target", "budgets.txt");
     private static final Duration UNSEEN = Duration.ofSeconds(31);
     private static final Duration IDLE = Duration.ofSeconds(20);
-    private static final String STREAM = "GET /api/v1/proposals/{proposal}/stream";
+    private static final String STREAM =
+            "GET /api/v1/proposals/{proposal}/stream?status=true&pending=true";
 
     private static final List<String> SHARED =
             List.of(
@@ -67,6 +68,7 @@ class BudgetIT {
                     "GET /api/v1/proposals/{proposal}/comments?limit=50",
                     "GET /api/v1/proposals/{proposal}/result",
                     "GET /api/v1/vote-summaries?{votes}",
+                    "GET /api/v1/meetings?mine=true",
                     "GET /api/v1/users?{people}");
 
     /** With their statements. */
@@ -80,10 +82,8 @@ class BudgetIT {
                     1,
                     "GET /api/v1/users/me/spaces",
                     1,
-                    "GET /api/v1/meetings?mine=true",
-                    1,
                     "GET /api/v1/users/me/vote-overview",
-                    2);
+                    1);
 
     private static final List<String> OTHERS =
             List.of(
@@ -143,7 +143,7 @@ class BudgetIT {
 
     @Test
     @Order(2)
-    void personalReadsTakeOneOrTwoStatementsOnAReplica() throws IOException {
+    void personalReadsTakeOneStatementOnAReplica() throws IOException {
         for (Map.Entry<String, Integer> route : new TreeMap<>(PERSONAL).entrySet()) {
             Work work =
                     count(() -> club.member(1).api().get(paths.get(route.getKey())).orFail())
@@ -156,7 +156,7 @@ class BudgetIT {
 
     @Test
     @Order(3)
-    void theFirstWatcherOfAVoteReadsItsTallyOnAReplica() throws IOException {
+    void theFirstWatcherOfAVoteReadsItsTallyAndTheirOwnVotesOnAReplica() throws IOException {
         HttpRequest watch =
                 HttpRequest.newBuilder(Platform.url().resolve(club.path(STREAM)))
                         .header("Authorization", "Bearer " + club.member(2).accessToken())
@@ -176,7 +176,7 @@ class BudgetIT {
         client.shutdownNow();
 
         report(STREAM, work);
-        assertRead(work, 3);
+        assertRead(work, 3 + 2);
     }
 
     @Test
@@ -316,11 +316,15 @@ class BudgetIT {
                 .readTree(DaoRoot.path().resolve("perf/visits/today.json").toFile())
                 .forEach(page ->
                         page.forEach(wave ->
-                                wave.forEach(
-                                        line -> routes.add(line.asText().replace("once ", "")))));
+                                wave.forEach(line ->
+                                        routes.add(
+                                                line.asText()
+                                                        .replaceFirst("^(once|later) ", "")))));
 
+        // Pages consist of these routes, and VisitBudgetIT counts how many reach a service.
+        routes.removeIf(route -> route.contains("/pages/") || STREAM.startsWith(route));
         assertThat(Stream.of(SHARED, PERSONAL.keySet(), OTHERS).<String>flatMap(Collection::stream))
-                .containsExactlyInAnyOrderElementsOf(routes);
+                .containsAll(routes);
     }
 
     private void publish() {

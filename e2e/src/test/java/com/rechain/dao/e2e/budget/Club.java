@@ -62,6 +62,14 @@ record Club(Community community, Vote open, Vote decided) {
                 .replace("{people}", "id=" + community.owner().id() + "&id=" + member(0).id());
     }
 
+    /** The same in a step of the visit. */
+    String path(String route, String step) {
+        return path(
+                step.equals("result")
+                        ? route.replace("{proposal}", decided.proposalId().toString())
+                        : route);
+    }
+
     private String slug() {
         return community
                 .owner()

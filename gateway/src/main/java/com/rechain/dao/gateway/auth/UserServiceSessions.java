@@ -14,8 +14,8 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Asks the ready instances of user-service in turn which sessions have ended. Without an internal
- * secret it cannot ask, and reports none.
+ * Asks the ready instances of user-service in turn which sessions have ended, and whose memberships
+ * have changed. Without an internal secret it cannot ask, and reports none.
  */
 public final class UserServiceSessions implements EndedSessionsSource {
     private static final EndedSessionsUpdate NOTHING_KNOWN =
@@ -30,7 +30,7 @@ public final class UserServiceSessions implements EndedSessionsSource {
         this.client =
                 config.internalSecret()
                         .filter(secret -> !secret.isBlank())
-                        .map(secret -> new EndedSessionsClient(this::next, secret));
+                        .map(secret -> new EndedSessionsClient(this::next, secret, true));
     }
 
     @Override

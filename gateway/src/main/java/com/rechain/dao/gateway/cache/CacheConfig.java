@@ -18,6 +18,10 @@ public interface CacheConfig {
     @WithDefault("32M")
     MemorySize size();
 
+    /** The same for the parts of pages that are kept for signed-in callers. */
+    @WithDefault("48M")
+    MemorySize pagesSize();
+
     /** The largest body that is stored. Larger ones are streamed to the caller. */
     @WithDefault("512K")
     MemorySize largestBody();

@@ -46,6 +46,7 @@ public final class ChannelListener {
 
     public void stop() {
         vertx.cancelTimer(timer);
+        subscribers.forEach(Subscriber::stop);
         if (current != null) {
             current.end();
         }
@@ -61,6 +62,7 @@ public final class ChannelListener {
             current = new Subscription();
             current.begin();
         } else {
+            subscribers.forEach(Subscriber::everySecond);
             redis.send(
                             Request.cmd(Command.PUBLISH)
                                     .arg(subscribers.getFirst().channel())

@@ -8,4 +8,10 @@ public interface Subscriber {
 
     /** Says whether messages are received from now on, or may be missed. */
     default void setConnected(boolean connected) {}
+
+    /** Called about once a second. */
+    default void everySecond() {}
+
+    /** Called when the gateway stops. */
+    default void stop() {}
 }

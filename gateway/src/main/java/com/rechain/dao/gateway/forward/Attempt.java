@@ -53,11 +53,11 @@ final class Attempt {
         forwarder.timeouts.started(this);
         RequestOptions options =
                 new RequestOptions()
-                        .setMethod(exchange.call().request().method())
+                        .setMethod(exchange.handler().method(exchange.call()))
                         .setServer(instance.socket())
                         .setHost(instance.address().host())
                         .setPort(instance.address().port())
-                        .setURI(exchange.call().request().uri())
+                        .setURI(exchange.handler().uri(exchange.call()))
                         .setConnectTimeout(forwarder.deadlines.connect().toMillis())
                         .setFollowRedirects(false);
         forwarder.clients.of(exchange.traffic()).request(options).onComplete(this::connected);
@@ -223,6 +223,7 @@ final class Attempt {
         settled = true;
         exchange.forwarder().timeouts.settled(this);
         note(result);
+        instance.settle(exchange.traffic());
         if (result != AttemptResult.ANSWERED) {
             step.fail(result.name().toLowerCase(Locale.ROOT));
         }
@@ -247,7 +248,7 @@ final class Attempt {
     private void recordLoad(long nanos) {
         if (reportedOverload) {
             instance.recordOverload();
-        } else if (!exchange.traffic().isPacedByCaller()) {
+        } else if (exchange.traffic() != Traffic.UPLOAD) {
             instance.recordDuration(exchange.priority(), nanos);
         }
     }

@@ -114,6 +114,10 @@ final class Exchange {
         return call;
     }
 
+    ResponseHandler handler() {
+        return handler;
+    }
+
     Route route() {
         return route;
     }

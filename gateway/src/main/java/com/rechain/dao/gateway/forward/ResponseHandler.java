@@ -5,12 +5,23 @@ import com.rechain.dao.gateway.http.GatewayResponses;
 import com.rechain.dao.gateway.http.RequestHeaders;
 import com.rechain.dao.platform.problem.Problem;
 import io.vertx.core.MultiMap;
+import io.vertx.core.http.HttpMethod;
 
 /**
  * Decides what an {@link Exchange} sends to a service and what happens with the response. Either
  * {@link #responded} or {@link #failed} is called, unless the caller disconnects.
  */
 public interface ResponseHandler {
+    /** The method of the request to the service. */
+    default HttpMethod method(Call call) {
+        return call.request().method();
+    }
+
+    /** Its path and query. */
+    default String uri(Call call) {
+        return call.request().uri();
+    }
+
     /** Writes the request headers into {@code to}; the service has {@code remaining} ms left. */
     void writeHeaders(RequestHeaders headers, Call call, MultiMap to, long remaining);
 

@@ -62,7 +62,7 @@ public final class CallEnd {
         cutOff();
     }
 
-    boolean isReached() {
+    public boolean isReached() {
         return reached;
     }
 

@@ -20,6 +20,16 @@ public final class AdaptiveLimit {
     private static final double DECREASE = 0.9;
     private static final double MAX_LATE = 0.1;
     private static final double IN_USE = 0.5;
+
+    /** After so many windows in a row in which most responses were late, a queue stands. */
+    private static final int STANDING = 3;
+
+    private static final double MOSTLY = 0.5;
+    private static final double DECREASE_STANDING = 0.6;
+
+    /** Fewer requests than this many times the lowest limit are no queue. */
+    private static final int SHORTEST_QUEUE = 4;
+
     private static final int STEPS = 64;
     private static final int STEPS_UNUSED = 8;
 
@@ -32,6 +42,7 @@ public final class AdaptiveLimit {
     private int samples;
     private int late;
     private int peak;
+    private int lateWindows;
 
     /**
      * @param min the lowest limit
@@ -76,10 +87,18 @@ public final class AdaptiveLimit {
         }
     }
 
-    /** The limit falls only if it is in use: else the load is not what makes the instance slow. */
+    /**
+     * The limit falls only if it is in use, or a queue stands: else the load is not what makes the
+     * instance slow. A slow instance would have seconds of work before its first limit is in use.
+     */
     private void adjust() {
         boolean inUse = peak >= limit * IN_USE;
-        if (late > samples * MAX_LATE) {
+        lateWindows = late > samples * MOSTLY ? lateWindows + 1 : 0;
+        if (lateWindows >= STANDING && peak > SHORTEST_QUEUE * min) {
+            int down = (int) (Math.min(limit, peak) * DECREASE_STANDING);
+            limit = Math.min(limit, Math.max(SHORTEST_QUEUE * min, down));
+            lateWindows = 0;
+        } else if (late > samples * MAX_LATE) {
             int down = (int) Math.floor(Math.min(limit, peak) * DECREASE);
             limit = inUse ? Math.max(min, down) : limit;
         } else {

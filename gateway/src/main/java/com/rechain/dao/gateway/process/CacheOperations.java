@@ -94,8 +94,10 @@ public class CacheOperations {
                     NAME, tags.isEmpty() ? "everything" : tags.size() + " tag(s)");
             if (tags.isEmpty()) {
                 cache.purgeAll();
+                gateway.changes().allChanged();
             } else {
                 cache.purge(tags);
+                tags.forEach(gateway.changes()::changed);
             }
             String purged = tags.isEmpty() ? "all" : String.join(",", tags);
             respond(context, new JsonObject().put("cache", NAME).put("what", purged));

@@ -23,6 +23,9 @@ public final class PublicRoutes {
                     HttpMethod.PATCH,
                     HttpMethod.DELETE);
 
+    /** The beginning of the routes that the gateway puts together from others. */
+    public static final String PAGES = "/api/v1/pages/";
+
     private static final Set<HttpMethod> READ_METHODS =
             Set.of(HttpMethod.GET, HttpMethod.HEAD, HttpMethod.OPTIONS);
 
@@ -36,6 +39,9 @@ public final class PublicRoutes {
         return RouteTable.of(
                 List.of(
                         readOnly("/.well-known/jwks.json", USER),
+                        page("start", VOTING),
+                        page("spaces/*", USER),
+                        page("proposals/*", PROPOSAL),
                         plain("/api/v1/auth/**", USER),
                         plain("/api/v1/auth/login", USER),
                         plain("/api/v1/users/**", USER),
@@ -154,6 +160,16 @@ public final class PublicRoutes {
     /** A route that a ballot depends on. Under overload it is served as long as ballots are. */
     private static Route urgent(String template, Service service) {
         return plain(template, service).with(Priority.VOTE).unshared();
+    }
+
+    /** A page, under the service of its main part. */
+    private static Route page(String name, Service service) {
+        return new Route(
+                        PAGES + name,
+                        service,
+                        Traffic.PLAIN,
+                        Set.of(HttpMethod.GET, HttpMethod.HEAD))
+                .unshared();
     }
 
     private static Route upload(String template) {

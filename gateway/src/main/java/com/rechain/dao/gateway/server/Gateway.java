@@ -8,6 +8,7 @@ import com.rechain.dao.gateway.auth.UserServiceSessions;
 import com.rechain.dao.gateway.cache.MicroCache;
 import com.rechain.dao.gateway.cache.purge.PurgeListener;
 import com.rechain.dao.gateway.channel.ChannelListener;
+import com.rechain.dao.gateway.channel.Subscriber;
 import com.rechain.dao.gateway.forward.Forwarder;
 import com.rechain.dao.gateway.health.HealthPage;
 import com.rechain.dao.gateway.health.ReadinessChecks;
@@ -19,6 +20,9 @@ import com.rechain.dao.gateway.http.RequestHeaders;
 import com.rechain.dao.gateway.http.TrustedProxies;
 import com.rechain.dao.gateway.measure.BrowserReportPage;
 import com.rechain.dao.gateway.measure.GatewayMetrics;
+import com.rechain.dao.gateway.page.Pages;
+import com.rechain.dao.gateway.page.memory.Changes;
+import com.rechain.dao.gateway.page.memory.LeaseHolder;
 import com.rechain.dao.gateway.rate.Buckets;
 import com.rechain.dao.gateway.rate.RateLimiter;
 import com.rechain.dao.gateway.route.PublicRoutes;
@@ -38,6 +42,7 @@ import io.vertx.redis.client.Command;
 import io.vertx.redis.client.Redis;
 import io.vertx.redis.client.Request;
 import java.time.Clock;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -64,6 +69,8 @@ public final class Gateway {
     private final GatewayMetrics metrics;
     private final Tracing tracing;
     private final MicroCache cache;
+    private final Changes changes = new Changes(System::nanoTime);
+    private final Pages appPages;
     private final @Nullable Redis redis;
     private final Draining draining = new Draining();
     private final WarmUp warmUp = new WarmUp();
@@ -102,6 +109,8 @@ public final class Gateway {
         this.metrics = new GatewayMetrics(registry, upstreams);
         this.tracing = tracing;
         this.cache = new MicroCache(config.cache(), routes.routes(), registry);
+        this.appPages = new Pages(routes, changes, config.cache(), registry);
+        ended.observeMembers(changes.members()::listed);
         this.redis = redis;
         this.connections = new ConnectionLimit(config.http().maxConnections());
         metrics.watchCallers(connections::open, draining::inFlight, tokens::activeUsers);
@@ -142,6 +151,11 @@ public final class Gateway {
         return cache;
     }
 
+    /** What outdates the parts of pages that it keeps. */
+    public Changes changes() {
+        return changes;
+    }
+
     public Draining draining() {
         return draining;
     }
@@ -170,6 +184,10 @@ public final class Gateway {
 
     GatewayPages pages() {
         return pages;
+    }
+
+    Pages appPages() {
+        return appPages;
     }
 
     RequestChecks checks() {
@@ -231,8 +249,12 @@ public final class Gateway {
 
     /** A count that is lost lets a caller send a few more requests. */
     private void shareCount(String message) {
+        publish(Buckets.CHANNEL, message);
+    }
+
+    private void publish(String channel, String message) {
         if (redis != null) {
-            redis.send(Request.cmd(Command.PUBLISH).arg(Buckets.CHANNEL).arg(message));
+            redis.send(Request.cmd(Command.PUBLISH).arg(channel).arg(message));
         }
     }
 
@@ -240,8 +262,12 @@ public final class Gateway {
         KeyRefresh refresh = new KeyRefresh(vertx, upstreams, keys, config.auth());
         ReadinessChecks readiness = new ReadinessChecks(vertx, upstreams, config.health());
         PurgeListener purges = new PurgeListener(vertx, config.cache().purgePause(), cache);
+        List<Subscriber> subscribers = new ArrayList<>(List.of(purges, buckets));
+        if (config.cache().enabled()) {
+            subscribers.addAll(new LeaseHolder(changes, this::publish).subscribers());
+        }
         ChannelListener channels =
-                redis == null ? null : new ChannelListener(vertx, redis, List.of(purges, buckets));
+                redis == null ? null : new ChannelListener(vertx, redis, subscribers);
         return new BackgroundTasks(
                 upstreams, refresh, ended, readiness, channels, config.services().resolveEvery());
     }

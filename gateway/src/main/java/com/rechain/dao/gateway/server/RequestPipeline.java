@@ -11,6 +11,7 @@ import com.rechain.dao.gateway.http.LocalPage;
 import com.rechain.dao.gateway.http.RequestChecks;
 import com.rechain.dao.gateway.http.RequestHeaders;
 import com.rechain.dao.gateway.measure.GatewayMetrics;
+import com.rechain.dao.gateway.page.Pages;
 import com.rechain.dao.gateway.rate.RateLimiter;
 import com.rechain.dao.gateway.route.PublicRoutes;
 import com.rechain.dao.gateway.route.Route;
@@ -40,6 +41,7 @@ final class RequestPipeline implements Handler<HttpServerRequest> {
     private final RateLimiter limiter;
     private final Forwarder forwarder;
     private final MicroCache cache;
+    private final Pages appPages;
     private final GatewayMetrics metrics;
     private final Draining draining;
     private final Tracing tracing;
@@ -53,6 +55,7 @@ final class RequestPipeline implements Handler<HttpServerRequest> {
         this.tokens = gateway.tokens();
         this.limiter = gateway.limiter();
         this.cache = gateway.cache();
+        this.appPages = gateway.appPages();
         this.metrics = gateway.metrics();
         this.draining = gateway.draining();
         this.tracing = gateway.tracing();
@@ -102,7 +105,13 @@ final class RequestPipeline implements Handler<HttpServerRequest> {
     }
 
     private void respond(Call call, Route route, @Nullable VerifiedToken token) {
-        limiter.admit(call, route, token, () -> cache.respond(call, route, forwarder));
+        limiter.admit(
+                call,
+                route,
+                token,
+                Pages.isPage(route)
+                        ? () -> appPages.respond(call, route, token, forwarder)
+                        : () -> cache.respond(call, route, forwarder));
     }
 
     private void handlePage(Call call) {

@@ -14,7 +14,8 @@ import java.util.function.LongSupplier;
 
 /**
  * One instance of a service: whether it is available, and how many more requests it can take. Every
- * successful {@link #tryAcquire} must be followed by one {@link #record} and one {@link #release}.
+ * successful {@link #tryAcquire} must be followed by one {@link #record}, one {@link #settle} and
+ * one {@link #release}.
  */
 public final class Instance implements BalanceTarget {
     private static final long UNUSED_AFTER = Duration.ofSeconds(30).toNanos();
@@ -109,7 +110,8 @@ public final class Instance implements BalanceTarget {
 
     /** Whether it can take another request of {@code priority}. */
     boolean hasCapacity(Traffic traffic, Priority priority) {
-        return counter(traffic).get() < max(traffic, priority);
+        return counter(traffic).get() < max(traffic, priority)
+                && (traffic != Traffic.STREAM || hasCapacity(Traffic.PLAIN, priority));
     }
 
     /** Counts a request; returns false if the limit is reached or the circuit breaker is open. */
@@ -120,7 +122,17 @@ public final class Instance implements BalanceTarget {
             inFlight.decrementAndGet();
             return false;
         }
+        if (traffic == Traffic.STREAM) {
+            requests.incrementAndGet();
+        }
         return true;
+    }
+
+    /** Call it once the instance has responded or failed. Until then, a stream is a request too. */
+    public void settle(Traffic traffic) {
+        if (traffic == Traffic.STREAM) {
+            requests.decrementAndGet();
+        }
     }
 
     /** The current limit of concurrent requests, for all event loops together. */

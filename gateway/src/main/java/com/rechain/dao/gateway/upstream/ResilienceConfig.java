@@ -53,7 +53,7 @@ public interface ResilienceConfig {
     /** When an instance or the gateway counts as overloaded. */
     interface OverloadConfig {
         /** How long a vote or a read may take. If over a tenth take longer, the limit falls. */
-        @WithDefault("PT0.1S")
+        @WithDefault("PT0.25S")
         @DurationMin(millis = 1)
         Duration inTime();
 

@@ -3,6 +3,7 @@ package com.rechain.dao.gateway.forward;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import com.rechain.dao.gateway.route.Service;
 import com.rechain.dao.gateway.support.GatewayUnderTest;
 import com.rechain.dao.gateway.support.ScriptedService;
 import io.vertx.core.http.HttpServerRequest;
@@ -56,6 +57,23 @@ class SheddingIT {
         assertThat(shed("export")).isEqualTo(2);
         assertThat(shed("list")).isEqualTo(1);
         assertThat(shed("vote")).isEqualTo(1);
+    }
+
+    @Test
+    void aStreamIsARequestUntilItsResponseBegins() throws Exception {
+        start("10");
+        String stream = "/api/v1/proposals/1/stream";
+
+        occupy(stream, 8);
+        assertRejected(stream);
+        assertRejected(LIST);
+        vote(9);
+        waiting.forEach(request -> request.response().setChunked(true).write("data: 1\n\n"));
+
+        await().until(() ->
+                gateway.gateway().upstreams().of(Service.VOTING).instances().getFirst().inFlight()
+                        == 1);
+        occupy(stream, 7);
     }
 
     @Test

@@ -51,6 +51,17 @@ class AdaptiveLimitTest {
     }
 
     @Test
+    void aStandingQueueLowersALimitThatIsFarFromBeingUsed() {
+        window(20, 400, 100);
+        window(20, 400, 100);
+        assertThat(limit.get()).isEqualTo(256);
+
+        window(20, 400, 100);
+
+        assertThat(limit.get()).isEqualTo(60);
+    }
+
+    @Test
     void itNeverFallsBelowItsMinimum() {
         for (int i = 0; i < 100; i++) {
             window(20, 400, limit.get());

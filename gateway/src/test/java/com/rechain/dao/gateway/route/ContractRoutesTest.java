@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -30,7 +31,7 @@ class ContractRoutesTest {
     void everyRouteOfAContractLeadsToItsService(Service service) throws IOException {
         List<String> unreachable = new ArrayList<>();
 
-        JsonNode paths = contract(service).path("paths");
+        JsonNode paths = contract(service.label()).path("paths");
         for (Map.Entry<String, JsonNode> path : paths.properties()) {
             Route route = table.find(sample(path.getKey()));
             for (Map.Entry<String, JsonNode> operation : path.getValue().properties()) {
@@ -50,8 +51,10 @@ class ContractRoutesTest {
     @Test
     void everyRouteLeadsToAnOperationOfAContract() throws IOException {
         Set<Route> used = new HashSet<>();
-        for (Service service : Service.values()) {
-            for (Map.Entry<String, JsonNode> path : contract(service).path("paths").properties()) {
+        for (String name :
+                Stream.concat(Stream.of(Service.values()).map(Service::label), Stream.of("gateway"))
+                        .toList()) {
+            for (Map.Entry<String, JsonNode> path : contract(name).path("paths").properties()) {
                 used.add(table.find(sample(path.getKey())));
                 used.add(table.find(sample(path.getKey().replace("{level}", "entries"))));
             }
@@ -69,8 +72,8 @@ class ContractRoutesTest {
         return path.replaceAll("\\{[^}]*}", "x");
     }
 
-    private static JsonNode contract(Service service) throws IOException {
-        String resource = "/contracts/openapi/" + service.label() + ".yaml";
+    private static JsonNode contract(String name) throws IOException {
+        String resource = "/contracts/openapi/" + name + ".yaml";
         try (InputStream contract = ContractRoutesTest.class.getResourceAsStream(resource)) {
             return new YAMLMapper().readTree(contract);
         }

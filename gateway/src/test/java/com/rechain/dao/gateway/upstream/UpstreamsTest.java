@@ -137,8 +137,8 @@ class UpstreamsTest {
 
         assertThat(votes.choose(Set.of(), Traffic.PLAIN, Priority.VOTE)).isEqualTo(new Full());
         assertThat(votes.choose(Set.of(), Traffic.STREAM, Priority.VOTE))
-                .as("streams")
-                .isInstanceOf(Chosen.class);
+                .as("opening a stream is a request too")
+                .isEqualTo(new Full());
     }
 
     @Test
@@ -146,8 +146,9 @@ class UpstreamsTest {
         addresses = List.of("10.0.0.1", "10.0.0.2");
         upstreams.resolve();
         for (int i = 0; i < 6; i++) {
-            assertThat(votes.choose(Set.of(), Traffic.STREAM, Priority.LIST))
-                    .isInstanceOf(Chosen.class);
+            ((Chosen) votes.choose(Set.of(), Traffic.STREAM, Priority.LIST))
+                    .instance()
+                    .settle(Traffic.STREAM);
         }
 
         assertThat(votes.instances())

@@ -1,6 +1,8 @@
 package com.rechain.dao.proposal.comment;
 
 import com.rechain.dao.platform.cache.response.ConditionalResponses;
+import com.rechain.dao.platform.cache.response.PageParts;
+import com.rechain.dao.platform.cache.response.PreparedResponse;
 import com.rechain.dao.platform.domain.space.SpaceRole;
 import com.rechain.dao.platform.http.Caching;
 import com.rechain.dao.platform.http.auth.CurrentCaller;
@@ -63,6 +65,7 @@ public class CommentResource {
     private final IdempotencyKeys idempotency;
     private final CurrentCaller caller;
     private final MemoryFirst memory;
+    private final PageParts parts;
 
     CommentResource(
             CommentService comments,
@@ -73,7 +76,9 @@ public class CommentResource {
             SpacePermissions permissions,
             IdempotencyKeys idempotency,
             CurrentCaller caller,
-            MemoryFirst memory) {
+            MemoryFirst memory,
+            PageParts parts) {
+        this.parts = parts;
         this.memory = memory;
         this.comments = comments;
         this.reads = reads;
@@ -131,15 +136,15 @@ public class CommentResource {
         return AccessResponses.whenVisible(
                 access.ofSpace(space.get(), viewer),
                 id,
-                isOpen ->
-                        (isOpen
-                                        ? responses.shared(
-                                                reads.firstPage(id, size),
-                                                ifNoneMatch,
-                                                tags(id, space.get()))
-                                        : responses.personal(
-                                                reads.firstPage(id, size), ifNoneMatch))
-                                .build());
+                isOpen -> {
+                    PreparedResponse page = reads.firstPage(id, size);
+                    List<String> tags = tags(id, space.get());
+                    parts.forMembers(space.get(), page.validUntil(), tags);
+                    return (isOpen
+                                    ? responses.shared(page, ifNoneMatch, tags)
+                                    : responses.personal(page, ifNoneMatch))
+                            .build();
+                });
     }
 
     @POST

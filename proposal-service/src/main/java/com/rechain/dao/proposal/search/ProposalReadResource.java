@@ -3,6 +3,7 @@ package com.rechain.dao.proposal.search;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.rechain.dao.platform.cache.response.ConditionalResponses;
+import com.rechain.dao.platform.cache.response.PageParts;
 import com.rechain.dao.platform.cache.response.PreparedResponse;
 import com.rechain.dao.platform.http.Caching;
 import com.rechain.dao.platform.http.auth.CurrentCaller;
@@ -61,6 +62,7 @@ public class ProposalReadResource {
     private final ConditionalResponses responses;
     private final CurrentCaller caller;
     private final MemoryFirst memory;
+    private final PageParts parts;
 
     ProposalReadResource(
             ProposalReads proposals,
@@ -69,7 +71,9 @@ public class ProposalReadResource {
             VersionReads versions,
             ConditionalResponses responses,
             CurrentCaller caller,
-            MemoryFirst memory) {
+            MemoryFirst memory,
+            PageParts parts) {
+        this.parts = parts;
         this.memory = memory;
         this.proposals = proposals;
         this.search = search;
@@ -114,11 +118,14 @@ public class ProposalReadResource {
     private Response page(ListParameters parameters, @Nullable String ifNoneMatch) {
         UUID viewer = caller.userId().orElse(null);
         ProposalFilter filter = parameters.filter(viewer);
+        ReadOutcome outcome = search.page(filter, viewer);
+        List<String> tags = ProposalCacheTags.ofList(filter.spaceId());
+        if (filter.isCommon() && filter.spaceId() != null) {
+            outcome.forMembers()
+                    .ifPresent(list -> parts.forMembers(list.scope(), list.validUntil(), tags));
+        }
         return response(
-                search.page(filter, viewer),
-                ifNoneMatch,
-                ProposalCacheTags.ofList(filter.spaceId()),
-                "There is no such space, or you may not see it.");
+                outcome, ifNoneMatch, tags, "There is no such space, or you may not see it.");
     }
 
     @GET
@@ -143,9 +150,12 @@ public class ProposalReadResource {
     private Response proposal(UUID id, @Nullable String ifNoneMatch) {
         ReadOutcome outcome = proposals.find(id, caller.userId().orElse(null));
         List<String> tags =
-                outcome instanceof ReadOutcome.Shared(PreparedResponse response)
-                        ? ProposalCacheTags.atTheEdge(id, response.scope())
-                        : List.of();
+                outcome.forMembers()
+                        .map(proposal -> ProposalCacheTags.atTheEdge(id, proposal.scope()))
+                        .orElse(List.of());
+        outcome.forMembers()
+                .ifPresent(proposal ->
+                        parts.forMembers(proposal.scope(), proposal.validUntil(), tags));
         return response(
                 outcome,
                 ifNoneMatch,
@@ -263,6 +273,8 @@ public class ProposalReadResource {
         return switch (outcome) {
             case ReadOutcome.Shared(PreparedResponse response) ->
                     responses.shared(response, ifNoneMatch, tags).build();
+            case ReadOutcome.OfMembers(PreparedResponse response) ->
+                    responses.personal(response, ifNoneMatch).build();
             case ReadOutcome.Personal(PreparedResponse response) ->
                     responses.personal(response, ifNoneMatch).build();
             case ReadOutcome.Hidden _ ->

@@ -71,7 +71,7 @@ public class ProposalReads {
             PreparedResponse response = published.get();
             return switch (access.ofSpace(response.scope(), viewer)) {
                 case OPEN -> new ReadOutcome.Shared(response);
-                case MEMBERS -> new ReadOutcome.Personal(response);
+                case MEMBERS -> new ReadOutcome.OfMembers(response);
                 case HIDDEN -> new ReadOutcome.Hidden();
                 case UNKNOWN -> new ReadOutcome.Unknown();
             };

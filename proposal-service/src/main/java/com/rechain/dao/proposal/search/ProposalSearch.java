@@ -77,7 +77,10 @@ public class ProposalSearch {
                         : access.ofSpace(filter.spaceId(), viewer);
         return switch (spaceAccess) {
             case OPEN -> open(filter);
-            case MEMBERS -> new ReadOutcome.Personal(response(filter));
+            case MEMBERS ->
+                    filter.own()
+                            ? new ReadOutcome.Personal(response(filter))
+                            : new ReadOutcome.OfMembers(response(filter));
             case HIDDEN -> new ReadOutcome.Hidden();
             case UNKNOWN -> new ReadOutcome.Unknown();
         };

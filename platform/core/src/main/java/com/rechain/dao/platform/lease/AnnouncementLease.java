@@ -1,4 +1,4 @@
-package com.rechain.dao.platform.storage.announce;
+package com.rechain.dao.platform.lease;
 
 import com.rechain.dao.platform.time.Micros;
 import java.time.Duration;
@@ -33,7 +33,7 @@ public final class AnnouncementLease {
 
     private record Peer(String service, long firstHeard, long lastHeard) {}
 
-    AnnouncementLease(String service, LongSupplier nanos, InstantSource clock) {
+    public AnnouncementLease(String service, LongSupplier nanos, InstantSource clock) {
         this.service = service;
         this.nanos = nanos;
         this.clock = clock;
@@ -63,21 +63,21 @@ public final class AnnouncementLease {
     }
 
     /** Ends the lease, because messages may be missed from now on. */
-    synchronized void end() {
+    public synchronized void end() {
         until = nanos.getAsLong();
         completeSince = Long.MAX_VALUE;
         isNew = true;
     }
 
     /** Notes a new subscription. Instances may have left unheard before it. */
-    synchronized void begin() {
+    public synchronized void begin() {
         end();
         long now = nanos.getAsLong();
         peers.values().removeIf(peer -> now - peer.lastHeard() > LENGTH_NANOS);
     }
 
     /** Renews the lease by an own beat that has come back. */
-    synchronized void renew(long sentAt) {
+    public synchronized void renew(long sentAt) {
         if (isNew) {
             settledAt = nanos.getAsLong() + LENGTH_NANOS;
             isNew = false;
@@ -91,30 +91,30 @@ public final class AnnouncementLease {
     }
 
     /** Notes a beat of another instance. */
-    synchronized void heard(String instance, String itsService) {
+    public synchronized void heard(String instance, String itsService) {
         long now = nanos.getAsLong();
         Peer known = peers.get(instance);
         peers.put(instance, new Peer(itsService, known == null ? now : known.firstHeard(), now));
     }
 
     /** Notes an instance of a release that does not announce the writes of callers. */
-    synchronized void heardOlderVersion() {
+    public synchronized void heardOlderVersion() {
         olderVersionUntil = nanos.getAsLong() + LENGTH_NANOS;
         completeSince = Long.MAX_VALUE;
     }
 
     /** Notes that another instance has stopped in order. */
-    synchronized void left(String instance) {
+    public synchronized void left(String instance) {
         peers.remove(instance);
     }
 
     /** Whether no other instance of this service is known, not even a silent one. */
-    synchronized boolean isAlone() {
+    public synchronized boolean isAlone() {
         return peers.values().stream().noneMatch(peer -> peer.service().equals(service));
     }
 
     /** The other instances that may have a lease, each with the nanoseconds that it has left. */
-    synchronized Map<String, Long> holders(Audience audience) {
+    public synchronized Map<String, Long> holders(Audience audience) {
         long now = nanos.getAsLong();
         Map<String, Long> holders = new HashMap<>();
         peers.forEach((instance, peer) -> {

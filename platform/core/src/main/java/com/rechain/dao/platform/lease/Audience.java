@@ -1,4 +1,4 @@
-package com.rechain.dao.platform.storage.announce;
+package com.rechain.dao.platform.lease;
 
 /** The instances that an announcement is for. */
 public enum Audience {

@@ -1,4 +1,4 @@
-package com.rechain.dao.platform.cache.redis;
+package com.rechain.dao.platform.lease;
 
 import java.util.Optional;
 import java.util.regex.Pattern;

@@ -2,13 +2,13 @@ package com.rechain.dao.platform.cache;
 
 import com.rechain.dao.platform.cache.local.TagInvalidationTimes;
 import com.rechain.dao.platform.cache.redis.InvalidationCommand;
-import com.rechain.dao.platform.cache.redis.InvalidationMessage;
 import com.rechain.dao.platform.cache.redis.RedisKeys;
 import com.rechain.dao.platform.cache.redis.RedisStore;
 import com.rechain.dao.platform.cache.redis.SharedTier;
 import com.rechain.dao.platform.cache.spec.CacheSpec;
 import com.rechain.dao.platform.cache.spec.Tags;
-import com.rechain.dao.platform.storage.announce.AnnouncementLease;
+import com.rechain.dao.platform.lease.AnnouncementLease;
+import com.rechain.dao.platform.lease.InvalidationMessage;
 import com.rechain.dao.platform.storage.announce.AnnouncementListener;
 import com.rechain.dao.platform.storage.announce.Announcements;
 import com.rechain.dao.platform.time.Micros;
@@ -141,6 +141,11 @@ public class CacheRegistry implements AnnouncementListener {
             long micros = Micros.of(clock.instant()) - invalidation.version();
             remoteStaleness.record(Math.max(0, micros), TimeUnit.MICROSECONDS);
         }
+    }
+
+    /** Whether a cache has lately returned an invalidated value, because the primary was down. */
+    public boolean hasAnsweredWithOldData() {
+        return stamps.wereDisregarded();
     }
 
     /** All caches, by name. */

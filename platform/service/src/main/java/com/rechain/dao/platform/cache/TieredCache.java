@@ -268,6 +268,7 @@ public final class TieredCache<K, V> {
             }
             // The latest value is not available now. One that includes all that this reader has
             // seen will do, but it is not cached.
+            stamps.disregarded();
             return old.get();
         }
     }

@@ -16,6 +16,9 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Clock;
 import java.time.Duration;
+import java.time.Instant;
+import java.util.Arrays;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
@@ -29,6 +32,9 @@ public class MeetingListReads {
     private static final int ROWS = 101;
 
     private static final int BYTES_OF_A_ROW = 600;
+
+    /** Each space that is not in memory takes a statement of its own. */
+    private static final int MAX_CACHED_SPACES = 10;
 
     /** How long after its planned end a meeting is taken to be under way. */
     private static final Duration OVERRUN = Duration.ofDays(1);
@@ -81,6 +87,29 @@ public class MeetingListReads {
         return before.equals(Ids.AFTER_ALL)
                 ? freshness.fromCache(required -> cache.get(spaceId, required).find()).orElseThrow()
                 : reads.read(connection -> lists(connection, spaceId, before));
+    }
+
+    /** The first page of {@link #current}; empty if there are too many spaces or meetings. */
+    Optional<List<MeetingSummary>> currentFromCache(List<UUID> spaceIds) {
+        if (spaceIds.size() > MAX_CACHED_SPACES) {
+            return Optional.empty();
+        }
+        List<List<MeetingSummary>> lists =
+                spaceIds.stream().map(id -> ofSpace(id, Ids.AFTER_ALL).noticed()).toList();
+        if (lists.stream().anyMatch(list -> list.size() >= ROWS)) {
+            return Optional.empty();
+        }
+        Instant endedAfter = clock.instant().minus(OVERRUN);
+        return Optional.of(
+                lists.stream()
+                        .flatMap(List::stream)
+                        .filter(meeting -> meeting.state() == MeetingState.NOTICED)
+                        .filter(meeting -> meeting.endsAt().isAfter(endedAfter))
+                        .sorted(
+                                Comparator.comparing(
+                                        (MeetingSummary meeting) -> Ids.toBytes(meeting.id()),
+                                        (a, b) -> Arrays.compareUnsigned(b, a)))
+                        .toList());
     }
 
     /** The meetings of these spaces that lie ahead or are under way. */

@@ -1,6 +1,7 @@
 package com.rechain.dao.proposal.meeting.reading;
 
 import com.rechain.dao.platform.cache.response.ConditionalResponses;
+import com.rechain.dao.platform.cache.response.PageParts;
 import com.rechain.dao.platform.domain.meeting.Meeting;
 import com.rechain.dao.platform.domain.member.Memberships;
 import com.rechain.dao.platform.domain.space.SpaceRole;
@@ -9,12 +10,14 @@ import com.rechain.dao.platform.http.Caching;
 import com.rechain.dao.platform.http.auth.CurrentCaller;
 import com.rechain.dao.platform.http.paging.Cursor;
 import com.rechain.dao.platform.http.paging.Page;
+import com.rechain.dao.platform.id.Ids;
 import com.rechain.dao.platform.openapi.Problems;
 import com.rechain.dao.platform.problem.PlatformProblem;
 import com.rechain.dao.platform.problem.ProblemException;
 import com.rechain.dao.platform.runtime.MemoryFirst;
 import com.rechain.dao.proposal.ProposalProblem;
 import com.rechain.dao.proposal.meeting.MeetingCalls;
+import com.rechain.dao.proposal.meeting.MeetingLifecycle;
 import com.rechain.dao.proposal.meeting.Refusals;
 import com.rechain.dao.proposal.proposal.api.PageParameters;
 import io.smallrye.common.annotation.RunOnVirtualThread;
@@ -28,6 +31,7 @@ import jakarta.ws.rs.core.HttpHeaders;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
 import java.util.List;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletionStage;
 import org.eclipse.microprofile.openapi.annotations.Operation;
@@ -54,6 +58,7 @@ public class MeetingReadResource {
     private final ConditionalResponses responses;
     private final CurrentCaller caller;
     private final MemoryFirst memory;
+    private final PageParts parts;
 
     MeetingReadResource(
             MeetingReads meetings,
@@ -63,7 +68,9 @@ public class MeetingReadResource {
             Memberships members,
             ConditionalResponses responses,
             CurrentCaller caller,
-            MemoryFirst memory) {
+            MemoryFirst memory,
+            PageParts parts) {
+        this.parts = parts;
         this.meetings = meetings;
         this.lists = lists;
         this.calendar = calendar;
@@ -186,6 +193,12 @@ public class MeetingReadResource {
                         .map(PeopleApi.JoinedSpace::spaceId)
                         .filter(id -> onlySpaceId == null || onlySpaceId.equals(id))
                         .toList();
-        return lists.current(spaceIds, before);
+        Optional<List<MeetingSummary>> cached =
+                before.equals(Ids.AFTER_ALL) ? lists.currentFromCache(spaceIds) : Optional.empty();
+        if (cached.isEmpty()) {
+            return lists.current(spaceIds, before);
+        }
+        parts.forCaller(spaceIds.stream().map(MeetingLifecycle::listTag).toList());
+        return cached.get();
     }
 }

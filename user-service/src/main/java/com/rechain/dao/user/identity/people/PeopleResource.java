@@ -1,5 +1,6 @@
 package com.rechain.dao.user.identity.people;
 
+import com.rechain.dao.platform.cache.response.PageParts;
 import com.rechain.dao.platform.problem.PlatformProblem;
 import com.rechain.dao.platform.problem.ProblemException;
 import com.rechain.dao.platform.runtime.MemoryFirst;
@@ -29,8 +30,10 @@ import org.jspecify.annotations.Nullable;
 public class PeopleResource {
     private final PeopleReads reads;
     private final MemoryFirst memory;
+    private final PageParts parts;
 
-    PeopleResource(PeopleReads reads, MemoryFirst memory) {
+    PeopleResource(PeopleReads reads, MemoryFirst memory, PageParts parts) {
+        this.parts = parts;
         this.memory = memory;
         this.reads = reads;
     }
@@ -65,6 +68,9 @@ public class PeopleResource {
                 handle == null
                         ? reads.find(ids.stream().map(PeopleResource::id).toList())
                         : Handle.parse(handle).flatMap(reads::find).stream().toList();
+        if (handle == null) {
+            parts.forAnyone(found.stream().map(one -> PublicAccountView.tag(one.id())).toList());
+        }
         return Response.ok(new People(found)).build();
     }
 

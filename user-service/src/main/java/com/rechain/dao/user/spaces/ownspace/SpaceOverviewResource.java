@@ -1,6 +1,7 @@
 package com.rechain.dao.user.spaces.ownspace;
 
 import com.rechain.dao.platform.cache.response.ConditionalResponses;
+import com.rechain.dao.platform.cache.response.PageParts;
 import com.rechain.dao.platform.cache.response.PreparedResponse;
 import com.rechain.dao.platform.http.auth.CurrentCaller;
 import com.rechain.dao.platform.http.problem.ProblemResponses;
@@ -9,6 +10,7 @@ import com.rechain.dao.platform.runtime.MemoryFirst;
 import com.rechain.dao.user.shared.web.NotFound;
 import com.rechain.dao.user.spaces.space.lookup.PublicSpaceCache;
 import com.rechain.dao.user.spaces.space.lookup.SpaceKey;
+import com.rechain.dao.user.spaces.weight.WeightLedger;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.HeaderParam;
 import jakarta.ws.rs.Path;
@@ -17,7 +19,9 @@ import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.core.HttpHeaders;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
+import java.util.List;
 import java.util.concurrent.CompletionStage;
+import java.util.stream.Stream;
 import org.eclipse.microprofile.openapi.annotations.Operation;
 import org.eclipse.microprofile.openapi.annotations.responses.APIResponse;
 import org.eclipse.microprofile.openapi.annotations.responses.APIResponseSchema;
@@ -33,12 +37,15 @@ public class SpaceOverviewResource {
     private final SpaceOverviews overviews;
     private final ConditionalResponses responses;
     private final MemoryFirst memory;
+    private final PageParts parts;
 
     SpaceOverviewResource(
             CurrentCaller caller,
             SpaceOverviews overviews,
             ConditionalResponses responses,
-            MemoryFirst memory) {
+            MemoryFirst memory,
+            PageParts parts) {
+        this.parts = parts;
         this.memory = memory;
         this.responses = responses;
         this.overviews = overviews;
@@ -63,9 +70,13 @@ public class SpaceOverviewResource {
     }
 
     private Response.ResponseBuilder ok(PreparedResponse overview, @Nullable String ifNoneMatch) {
-        return caller.userId().isPresent()
-                ? responses.personal(overview, ifNoneMatch)
-                : responses.shared(
-                        overview, ifNoneMatch, PublicSpaceCache.sharedCacheTags(overview.scope()));
+        List<String> tags = PublicSpaceCache.sharedCacheTags(overview.scope());
+        if (caller.userId().isEmpty()) {
+            return responses.shared(overview, ifNoneMatch, tags);
+        }
+        parts.forCaller(
+                Stream.concat(tags.stream(), Stream.of(WeightLedger.tag(overview.scope())))
+                        .toList());
+        return responses.personal(overview, ifNoneMatch);
     }
 }

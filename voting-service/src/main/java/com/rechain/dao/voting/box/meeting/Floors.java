@@ -10,7 +10,7 @@ import com.rechain.dao.platform.cache.spec.Loader;
 import com.rechain.dao.platform.cache.spec.Tags;
 import com.rechain.dao.platform.domain.meeting.Meeting;
 import com.rechain.dao.platform.domain.meeting.MeetingAmendment;
-import com.rechain.dao.platform.storage.announce.AnnouncementLease;
+import com.rechain.dao.platform.lease.AnnouncementLease;
 import com.rechain.dao.platform.storage.clock.PrimaryTime;
 import com.rechain.dao.platform.storage.replica.Versioned;
 import com.rechain.dao.platform.storage.sql.Primary;

@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  * delegated.
  */
 @ApplicationScoped
-class BallotStatusReads {
+public class BallotStatusReads {
     // The first columns are those of BallotReads.
     private static final String STATUS =
             """
@@ -66,7 +66,7 @@ class BallotStatusReads {
 
     private record Read(Row row, @Nullable VoterView view) {}
 
-    BallotStatus find(Box box, UUID voterId) {
+    public BallotStatus find(Box box, UUID voterId) {
         Optional<Read> read = replica.read(connection -> read(connection, box, voterId));
         VoterView view = read.map(Read::view).orElse(null);
         if (view != null) {

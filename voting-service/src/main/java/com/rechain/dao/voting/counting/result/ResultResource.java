@@ -1,5 +1,6 @@
 package com.rechain.dao.voting.counting.result;
 
+import com.rechain.dao.platform.cache.response.PageParts;
 import com.rechain.dao.platform.domain.weight.WeightScale;
 import com.rechain.dao.platform.http.auth.CurrentCaller;
 import com.rechain.dao.platform.http.export.DownloadName;
@@ -24,6 +25,7 @@ import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.HttpHeaders;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
+import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletionStage;
@@ -53,6 +55,7 @@ public class ResultResource {
     private final TitleLookup titles;
     private final CurrentCaller caller;
     private final MemoryFirst memory;
+    private final PageParts parts;
 
     ResultResource(
             BoxAccess boxes,
@@ -63,7 +66,9 @@ public class ResultResource {
             TableDownloads downloads,
             TitleLookup titles,
             CurrentCaller caller,
-            MemoryFirst memory) {
+            MemoryFirst memory,
+            PageParts parts) {
+        this.parts = parts;
         this.memory = memory;
         this.boxes = boxes;
         this.results = results;
@@ -103,7 +108,13 @@ public class ResultResource {
             return CacheableResponses.noProposal();
         }
         return results.find(proposalId, explain)
-                .map(result -> responses.of(box.get(), result, known))
+                .map(result -> {
+                    parts.forMembers(
+                            box.get().spaceId(),
+                            result.validUntil(),
+                            List.of(ResultService.tag(proposalId)));
+                    return responses.of(box.get(), result, known);
+                })
                 .orElseGet(() -> ProblemResponses.of(missing.why(box.get())));
     }
 

@@ -12,11 +12,13 @@ import com.rechain.dao.voting.box.access.CacheableResponses;
 import com.rechain.dao.voting.counting.tally.TallyView;
 import io.smallrye.common.annotation.RunOnVirtualThread;
 import io.vertx.ext.web.RoutingContext;
+import jakarta.ws.rs.DefaultValue;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.HeaderParam;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.Produces;
+import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
@@ -25,6 +27,7 @@ import java.util.UUID;
 import org.eclipse.microprofile.openapi.annotations.Operation;
 import org.eclipse.microprofile.openapi.annotations.media.Content;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
+import org.eclipse.microprofile.openapi.annotations.parameters.Parameter;
 import org.eclipse.microprofile.openapi.annotations.responses.APIResponse;
 import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 import org.jspecify.annotations.Nullable;
@@ -40,6 +43,7 @@ public class StreamResource {
     private final HiddenTallyCheck sealCheck;
     private final LiveVotes votes;
     private final StreamOpener streams;
+    private final OwnEvents own;
     private final CurrentCaller caller;
 
     StreamResource(
@@ -47,7 +51,9 @@ public class StreamResource {
             HiddenTallyCheck sealCheck,
             LiveVotes votes,
             StreamOpener streams,
+            OwnEvents own,
             CurrentCaller caller) {
+        this.own = own;
         this.access = access;
         this.sealCheck = sealCheck;
         this.votes = votes;
@@ -80,6 +86,18 @@ public class StreamResource {
     @Problems("unavailable: there are too many streams; try again after Retry-After")
     public Response stream(
             @PathParam("id") UUID proposalId,
+            @Parameter(
+                            description =
+                                    "For signed-in callers, the stream begins with an event named mine. The field status of its data is the answer of /ballot/status")
+                    @QueryParam("status")
+                    @DefaultValue("false")
+                    boolean withStatus,
+            @Parameter(
+                            description =
+                                    "With status, that event also has the field pending: up to 100 votes, as /users/me/pending-votes lists them")
+                    @QueryParam("pending")
+                    @DefaultValue("false")
+                    boolean withPending,
             @HeaderParam(LAST_EVENT) @Nullable String lastEvent,
             @Context RoutingContext request) {
         Optional<Caller> watcher = caller.find();
@@ -93,6 +111,12 @@ public class StreamResource {
         }
         String shown = lastEvent == null ? "" : lastEvent;
         StreamEvent newest = votes.newest(box.get());
+        // The holder of a link may not learn of other votes.
+        Optional<Caller> voter = watcher.filter(one -> withStatus && !one.hasBallotLink());
+        if (voter.isPresent()) {
+            newest = own.before(newest, box.get(), voter.get(), withPending);
+            shown = "";
+        }
         return streams.respond(votes.topic(box.get()), request, watcher, newest, shown);
     }
 }

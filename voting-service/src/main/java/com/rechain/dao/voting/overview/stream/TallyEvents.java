@@ -3,7 +3,7 @@ package com.rechain.dao.voting.overview.stream;
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
 import com.rechain.dao.platform.cache.response.ResponseCacheFactory;
-import com.rechain.dao.platform.storage.announce.AnnouncementLease;
+import com.rechain.dao.platform.lease.AnnouncementLease;
 import com.rechain.dao.platform.storage.announce.Announcements;
 import com.rechain.dao.voting.box.Box;
 import com.rechain.dao.voting.box.Phase;

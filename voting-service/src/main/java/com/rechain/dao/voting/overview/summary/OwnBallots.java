@@ -2,7 +2,7 @@ package com.rechain.dao.voting.overview.summary;
 
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
-import com.rechain.dao.platform.storage.announce.AnnouncementLease;
+import com.rechain.dao.platform.lease.AnnouncementLease;
 import com.rechain.dao.platform.storage.replica.ReplicaReads;
 import com.rechain.dao.platform.storage.replica.Versioned;
 import com.rechain.dao.platform.storage.replica.freshness.Freshness;

@@ -137,12 +137,16 @@ public class SharedSummaries {
         return readings;
     }
 
-    private boolean isUsable(CacheEntry<Summarized> entry, Instant now) {
-        Summarized held = entry.find().orElseThrow();
+    /** Until when a summary changes only with an announcement; long ago if it lacks one already. */
+    Instant steadyUntil(Summarized held) {
+        return changes.changedAt(held.box().proposalId()) < held.asOf()
+                ? held.steadyUntil()
+                : Instant.EPOCH;
+    }
 
+    private boolean isUsable(CacheEntry<Summarized> entry, Instant now) {
         return System.nanoTime() - entry.arrivedAt() < RELOAD_PAUSE_NANOS
-                || (now.isBefore(held.steadyUntil())
-                        && changes.changedAt(held.box().proposalId()) < held.asOf());
+                || now.isBefore(steadyUntil(entry.find().orElseThrow()));
     }
 
     private Versioned<Map<UUID, Summarized>> load(List<UUID> ids, long required) {

@@ -3,6 +3,7 @@ package com.rechain.dao.voting.overview.summary;
 import com.rechain.dao.voting.box.Box;
 import com.rechain.dao.voting.box.access.BoxAccess;
 import jakarta.enterprise.context.ApplicationScoped;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -22,8 +23,12 @@ public class VoteSummaries {
         this.access = access;
     }
 
-    /** The summaries, and the spaces of their votes. */
-    record Found(List<VoteSummary> items, List<UUID> spaceIds) {}
+    /**
+     * The summaries, and the spaces of their votes.
+     *
+     * @param steadyUntil until when they change only with an announcement
+     */
+    record Found(List<VoteSummary> items, List<UUID> spaceIds, Instant steadyUntil) {}
 
     /**
      * The summaries of those votes that the user may see, if it is known in which the user has a
@@ -36,13 +41,25 @@ public class VoteSummaries {
     /**
      * The summaries in the order of {@code ids}, without the votes that are unknown or that the
      * user may not see.
+     *
+     * @param withBallots whether they say in which votes the user has a ballot
      */
-    Found find(List<UUID> ids, Optional<UUID> userId) {
+    Found find(List<UUID> ids, Optional<UUID> userId, boolean withBallots) {
         List<SharedSummaries.Summarized> votes = visible(ids, userId);
         List<UUID> found = votes.stream().map(vote -> vote.box().proposalId()).toList();
         return new Found(
-                items(votes, userId.map(user -> ballots.among(user, found)).orElse(_ -> false)),
-                votes.stream().map(vote -> vote.box().spaceId()).distinct().toList());
+                items(
+                        votes,
+                        userId.filter(_ -> withBallots)
+                                .map(user -> ballots.among(user, found))
+                                .orElse(_ -> false)),
+                votes.stream().map(vote -> vote.box().spaceId()).distinct().toList(),
+                votes.size() < ids.size()
+                        ? Instant.EPOCH
+                        : votes.stream()
+                                .map(shared::steadyUntil)
+                                .min(Instant::compareTo)
+                                .orElseThrow());
     }
 
     private List<SharedSummaries.Summarized> visible(List<UUID> ids, Optional<UUID> userId) {

@@ -1,6 +1,7 @@
 package com.rechain.dao.voting.overview.summary;
 
 import com.rechain.dao.platform.cache.response.ConditionalResponses;
+import com.rechain.dao.platform.cache.response.PageParts;
 import com.rechain.dao.platform.cache.response.PreparedResponse;
 import com.rechain.dao.platform.cache.response.ResponseCacheFactory;
 import com.rechain.dao.platform.http.Etags;
@@ -9,6 +10,7 @@ import com.rechain.dao.platform.openapi.Problems;
 import com.rechain.dao.platform.problem.PlatformProblem;
 import com.rechain.dao.platform.problem.ProblemException;
 import com.rechain.dao.platform.runtime.MemoryFirst;
+import com.rechain.dao.voting.box.VoteChanges;
 import com.rechain.dao.voting.box.space.SpaceVisibility;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.HeaderParam;
@@ -41,6 +43,7 @@ public class VoteSummaryResource {
     private final ConditionalResponses responses;
     private final CurrentCaller caller;
     private final MemoryFirst memory;
+    private final PageParts parts;
 
     VoteSummaryResource(
             VoteSummaries summaries,
@@ -48,7 +51,9 @@ public class VoteSummaryResource {
             ResponseCacheFactory answers,
             ConditionalResponses responses,
             CurrentCaller caller,
-            MemoryFirst memory) {
+            MemoryFirst memory,
+            PageParts parts) {
+        this.parts = parts;
         this.memory = memory;
         this.summaries = summaries;
         this.visibility = visibility;
@@ -84,7 +89,13 @@ public class VoteSummaryResource {
 
     private Response answer(List<UUID> ids, @Nullable String known) {
         Optional<UUID> userId = caller.userId();
-        VoteSummaries.Found found = summaries.find(ids, userId);
+        VoteSummaries.Found found = summaries.find(ids, userId, !parts.isAsked());
+        if (parts.isAsked() && found.spaceIds().size() == 1) {
+            parts.laggingForMembers(
+                    found.spaceIds().getFirst(),
+                    found.steadyUntil(),
+                    ids.stream().map(VoteChanges::tag).toList());
+        }
         byte[] body = answers.write(new VoteSummaryList(found.items()));
         PreparedResponse answer =
                 PreparedResponse.plain(

@@ -3,6 +3,7 @@ package com.rechain.dao.voting.overview.stream;
 import static io.restassured.RestAssured.given;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.rechain.dao.platform.storage.replica.ReplicaReads;
 import com.rechain.dao.test.event.EventStream;
 import com.rechain.dao.test.event.EventStream.Event;
@@ -81,6 +82,34 @@ class StreamIT {
         assertThat(changed.id()).isNotEqualTo(first.id());
         assertThat(changed.data().path("ballots").asInt()).isEqualTo(1);
         assertThat(changed.data().at("/scores/0/score").asText()).isEqualTo("5");
+    }
+
+    @Test
+    void aVoterCanAskToGetTheirStatusAndPendingVotesFirst() {
+        Proposal proposal = votes.open(Proposal.running(space.id()));
+        Proposal next = votes.open(Proposal.running(space.id()));
+        voter.cast(proposal, 1).then().statusCode(201);
+        String tally =
+                open(proposal, as(voter)).next(data -> data.path("ballots").asInt() == 1).id();
+
+        EventStream stream =
+                openWith(
+                        "status=true&pending=true",
+                        proposal,
+                        "Authorization",
+                        "Bearer " + voter.token(),
+                        "Last-Event-ID",
+                        tally);
+
+        JsonNode own = stream.next().data();
+        assertThat(own.at("/status/ballot/revision").asInt()).isOne();
+        assertThat(own.at("/pending/items").findValuesAsText("proposalId"))
+                .containsExactly(next.id().toString());
+        assertThat(stream.next().id()).isEqualTo(tally);
+        assertThat(openWith("status=true", proposal, as(second)).next().data().fieldNames())
+                .toIterable()
+                .containsExactly("status");
+        assertThat(openWith("status=true", proposal).next().data().has("ballots")).isTrue();
     }
 
     @Test
@@ -227,8 +256,15 @@ class StreamIT {
     }
 
     private EventStream open(Proposal proposal, String... headers) {
+        return openWith("", proposal, headers);
+    }
+
+    private EventStream openWith(String query, Proposal proposal, String... headers) {
         EventStream stream =
-                EventStream.open(proposals.resolve(proposal.id() + "/stream"), headers);
+                EventStream.open(
+                        proposals.resolve(
+                                proposal.id() + "/stream" + (query.isEmpty() ? "" : "?" + query)),
+                        headers);
         streams.add(stream);
         return stream;
     }

@@ -19,6 +19,7 @@ public final class TagInvalidationTimes {
             Caffeine.newBuilder().executor(Runnable::run).expireAfterWrite(LONGEST_LOAD).build();
     private final Cache<String, Long> known =
             Caffeine.newBuilder().executor(Runnable::run).maximumSize(MAX_KNOWN).build();
+    private volatile long disregardedUntil = System.nanoTime();
 
     public void invalidated(String tag, long version) {
         recent.asMap().merge(tag, version, Math::max);
@@ -51,5 +52,15 @@ public final class TagInvalidationTimes {
      */
     public void forgetKnown() {
         known.invalidateAll();
+    }
+
+    /** Notes that a reader has got a value although it was invalidated. */
+    public void disregarded() {
+        disregardedUntil = System.nanoTime() + LONGEST_LOAD.toNanos();
+    }
+
+    /** Whether that may have happened in a request that is still running. */
+    public boolean wereDisregarded() {
+        return disregardedUntil - System.nanoTime() > 0;
     }
 }

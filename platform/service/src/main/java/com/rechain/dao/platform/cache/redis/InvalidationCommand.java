@@ -1,5 +1,6 @@
 package com.rechain.dao.platform.cache.redis;
 
+import com.rechain.dao.platform.lease.InvalidationMessage;
 import java.util.Optional;
 
 /**

@@ -1,6 +1,6 @@
 package com.rechain.dao.platform.cache.spec;
 
-import com.rechain.dao.platform.storage.announce.AnnouncementLease;
+import com.rechain.dao.platform.lease.AnnouncementLease;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;

@@ -1,6 +1,9 @@
 package com.rechain.dao.platform.storage.announce;
 
 import com.rechain.dao.platform.id.Ids;
+import com.rechain.dao.platform.lease.AnnouncementLease;
+import com.rechain.dao.platform.lease.Audience;
+import com.rechain.dao.platform.lease.Channels;
 import com.rechain.dao.platform.storage.redis.BestEffortRedis;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.quarkus.runtime.ShutdownEvent;
@@ -29,7 +32,6 @@ import org.jspecify.annotations.Nullable;
 @ApplicationScoped
 public class Announcements {
     private static final Logger LOG = Logger.getLogger(Announcements.class);
-    private static final String PLATFORM_CHANNEL = "dao:instances";
     private static final long BEAT_EVERY_MILLIS = AnnouncementLease.LENGTH.toMillis() / 2;
 
     private final String instance = Ids.next().toString();
@@ -68,7 +70,7 @@ public class Announcements {
         Subscription subscription = current;
         if (subscription != null) {
             subscription.end();
-            bestEffort.send(publishing(PLATFORM_CHANNEL, "bye " + instance));
+            bestEffort.send(publishing(Channels.PLATFORM, "bye " + instance));
         }
     }
 
@@ -81,7 +83,7 @@ public class Announcements {
      * no one.
      */
     public String channel() {
-        return "dao:" + service + ":invalidate";
+        return Channels.ofService(service);
     }
 
     /** Whether messages are arriving. */
@@ -109,7 +111,7 @@ public class Announcements {
         announcements.forEach(this::apply);
         Receipts.Awaited awaited = receipts.expect(audience);
         publish(
-                audience == Audience.PLATFORM ? PLATFORM_CHANNEL : channel(),
+                audience == Audience.PLATFORM ? Channels.PLATFORM : channel(),
                 "tell "
                         + instance
                         + " "
@@ -139,7 +141,8 @@ public class Announcements {
         }
         Subscription fresh =
                 new Subscription(
-                        List.of(channel(), PLATFORM_CHANNEL, channelOf(instance)), new Messages());
+                        List.of(channel(), Channels.PLATFORM, Channels.ofInstance(instance)),
+                        new Messages());
         current = fresh;
         fresh.begin(redis);
     }
@@ -147,7 +150,7 @@ public class Announcements {
     private void beat() {
         send(
                 publishing(
-                        PLATFORM_CHANNEL,
+                        Channels.PLATFORM,
                         "beat " + instance + " " + System.nanoTime() + " " + service));
     }
 
@@ -171,10 +174,6 @@ public class Announcements {
 
     private static Request publishing(String channel, String message) {
         return Request.cmd(Command.PUBLISH).arg(channel).arg(message);
-    }
-
-    private static String channelOf(String instance) {
-        return "dao:instance:" + instance;
     }
 
     private void apply(String announcement) {
@@ -221,7 +220,7 @@ public class Announcements {
                 receipts.received(number, null);
             } else {
                 announcements.lines().forEach(Announcements.this::apply);
-                publish(channelOf(sender), "ack " + instance + " " + number);
+                publish(Channels.ofInstance(sender), "ack " + instance + " " + number);
             }
         }
     }

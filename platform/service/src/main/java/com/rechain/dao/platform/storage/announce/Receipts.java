@@ -1,5 +1,7 @@
 package com.rechain.dao.platform.storage.announce;
 
+import com.rechain.dao.platform.lease.AnnouncementLease;
+import com.rechain.dao.platform.lease.Audience;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;

@@ -3,10 +3,9 @@
  *
  * <p>{@link com.rechain.dao.platform.storage.announce.Announcements} keeps one subscription to
  * Redis, and sends a beat through it every second. A beat that comes back proves that all earlier
- * messages have arrived, and renews the {@link
- * com.rechain.dao.platform.storage.announce.AnnouncementLease}. An instance trusts its memory only
- * while it has that lease. The beats of the others tell it for whose acknowledgement an
- * announcement must wait, and for how long at most.
+ * messages have arrived, and renews the {@link com.rechain.dao.platform.lease.AnnouncementLease}.
+ * An instance trusts its memory only while it has that lease. The beats of the others tell it for
+ * whose acknowledgement an announcement must wait, and for how long at most.
  */
 @NullMarked
 package com.rechain.dao.platform.storage.announce;

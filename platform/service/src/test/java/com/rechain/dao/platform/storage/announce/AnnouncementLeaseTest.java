@@ -2,6 +2,8 @@ package com.rechain.dao.platform.storage.announce;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.rechain.dao.platform.lease.AnnouncementLease;
+import com.rechain.dao.platform.lease.Audience;
 import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.Test;

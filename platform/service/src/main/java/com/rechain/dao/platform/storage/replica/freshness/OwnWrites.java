@@ -2,11 +2,11 @@ package com.rechain.dao.platform.storage.replica.freshness;
 
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
+import com.rechain.dao.platform.lease.AnnouncementLease;
+import com.rechain.dao.platform.lease.Audience;
 import com.rechain.dao.platform.runtime.MemoryFirst;
-import com.rechain.dao.platform.storage.announce.AnnouncementLease;
 import com.rechain.dao.platform.storage.announce.AnnouncementListener;
 import com.rechain.dao.platform.storage.announce.Announcements;
-import com.rechain.dao.platform.storage.announce.Audience;
 import com.rechain.dao.platform.storage.clock.PrimaryTime;
 import com.rechain.dao.platform.storage.redis.BestEffortRedis;
 import com.rechain.dao.platform.storage.redis.CallBatcher;

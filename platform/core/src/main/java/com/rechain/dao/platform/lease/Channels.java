@@ -1,0 +1,19 @@
+package com.rechain.dao.platform.lease;
+
+/** The names of the channels in Redis on which instances tell each other what has changed. */
+public final class Channels {
+    /** Beats, goodbyes, and announcements to all services. */
+    public static final String PLATFORM = "dao:instances";
+
+    private Channels() {}
+
+    /** Invalidations and announcements within one service. */
+    public static String ofService(String service) {
+        return "dao:" + service + ":invalidate";
+    }
+
+    /** Acknowledgements for one instance. */
+    public static String ofInstance(String instance) {
+        return "dao:instance:" + instance;
+    }
+}

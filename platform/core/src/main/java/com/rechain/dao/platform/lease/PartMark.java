@@ -1,0 +1,42 @@
+package com.rechain.dao.platform.lease;
+
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A service's permission for the gateway to keep an answer as a part of pages.
+ *
+ * @param readers {@link #ANYONE}, {@link #CALLER}, or the id of the space whose members may read it
+ * @param millis how long it stays right, unless one of its tags is invalidated
+ * @param mayLag whether it may be used for a second, whatever happens
+ */
+public record PartMark(String readers, long millis, boolean mayLag, List<String> tags) {
+    /** The header of a request for a part, and of a response that may be kept. */
+    public static final String HEADER = "Dao-Internal-Part";
+
+    public static final String ANYONE = "anyone";
+    public static final String CALLER = "caller";
+
+    public PartMark {
+        tags = List.copyOf(tags);
+    }
+
+    public String write() {
+        return readers + " " + millis + " " + mayLag + " " + String.join(",", tags);
+    }
+
+    /** Empty if there is no header, or one that this version does not understand. */
+    public static Optional<PartMark> read(@Nullable String header) {
+        String[] words = header == null ? new String[0] : header.strip().split(" ", -1);
+        if (words.length < 3 || words.length > 4 || !words[1].matches("\\d{1,12}")) {
+            return Optional.empty();
+        }
+        return Optional.of(
+                new PartMark(
+                        words[0],
+                        Long.parseLong(words[1]),
+                        Boolean.parseBoolean(words[2]),
+                        words.length == 3 ? List.of() : List.of(words[3].split(",", -1))));
+    }
+}

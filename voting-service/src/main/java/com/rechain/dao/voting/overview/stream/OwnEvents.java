@@ -1,0 +1,47 @@
+package com.rechain.dao.voting.overview.stream;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.rechain.dao.platform.cache.response.ResponseCacheFactory;
+import com.rechain.dao.platform.http.auth.Caller;
+import com.rechain.dao.platform.http.paging.Page;
+import com.rechain.dao.voting.box.Box;
+import com.rechain.dao.voting.casting.stored.BallotStatusReads;
+import com.rechain.dao.voting.casting.stored.BallotStatusResource.BallotStatus;
+import com.rechain.dao.voting.overview.myvotes.PendingVote;
+import com.rechain.dao.voting.overview.myvotes.PendingVotes;
+import io.vertx.core.buffer.Buffer;
+import jakarta.enterprise.context.ApplicationScoped;
+import org.jspecify.annotations.Nullable;
+
+/** Begins a stream with what its viewer needs to vote, which saves the page further requests. */
+@ApplicationScoped
+class OwnEvents {
+    private static final int MAX_PENDING = 100;
+
+    private final BallotStatusReads statuses;
+    private final PendingVotes pending;
+    private final ResponseCacheFactory json;
+
+    @JsonInclude(JsonInclude.Include.NON_NULL)
+    record Own(BallotStatus status, @Nullable Page<PendingVote> pending) {}
+
+    OwnEvents(BallotStatusReads statuses, PendingVotes pending, ResponseCacheFactory json) {
+        this.statuses = statuses;
+        this.pending = pending;
+        this.json = json;
+    }
+
+    /** The tally {@code first}, with the event {@code mine} in front of it. */
+    StreamEvent before(StreamEvent first, Box box, Caller viewer, boolean withPending) {
+        Own own =
+                new Own(
+                        statuses.find(box, viewer.userId()),
+                        withPending ? pending.of(viewer.userId(), MAX_PENDING, null) : null);
+        Buffer bytes =
+                Buffer.buffer("event: mine\ndata: ")
+                        .appendBytes(json.write(own))
+                        .appendString("\n\n")
+                        .appendBuffer(first.bytes());
+        return new StreamEvent(first.id(), first.number(), first.version(), bytes, first.isLast());
+    }
+}
