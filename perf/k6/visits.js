@@ -1,5 +1,5 @@
 // Signed-in people open one page after the other with the requests of ../visits/today.json, and vote on every fourth. k6 has no
-// streams, so they read the tally instead, as the web app does behind a proxy without streams.
+// streams, so they read tally and status instead, as the web app does behind a proxy without streams.
 import exec from 'k6/execution';
 import http from 'k6/http';
 import requests from '../lib/requests.js';
@@ -22,7 +22,6 @@ export default function () {
     if (page === 'proposal') {
         // Its ballot is compared with the database afterwards.
         send(requests.vote(job, round * job.voters.length + person));
-        take('after-vote', SCRIPT.vote.slice(1), visit);
         if (Math.random() * VOTES_PER_COMMENT < 1) {
             take('comment', SCRIPT.comment, visit);
         }
@@ -33,23 +32,28 @@ export default function () {
 function take(step, waves, visit) {
     const began = Date.now();
     const statuses = waves
-        .map((wave) => wave.filter((line) => visit.isNewTab || !line.startsWith('once ')))
+        .map((wave) => wave.filter((line) => !line.startsWith(visit.isNewTab ? 'later ' : 'once ')))
         .filter((wave) => wave.length > 0)
+        .map((wave) => wave.flatMap(withoutStream))
         .flatMap((wave) => http.batch(wave.map((line) => request(line, visit))).map((response) => response.status));
     const status = statuses.find((one) => one < 200 || one > 299);
     const line = {step, id: '-', key: '-', content: '-'};
     console.log(requests.line(line, began, (Date.now() - began) * 1000, status === undefined ? 200 : status, null));
 }
 
+function withoutStream(line) {
+    const stream = /\/stream(\?.*)?$/;
+    return stream.test(line) ? ['/tally', '/ballot/status'].map((end) => line.replace(stream, end)) : [line];
+}
+
 function request(line, {person, proposal}) {
-    const [method, template] = line.replace('once ', '').replace(/\/stream$/, '/tally').split(' ');
+    const [method, template] = line.replace(/^(once|later) /, '').split(' ');
     const ids = (count, idOf) => Array.from({length: count}, (_, i) => `id=${idOf(i)}`).join('&');
     const values = {
         space: () => job.space,
         slug: () => job.visit.slug,
         proposal: () => proposal,
         votes: () => ids(Math.min(20, job.proposals.length), (i) => job.proposals[i]),
-        people: () => ids(5, (i) => job.voters[(person + i) % job.voters.length].id),
     };
     const isRefresh = template.endsWith('/refresh');
     const headers = isRefresh

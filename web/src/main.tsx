@@ -1,11 +1,11 @@
 // The entry point: lists all routes and starts the app.
-import { prefetchProposal, prefetchSpace } from "./shell/prefetch";
+import { prefetchProposal, prefetchSpace, prefetchStart } from "./shell/prefetch";
 import type { Route } from "./shell/router";
 import { startApp } from "./shell/start";
 
 /** The build reads this list by a pattern, so keep the order of `path`, `load` and `messages`. */
 const routes: Route[] = [
-  { path: "/", load: () => import("./pages/home/home"), messages: ["home"] },
+  { path: "/", load: () => import("./pages/home/home"), messages: ["home"], prefetch: prefetchStart },
   { path: "/code", load: () => import("./pages/mail-links/letter-code"), messages: ["link"] },
   { path: "/forgot-password", load: () => import("./pages/auth/forgot-password"), messages: ["register"] },
   { path: "/imprint", load: () => import("./pages/site/imprint"), messages: ["legal", "not-found"] },

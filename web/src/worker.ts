@@ -82,16 +82,18 @@ async function cacheFirst(path: string, request: Request): Promise<Response> {
 
 /** Offline, falls back to the last response, which has its time in `Dao-Stored-At`. */
 async function networkFirst(request: Request): Promise<Response> {
+  // The query of a page only adds the bell.
+  const url = request.url.replace(/(\/api\/v1\/pages\/[^?]*).*/, "$1");
   try {
     const response = await fetch(request);
     const isCacheable = response.ok && !response.headers.get("Cache-Control")?.includes("no-store");
     if (isCacheable && response.headers.get("Content-Type")?.includes("json")) {
       const copy = response.clone();
-      void cacheResponse(request.url, copy);
+      void cacheResponse(url, copy);
     }
     return response;
   } catch (cause) {
-    const cached = await (await caches.open(API_CACHE)).match(request.url, { ignoreVary: true });
+    const cached = await (await caches.open(API_CACHE)).match(url, { ignoreVary: true });
     if (cached === undefined) {
       throw cause;
     }

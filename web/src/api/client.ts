@@ -4,6 +4,7 @@ import { Store } from "../store";
 import { track } from "../telemetry";
 import { accessToken, renewAccessToken } from "./account/session";
 import { freshnessToken, recordWrite } from "./http/freshness";
+import { noteBallot } from "./my-ballots";
 import { networkProblem, type Problem, readProblem } from "./problem";
 import type {
   Arguments,
@@ -94,6 +95,9 @@ async function send(method: Method, template: string, request: Request): Promise
     if (method !== "get" && template.startsWith("/api/v1/spaces/")) {
       spaceChanges++;
     }
+    if (method === "put" && template === "/api/v1/proposals/{id}/ballot") {
+      noteBallot(`${request.path?.id}`, result !== null);
+    }
     if (result !== null) {
       // Voters, trustees and auditors know a vote by its address.
       if (
@@ -132,7 +136,9 @@ async function fetchSignedIn(method: Method, address: string, request: Request, 
   } catch (problem) {
     // Offline, the token cannot be renewed, but the service worker may have cached the response.
     // compat api.caches: `unlessBlocked` catches the error.
-    const cached = method === "get" && (await unlessBlocked(() => caches.match(address, { ignoreVary: true })));
+    const cached =
+      method === "get" &&
+      (await unlessBlocked(() => caches.match(address, { ignoreVary: true, ignoreSearch: isPage(address) })));
     if (cached) {
       return cached;
     }
@@ -160,12 +166,16 @@ function fetchWith(token: string | null, method: Method, address: string, reques
   const add = (name: string, value: string | null | undefined) => value && headers.set(name, value);
   add("Authorization", token && `Bearer ${token}`);
   // For guests it would only bypass the caches.
-  add("Freshness-Token", token && freshnessToken());
+  add("Freshness-Token", token && freshnessToken(isPage(address)));
   add("If-Match", request.ifMatch);
   add("Auditor-Link", request.auditorLink);
   add("Idempotency-Key", key);
   const body = request.body === undefined ? null : encode(request.body, headers);
   return fetch(address, { method: method.toUpperCase(), headers, body, signal: request.signal ?? null });
+}
+
+function isPage(address: string): boolean {
+  return address.startsWith("/api/v1/pages/");
 }
 
 /** Blobs are sent as CSV, everything else as JSON. */

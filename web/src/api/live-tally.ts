@@ -1,13 +1,24 @@
 // Follows the tally of a running vote by server-sent events, or by polling where streams are not available.
-import { useEffect, useState } from "preact/hooks";
+import { useEffect, useMemo, useState } from "preact/hooks";
 import { useStore } from "../store";
 import { account } from "./account/session";
 import { fetchRaw } from "./http/fetch-raw";
 import { isStreamUnsupported, openStream, pause, untilVisible } from "./http/stream";
+import { knownPending, notePending } from "./my-ballots";
 import { Problem } from "./problem";
+import { provide } from "./queries";
 import type { Schemas } from "./types";
 
 type Tally = Schemas["TallyView"];
+
+/** The data of the event `mine`. */
+interface Own {
+  status: Schemas["BallotStatus"];
+  pending?: Schemas["PagePendingVote"];
+}
+
+/** Some proxies hold a stream back. After so many milliseconds, the ballot asks for its status by itself. */
+const OWN_TIMEOUT = 1_500;
 
 /** Without data for this long, the connection is dead. Heartbeats come more often. */
 const IDLE_TIMEOUT = 45_000;
@@ -20,10 +31,20 @@ let hasStreams = true;
 
 /**
  * The latest tally of a vote. Pauses while the page is hidden. `/stream` sends the current `TallyView` and then each
- * change; the fallback polls `/tally` with its ETag.
+ * change; the fallback polls `/tally` with its ETag. With `isVoter`, the stream also brings the answer of
+ * `/ballot/status`.
  */
-export function useLiveTally(id: string, isOpen: boolean): { tally: Tally | null; problem: Problem | null } {
+export function useLiveTally(
+  id: string,
+  isOpen: boolean,
+  isVoter = false,
+): { tally: Tally | null; problem: Problem | null } {
   const userId = useStore(account)?.id;
+  // Not an effect, because that of the ballot would run first.
+  const onOwn = useMemo(
+    () => (isOpen && isVoter && userId && hasStreams && !document.hidden ? expectOwn(id) : null),
+    [id, isOpen, isVoter, userId],
+  );
   const [live, setLive] = useState<{ tally: Tally | null; problem: Problem | null }>({ tally: null, problem: null });
   // biome-ignore lint/correctness/useExhaustiveDependencies: people who sign in can see more
   useEffect(() => {
@@ -37,11 +58,25 @@ export function useLiveTally(id: string, isOpen: boolean): { tally: Tally | null
       // Keep showing the last tally.
       (problem) => setLive(({ tally }) => ({ tally, problem })),
       controller.signal,
+      onOwn,
     );
     return () => controller.abort();
   }, [id, isOpen, userId]);
   return live;
 }
+
+/** Returns the function that takes the event `mine`, or null if none comes. */
+function expectOwn(id: string): OwnListener {
+  let listener: OwnListener = () => {};
+  const status = new Promise<Own["status"] | undefined>((resolve) => {
+    listener = (own) => resolve(own?.status);
+    setTimeout(() => resolve(undefined), OWN_TIMEOUT);
+  });
+  void provide(status, "/api/v1/proposals/{id}/ballot/status", { path: { id } });
+  return listener;
+}
+
+type OwnListener = (own: Own | null) => void;
 
 /** Calls `onTally` at each change, until `signal` aborts or the vote ends. */
 export async function watch(
@@ -49,8 +84,16 @@ export async function watch(
   onTally: (tally: Tally) => void,
   onProblem: (problem: Problem) => void,
   signal: AbortSignal,
+  onOwn: OwnListener | null = null,
 ): Promise<void> {
-  const state: WatchState = { isStreamed: hasStreams, lastEvent: "", etag: "", wait: MIN_POLL_INTERVAL, isOver: false };
+  const state: WatchState = {
+    onOwn,
+    isStreamed: hasStreams,
+    lastEvent: "",
+    etag: "",
+    wait: MIN_POLL_INTERVAL,
+    isOver: false,
+  };
   const emit = (tally: Tally) => {
     state.isOver = tally.state !== "ACTIVE" && tally.state !== "PENDING";
     onTally(tally);
@@ -84,6 +127,8 @@ export async function watch(
 }
 
 interface WatchState {
+  /** Null after the first connection. */
+  onOwn: OwnListener | null;
   isStreamed: boolean;
   lastEvent: string;
   etag: string;
@@ -92,13 +137,34 @@ interface WatchState {
 }
 
 async function stream(id: string, state: WatchState, emit: (tally: Tally) => void, signal: AbortSignal): Promise<void> {
-  const address = `/api/v1/proposals/${encodeURIComponent(id)}/stream`;
-  for await (const event of openStream(address, { signal, lastEvent: state.lastEvent, idleTimeout: IDLE_TIMEOUT })) {
-    state.lastEvent = event.id;
-    emit(JSON.parse(event.data));
-    if (state.isOver) {
-      return;
+  const { onOwn, lastEvent } = state;
+  state.onOwn = null;
+  const query = onOwn === null ? "" : `?status=true${knownPending() ? "" : "&pending=true"}`;
+  const address = `/api/v1/proposals/${encodeURIComponent(id)}/stream${query}`;
+  try {
+    for await (const event of openStream(address, { signal, lastEvent, idleTimeout: IDLE_TIMEOUT })) {
+      if (event.name === "mine") {
+        const own: Own = JSON.parse(event.data);
+        if (own.pending) {
+          notePending(own.pending);
+        }
+        onOwn?.(own);
+        continue;
+      }
+      onOwn?.(null);
+      state.lastEvent = event.id;
+      emit(JSON.parse(event.data));
+      if (state.isOver) {
+        return;
+      }
     }
+  } catch (cause) {
+    // An older service refuses the query. The next connection has none.
+    if (!(onOwn && cause instanceof Problem && cause.status === 400)) {
+      throw cause;
+    }
+  } finally {
+    onOwn?.(null);
   }
 }
 

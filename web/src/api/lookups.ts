@@ -48,6 +48,13 @@ export function usePlatformSpace(id: string | null): Schemas["PlatformSpace"] | 
   );
 }
 
+/** Takes the profiles that came with a page. */
+export function providePeople(found: readonly Schemas["PublicAccount"][]): void {
+  for (const person of found) {
+    people.set(person.id, Promise.resolve(person));
+  }
+}
+
 /** The public profile of a person; null while loading. A null id sends no request. */
 export function usePerson(id: string | null): Schemas["PublicAccount"] | null {
   return useCachedLookup(id, people, loadPerson);

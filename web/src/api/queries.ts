@@ -23,34 +23,56 @@ function putInCache(name: string, answer: ApiResponse<unknown>): void {
 type Get<P extends keyof Paths> = Arguments<RequestInput<"get", P>>;
 
 /** Requests that were started before their page was rendered. */
-const prefetched = new Map<string, Promise<ApiResponse<unknown>>>();
+const prefetched = new Map<string, Promise<ApiResponse<unknown> | null>>();
 account.watch(() => prefetched.clear());
 
 /**
  * Starts a request that a page is about to make with `useGet`. Returns the cached response if there is one, else the
  * new one, or null if it fails.
  */
-export async function prefetch<P extends PathOf<"get"> & keyof Paths>(
+export function prefetch<P extends PathOf<"get"> & keyof Paths>(
   path: P,
   ...input: Get<P>
 ): Promise<ResponseBody<"get", P> | null> {
-  const name = cacheKey(path, input);
-  const asked = api.get(path, ...input);
+  return expect(cacheKey(path, input), api.get(path, ...input));
+}
+
+/** The same for an answer that comes with another request. If it turns out undefined, `useGet` sends its own. */
+export function provide<P extends PathOf<"get"> & keyof Paths>(
+  answer: Promise<ResponseBody<"get", P> | undefined>,
+  path: P,
+  ...input: Get<P>
+): Promise<ResponseBody<"get", P> | null> {
+  return expect(
+    cacheKey(path, input),
+    answer.then((data) => (data === undefined ? null : { data, etag: null })),
+  );
+}
+
+/** Forgets the answers that no page has taken. */
+export function dropProvided(): void {
+  prefetched.clear();
+}
+
+async function expect<T>(name: string, asked: Promise<ApiResponse<T> | null>): Promise<T | null> {
   prefetched.set(name, asked);
   const settled = asked.then(
     (answer) => {
-      putInCache(name, answer);
+      if (answer !== null) {
+        putInCache(name, answer);
+      }
       return answer;
     },
     // The page reports it.
     () => null,
   );
-  return (cachedState<ResponseBody<"get", P>>(name).answer ?? (await settled))?.data ?? null;
+  return (cachedState<T>(name).answer ?? (await settled))?.data ?? null;
 }
 
 /** Removes a response that is outdated, so that no page shows it while it loads the new one. */
 export function forget<P extends PathOf<"get"> & keyof Paths>(path: P, ...input: Get<P>): void {
   cache.delete(cacheKey(path, input));
+  prefetched.delete(cacheKey(path, input));
 }
 
 /** The key includes the user, because users see more than guests. */
@@ -81,9 +103,10 @@ export function useGet<P extends PathOf<"get"> & keyof Paths>(
     }
     const controller = new AbortController();
     const [first] = input;
-    const asked = prefetched.get(name) as Promise<ApiResponse<T>> | undefined;
+    const asked = prefetched.get(name) as Promise<ApiResponse<T> | null> | undefined;
     prefetched.delete(name);
-    (asked ?? api.get(path, ...([{ ...first, signal: controller.signal }] as unknown as Get<P>)))
+    const ask = () => api.get(path, ...([{ ...first, signal: controller.signal }] as unknown as Get<P>));
+    (asked?.then((answer) => answer ?? ask()) ?? ask())
       .then((answer) => {
         if (controller.signal.aborted) {
           return;

@@ -1,11 +1,12 @@
 // The types of the API's paths, requests and responses, derived from the generated contracts.
+import type * as gateway from "./contracts/gateway";
 import type * as media from "./contracts/media";
 import type * as notification from "./contracts/notification";
 import type * as proposal from "./contracts/proposal";
 import type * as user from "./contracts/user";
 import type * as voting from "./contracts/voting";
 
-export type Paths = user.paths & proposal.paths & voting.paths & notification.paths & media.paths;
+export type Paths = user.paths & proposal.paths & voting.paths & notification.paths & media.paths & gateway.paths;
 
 /** What the services send and receive, by the names in the contracts: `Schemas["Proposal"]`. */
 export type Schemas = user.components["schemas"] &

@@ -1,18 +1,12 @@
 import { useEffect, useState } from "preact/hooks";
 import { account } from "../api/account/session";
-import { batched } from "../api/batch";
-import { api } from "../api/client";
 import { usePerson } from "../api/lookups";
+import { loadSummary } from "../api/summaries";
 import type { Schemas } from "../api/types";
 import { type VoteCardProps, VoteCardView } from "../components/list/vote-card-view";
 import { useStore } from "../store";
 
 type Summary = Schemas["VoteSummary"];
-
-const loadSummary = batched(
-  (id) => api.get("/api/v1/vote-summaries", { query: { id } }),
-  ({ proposalId }) => proposalId,
-);
 
 interface Props extends VoteCardProps {
   authorId?: string;

@@ -1,26 +1,114 @@
-// Prefetches the data and the first picture of a page while its code is still loading.
+// Prefetches the data and the first picture of a page while its code is still loading. Signed-in people get all
+// data of a page with one request.
 import { account } from "../api/account/session";
-import { prefetch } from "../api/queries";
+import { api, storedAt } from "../api/client";
+import { providePeople } from "../api/lookups";
+import { notePending, noteSummaries } from "../api/my-ballots";
+import { dropProvided, prefetch, provide } from "../api/queries";
+import { provideSummaries } from "../api/summaries";
+import type { ResponseBody, Schemas } from "../api/types";
 import { COVER_SIZES, preloadPicture } from "../components/picture/preload";
 import { formatTime } from "../i18n/dates";
-import type { PageProps } from "./router";
+import { currentPage, isNavigating, type PageProps } from "./router";
 
 /** A picture within the first 600 characters may be above the fold. */
 const EARLY_PICTURE = /^.{0,600}?\]\(\/images\/([\w-]+)/s;
 
+/** The parts of the answers of `/api/v1/pages`, which are the answers of other routes. */
+interface Parts {
+  votes?: Schemas["VoteOverview"];
+  meetings?: ResponseBody<"get", "/api/v1/meetings">;
+  overview?: Schemas["SpaceOverview"];
+  proposals?: ResponseBody<"get", "/api/v1/proposals">;
+  summaries?: ResponseBody<"get", "/api/v1/vote-summaries">;
+  proposal?: Schemas["Proposal"];
+  comments?: ResponseBody<"get", "/api/v1/proposals/{id}/comments">;
+  result?: ResponseBody<"get", "/api/v1/proposals/{id}/result">;
+  people?: ResponseBody<"get", "/api/v1/users">;
+  unread?: ResponseBody<"get", "/api/v1/notifications">;
+}
+
+/**
+ * Asks for a whole page. Returns a function for its parts. A part that is missing is undefined, and is then asked for
+ * by itself. So are all if the page is not found, as at an older gateway. Only overload and faults are passed on.
+ */
+function loadPage(ask: (query: { unread: true | undefined }) => Promise<{ data: unknown }>) {
+  const isFirst = currentPage.value === null;
+  const page = ask({ unread: isFirst || undefined }).then(({ data }) => {
+    const parts = data as Parts;
+    providePeople(parts.people?.items ?? []);
+    return parts;
+  });
+  const part = <K extends keyof Parts>(name: K, isMain = false): Promise<Parts[K] | undefined> =>
+    page.then(
+      (parts) => parts[name],
+      (problem) => (isMain && problem.status >= 429 ? Promise.reject(problem) : undefined),
+    );
+  if (isFirst) {
+    void provide(part("unread"), "/api/v1/notifications", { query: { limit: 1, unread: true } });
+  }
+  return part;
+}
+
+export async function prefetchStart(): Promise<void> {
+  if (account.value === null) {
+    return;
+  }
+  const part = loadPage((query) => api.get("/api/v1/pages/start", { query }));
+  void part("votes").then((votes) => {
+    if (votes && storedAt.value === null) {
+      noteSummaries(votes.summaries);
+      if (!votes.pending.nextCursor) {
+        notePending(votes.pending);
+      }
+    }
+  });
+  void provide(part("meetings"), "/api/v1/meetings", { query: { mine: true } });
+  await provide(part("votes", true), "/api/v1/users/me/vote-overview");
+}
+
 export async function prefetchProposal({ id = "" }: PageProps["params"]): Promise<void> {
   // Warm up date formatting, which is slow the first time, while the browser waits for the page's code.
   setTimeout(() => formatTime(new Date()));
-  const proposal = await prefetch("/api/v1/proposals/{id}", { path: { id } });
-  // Members can be in a private space, whose pictures need signed addresses.
-  if (proposal && account.value === null) {
-    preloadPicture(EARLY_PICTURE.exec(proposal.body)?.[1]);
+  const path = { id };
+  if (account.value === null) {
+    // Members can be in a private space, whose pictures need signed addresses.
+    preloadPicture(EARLY_PICTURE.exec((await prefetch("/api/v1/proposals/{id}", { path }))?.body ?? "")?.[1]);
+    return;
+  }
+  const part = loadPage((query) => api.get("/api/v1/pages/proposals/{id}", { path, query }));
+  void provide(part("comments"), "/api/v1/proposals/{id}/comments", { path, query: { limit: 50 } });
+  void provide(part("result"), "/api/v1/proposals/{id}/result", { path });
+  // Voters, trustees and auditors know a vote by its address.
+  const named = part("proposal", true).then((found) => (found?.id === id.toLowerCase() ? found : undefined));
+  const proposal = await provide(named, "/api/v1/proposals/{id}", { path });
+  if (proposal) {
+    void provide(part("overview"), "/api/v1/spaces/{idOrSlug}/overview", { path: { idOrSlug: proposal.spaceId } });
   }
 }
 
 export async function prefetchSpace({ slug = "" }: PageProps["params"]): Promise<void> {
-  const space = (await prefetch("/api/v1/spaces/{idOrSlug}/overview", { path: { idOrSlug: slug } }))?.space;
+  const path = { idOrSlug: slug };
+  const part = account.value && loadPage((query) => api.get("/api/v1/pages/spaces/{idOrSlug}", { path, query }));
+  if (part) {
+    provideSummaries(part("summaries").then((list) => list?.items));
+  }
+  const overview = await (part
+    ? provide(part("overview", true), "/api/v1/spaces/{idOrSlug}/overview", { path })
+    : prefetch("/api/v1/spaces/{idOrSlug}/overview", { path }));
+  const space = overview?.space;
+  if (space && part) {
+    void provide(part("proposals"), "/api/v1/proposals", { query: { spaceId: space.id, sort: "newest" } });
+  }
   if (space && space.visibility !== "PRIVATE") {
     preloadPicture(space.cover, COVER_SIZES);
   }
 }
+
+// What was provided for one page must not be shown on a later one.
+isNavigating.watch((begins) => {
+  if (begins) {
+    dropProvided();
+    provideSummaries(Promise.resolve([]));
+  }
+});

@@ -17,7 +17,6 @@ const TALL = { viewport: { width: 1280, height: 6000 } };
 function lineOf(request: Request): string {
   const { pathname, search } = new URL(request.url());
   const path = (pathname + search)
-    .replace(/(?<=\/users\?)id=.*/, "{people}")
     .replace(/(?<=\/vote-summaries\?)id=.*/, "{votes}")
     .replace(/(?<=\/proposals\/)[\w-]{36}/, "{proposal}")
     .replace(idOf("harbour"), "{space}")
@@ -39,16 +38,11 @@ async function visit(path: string) {
   page.on("response", (response) => response.ok() || refused.push(`${response.status()} ${response.url()}`));
   await page.goto(path);
   const expectStep = async (step: string, isNewTab: boolean) => {
-    const isNames = (line: string) => line.endsWith("{people}");
-    // Names are only asked for if the tab does not know them yet, and never for one card.
-    const required = (all: string[]) => all.filter((line) => !isNames(line)).sort();
-    const lines = SCRIPT[step].flat().filter((line) => isNewTab || !line.startsWith("once "));
-    const expected = required(lines.map((line) => line.replace("once ", "")));
-    await expect.poll(() => required(sent), { message: step, timeout: 30_000 }).toEqual(expected);
+    const lines = SCRIPT[step].flat().filter((line) => !line.startsWith(isNewTab ? "later " : "once "));
+    const expected = lines.map((line) => line.replace(/^(once|later) /, "")).sort();
+    await expect.poll(() => sent.toSorted(), { message: step, timeout: 30_000 }).toEqual(expected);
     await expect.poll(() => page.locator("main .skeleton-line").count(), { message: step, timeout: 30_000 }).toBe(0);
-    const all = sent.splice(0);
-    expect(required(all), step).toEqual(expected);
-    expect(all.filter(isNames).length, step).toBeLessThanOrEqual(3);
+    expect(sent.splice(0).sort(), step).toEqual(expected);
     expect(refused, step).toEqual([]);
   };
   return { page, expectStep };
@@ -79,21 +73,46 @@ it("sends the requests of perf/visits, and none is refused", async () => {
 
   await follow("/");
   await expectStep("start", false);
+  await follow("/s/harbour");
+  await expectStep("space", false);
   await follow(`/p/${idOf(DECIDED)}`);
   await expectStep("result", false);
 });
 
 it("sends those of a link in a mail", async () => {
-  const { expectStep } = await visit(`/p/${idOf(OPEN)}#vote`);
+  const { page, expectStep } = await visit(`/p/${idOf(OPEN)}#vote`);
 
   await expectStep("mail", true);
+  await vote(page);
+  await page.locator(".next-vote a").waitFor();
+  await expectStep("vote", true);
+});
+
+it("asks for the ballot by itself if a proxy holds the stream back", async () => {
+  Object.assign(mock().data, { hasStreams: true });
+  const page = await open(`/p/${idOf(OPEN)}`, { as: "ada", before: (one) => one.route(/\/stream/, () => {}) });
+
+  await expect.poll(() => page.getByRole("radio", { name: "For" }).isVisible(), { timeout: 30_000 }).toBe(true);
+});
+
+it("asks for a part by itself if the page lacks it", async () => {
+  const withoutComments = (one: Page) =>
+    one.route(/\/pages\//, async (route) => {
+      const { comments: _, ...parts } = await (await route.fetch()).json();
+      await route.fulfill({ json: { ...parts, missing: ["comments"] } });
+    });
+  const page = await open(`/p/${idOf(OPEN)}`, { as: "ada", ...TALL, before: withoutComments });
+
+  await expect
+    .poll(() => page.getByRole("textbox", { name: "Your comment" }).isVisible(), { timeout: 30_000 })
+    .toBe(true);
 });
 
 it.each([
-  ["/", ["vote-overview"], (page: Page) => page.getByRole("link", { name: OPEN })],
-  ["/s/harbour", ["overview", "proposals"], (page: Page) => page.getByRole("link", { name: OPEN })],
-  [`/p/${idOf(OPEN)}`, [idOf(OPEN), "overview", "status"], (page: Page) => page.getByRole("radio", { name: "For" })],
-  [`/p/${idOf(DECIDED)}`, [idOf(DECIDED), "result", "status"], (page: Page) => page.locator(".vote .card").first()],
+  ["/", ["start"], (page: Page) => page.getByRole("link", { name: OPEN })],
+  ["/s/harbour", ["harbour"], (page: Page) => page.getByRole("link", { name: OPEN })],
+  [`/p/${idOf(OPEN)}`, [idOf(OPEN), "stream", "status"], (page: Page) => page.getByRole("radio", { name: "For" })],
+  [`/p/${idOf(DECIDED)}`, [idOf(DECIDED), "status"], (page: Page) => page.locator(".vote .card").first()],
 ])("%s is usable after a refresh and the answers of %j", async (path, needed, part) => {
   const isHeld = ({ pathname }: URL) =>
     pathname.startsWith("/api/") && !["refresh", ...needed].includes(pathname.split("/").at(-1));

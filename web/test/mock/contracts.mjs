@@ -94,7 +94,8 @@ function flawsOf(operation, status, type, body) {
   }
   const check = (text) => flawsOfJson(operation, status, type, text);
   if (type === "text/event-stream") {
-    return [...body.matchAll(/^data: ?(.*)$/gm)].flatMap(([, data]) => check(data));
+    // The event `mine` has the answers of other routes.
+    return [...body.matchAll(/(?<!^event: mine\n)^data: ?(.*)$/gm)].flatMap(([, data]) => check(data));
   }
   return type.endsWith("json") && method !== "HEAD" ? check(body) : [];
 }

@@ -6,7 +6,7 @@ import { readdir, readFile } from "node:fs/promises";
 import { createServer } from "node:http";
 import { extname, join, normalize } from "node:path";
 import { fileURLToPath } from "node:url";
-import { checkResponse, findRoute, isApi, parseRoute } from "./contracts.mjs";
+import { checkResponse, findRoute, isApi, parseRoute, violationsOf } from "./contracts.mjs";
 import { createData } from "./data.mjs";
 import { COMMON_HEADERS, headersOfFile, UPLOAD_HEADERS } from "./headers.mjs";
 import { healthOf } from "./health.mjs";
@@ -151,6 +151,7 @@ async function answer(routes, data, request, url, response, report) {
     const isJson = request.headers["content-type"]?.includes("json");
     const body = isJson ? JSON.parse(text) : text;
     const asked = { params, query: url.searchParams, body, bytes, me, request, response };
+    asked.get = (address) => answerOf(routes, asked, address, report);
     const result = await route.handle(asked);
     if (result instanceof Download) {
       if (request.headers.accept?.includes("json")) {
@@ -176,6 +177,23 @@ async function answer(routes, data, request, url, response, report) {
     }
     send(response, error.answer.status, error.answer, "application/problem+json");
   }
+}
+
+/** What another route answers to the same person. It is checked like an answer of its own. */
+async function answerOf(routes, asked, address, report) {
+  const { pathname: path, searchParams: query } = new URL(address, "http://localhost");
+  const route = findRoute(routes, "GET", path);
+  const params = route.pattern.exec(path).groups ?? {};
+  const result = await route.handle({
+    ...asked,
+    params,
+    query,
+    request: { headers: {} },
+    response: { setHeader() {} },
+  });
+  const body = JSON.stringify(result);
+  violationsOf({ method: "GET", path, status: 200, contentType: "application/json", body }).forEach(report);
+  return JSON.parse(body);
 }
 
 function send(response, status, body, type = "application/json") {

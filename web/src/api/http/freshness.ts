@@ -3,6 +3,9 @@
 /** Longer than the maximum replica lag. */
 const TOKEN_LIFETIME = 60_000;
 
+/** The gateway has heard of a write by then. Later, the token would only keep a page from coming out of its memory. */
+const LIFETIME_FOR_PAGES = 3_000;
+
 const written = new Map<string, { time: string; until: number }>();
 
 /** Records the `Freshness-Token` of a write's response (`user-service=1763933333123456`). */
@@ -16,13 +19,13 @@ export function recordWrite(header: string | null): void {
 }
 
 /** The `Freshness-Token` that lets a read see what this page wrote; null if it wrote nothing lately. */
-export function freshnessToken(): string | null {
+export function freshnessToken(isForPage = false): string | null {
   const entries: string[] = [];
   for (const [service, { time, until }] of written) {
-    if (until > Date.now()) {
-      entries.push(`${service}=${time}`);
-    } else {
+    if (until <= Date.now()) {
       written.delete(service);
+    } else if (!isForPage || until - TOKEN_LIFETIME + LIFETIME_FOR_PAGES > Date.now()) {
+      entries.push(`${service}=${time}`);
     }
   }
   return entries.length === 0 ? null : entries.join(", ");

@@ -3,6 +3,8 @@
 export interface ServerEvent {
   /** The position in the stream, for `Last-Event-ID`. */
   id: string;
+  /** Only named events have it. */
+  name?: string;
   data: string;
 }
 
@@ -13,6 +15,7 @@ export async function* readServerEvents(
   const reader = body.pipeThrough(new TextDecoderStream() as ReadableWritablePair<string, Uint8Array>).getReader();
   let rest = "";
   let id = "";
+  let name = "";
   let data: string[] = [];
   try {
     for (;;) {
@@ -27,8 +30,11 @@ export async function* readServerEvents(
       for (const line of lines) {
         const [, field, content = ""] = /^([^:]*)(?:: ?(.*))?$/s.exec(line) ?? [];
         if (line === "" && data.length > 0) {
-          yield { id, data: data.join("\n") };
+          yield { id, ...(name && { name }), data: data.join("\n") };
+          name = "";
           data = [];
+        } else if (field === "event") {
+          name = content;
         } else if (field === "id") {
           id = content;
         } else if (field === "data") {

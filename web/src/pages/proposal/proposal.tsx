@@ -3,7 +3,7 @@ import { useEffect, useMemo, useState } from "preact/hooks";
 import { account } from "../../api/account/session";
 import type { Problem } from "../../api/problem";
 import { useGet } from "../../api/queries";
-import { useRecentSpaceOverview } from "../../api/space-overview";
+import { useSpaceOverview } from "../../api/space-overview";
 import type { Schemas } from "../../api/types";
 import { introOf } from "../../ballots/candidates";
 import { Await } from "../../components/loading/await";
@@ -45,7 +45,7 @@ const LONG_TITLE = 80;
 export default function ProposalPage({ params: { id = "" } }: PageProps) {
   const loaded = useGet("/api/v1/proposals/{id}", { path: { id } });
   const [proposal, moveEnd] = useMovedEnd(loaded.data);
-  const overview = useRecentSpaceOverview(proposal?.spaceId ?? null);
+  const overview = useSpaceOverview(proposal?.spaceId ?? null);
   useReloadOnStateChange(proposal, loaded.reload);
   const mustSignIn = account.value === null && (loaded.problem as Problem | null)?.code === "not-found";
   return (

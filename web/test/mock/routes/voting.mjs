@@ -357,14 +357,22 @@ export default (data) => {
       asked.response.setHeader("ETag", etag);
       return tally;
     },
-    "GET /api/v1/proposals/{id}/stream": (asked) => {
+    "GET /api/v1/proposals/{id}/stream": async (asked) => {
       if (!data.hasStreams) {
         throw new ApiError(404, "not-found");
       }
       const proposal = open(asked);
-      const { response, request } = asked;
+      const { response, request, query, me } = asked;
       let event = Number(request.headers["last-event-id"] ?? 0);
+      const own = me &&
+        query.has("status") && {
+          status: await asked.get(`/api/v1/proposals/${proposal.id}/ballot/status`),
+          pending: query.has("pending") ? await asked.get("/api/v1/users/me/pending-votes?limit=100") : undefined,
+        };
       response.writeHead(200, { "Content-Type": "text/event-stream", "Cache-Control": "no-store" });
+      if (own) {
+        response.write(`event: mine\ndata: ${JSON.stringify(own)}\n\n`);
+      }
       const send = () => response.write(`id: ${++event}\nevent: tally\ndata: ${JSON.stringify(tallyOf(proposal))}\n\n`);
       const stream = { id: proposal.id, send };
       streams.add(stream);

@@ -1,4 +1,6 @@
 // After a ballot is cast, links to the user's next pending vote, or to the space if there is none.
+import { useState } from "preact/hooks";
+import { knownPending } from "../../../api/my-ballots";
 import { useGet } from "../../../api/queries";
 import { messages } from "../../../i18n/messages";
 import { useVoter } from "./voter-context";
@@ -9,8 +11,10 @@ const MAX_COUNTED = 100;
 
 export function NextVoteLink({ after }: { after: string }) {
   const { space } = useVoter();
+  const [known] = useState(knownPending);
   // The key is not sent. It keeps the cached answer from before this ballot from being shown.
-  const { data, problem } = useGet("/api/v1/users/me/pending-votes", { query: { limit: MAX_COUNTED }, key: after });
+  const loaded = useGet(known ? null : "/api/v1/users/me/pending-votes", { query: { limit: MAX_COUNTED }, key: after });
+  const [data, problem] = [known ?? loaded.data, loaded.problem];
   const pending = data?.items.filter(({ proposalId }) => proposalId !== after) ?? [];
   const [next] = pending;
   return (

@@ -1,10 +1,12 @@
 // Shown after a vote has closed: the certified result, the user's own ballot, and the public ballots.
 import "../../chunks/ballot";
-import { useEffect } from "preact/hooks";
+import { useEffect, useState } from "preact/hooks";
 import { account } from "../../../api/account/session";
+import { hasVoted } from "../../../api/my-ballots";
 import { useGet } from "../../../api/queries";
 import type { Schemas } from "../../../api/types";
 import { ActionButton } from "../../../components/form/action-button";
+import { Await } from "../../../components/loading/await";
 import { ErrorNotice } from "../../../components/loading/error-notice";
 import { lazy } from "../../../components/loading/lazy";
 import { Skeleton } from "../../../components/loading/skeleton";
@@ -32,11 +34,14 @@ export default function VoteOutcome({ proposal }: { proposal: Schemas["Proposal"
   const me = useStore(account);
   const isCounting = useIsCounting(proposal);
   const result = useGet(isCounting === false ? "/api/v1/proposals/{id}/result" : null, { path: { id } });
-  const status = useGet(me && "/api/v1/proposals/{id}/ballot/status", { path: { id } });
+  // A list has usually told whether there is a ballot. It is then loaded when its fold is opened.
+  const [voted] = useState(() => hasVoted(id, true));
+  const isAsked = me !== null && voted === undefined;
+  const status = useGet(isAsked ? "/api/v1/proposals/{id}/ballot/status" : null, { path: { id } });
   const mine = status.data?.ballot ?? signedBallots(id)[0];
   const { data, reload } = result;
   const isWaiting =
-    (!isCounting && (data ?? result.problem) === null) || (me !== null && (status.data ?? status.problem) === null);
+    (!isCounting && (data ?? result.problem) === null) || (isAsked && (status.data ?? status.problem) === null);
   return isWaiting ? (
     <div class="vote waiting">
       <Skeleton rows={3} lines={3} />
@@ -73,9 +78,9 @@ export default function VoteOutcome({ proposal }: { proposal: Schemas["Proposal"
         )}
       </Section>
       <div class="folds">
-        {mine && (
+        {(mine || (me && voted)) && (
           <Disclosure title={text(rules?.secret ? "secret.mine" : "mine")}>
-            {() => <StoredBallot proposal={proposal} ballot={mine} />}
+            {() => (mine ? <StoredBallot proposal={proposal} ballot={mine} /> : <LoadedBallot proposal={proposal} />)}
           </Disclosure>
         )}
         {data && <CandidateProfiles proposal={proposal} />}
@@ -89,6 +94,15 @@ export default function VoteOutcome({ proposal }: { proposal: Schemas["Proposal"
         )}
       </div>
     </div>
+  );
+}
+
+function LoadedBallot({ proposal }: { proposal: Schemas["Proposal"] }) {
+  const status = useGet("/api/v1/proposals/{id}/ballot/status", { path: { id: proposal.id } });
+  return (
+    <Await of={status} fallback={<Skeleton rows={2} lines={2} />}>
+      {({ ballot }) => ballot && <StoredBallot proposal={proposal} ballot={ballot} />}
+    </Await>
   );
 }
 

@@ -55,7 +55,11 @@ export default function VoteSection({ proposal, voter, space = null }: VoterProp
 function VotePhase({ proposal }: Props) {
   const { id, state } = proposal;
   const { hasOnlyLink } = useVoter();
-  const live = useLiveTally(id, (state === "ACTIVE" || state === "CANCELED") && !isSealed(proposal));
+  const live = useLiveTally(
+    id,
+    (state === "ACTIVE" || state === "CANCELED") && !isSealed(proposal),
+    state === "ACTIVE" && !hasOnlyLink && !proposal.rules?.token,
+  );
   const now = state === "ACTIVE" ? (live.tally?.state ?? state) : state;
   switch (now) {
     case "DRAFT":

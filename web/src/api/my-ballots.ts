@@ -1,0 +1,55 @@
+// What this tab has learned of the user's ballots, so that the next pages need not ask for it again.
+import { account } from "./account/session";
+import type { Schemas } from "./types";
+
+type Pending = Schemas["PagePendingVote"];
+
+/** For so long, a vote counts as not voted on. Ballots from other devices can be missed meanwhile. */
+const KEPT_FOR = 600_000;
+const PENDING_KEPT_FOR = 300_000;
+const OPEN_STATES = ["PENDING", "ACTIVE", "TALLYING", "HELD"];
+
+const voted = new Map<string, { hasBallot: boolean; until: number }>();
+let pending: { page: Pending; until: number } | null = null;
+
+function forgetAll(): void {
+  voted.clear();
+  pending = null;
+}
+account.watch(forgetAll);
+// Whoever comes back to the tab may have voted elsewhere.
+globalThis.document?.addEventListener("visibilitychange", forgetAll);
+
+/** Takes summaries that were made for the user. */
+export function noteSummaries(summaries: readonly Schemas["VoteSummary"][]): void {
+  for (const { proposalId, state, voted: hasBallot } of summaries) {
+    const isFinal = hasBallot || !OPEN_STATES.includes(state);
+    voted.set(proposalId, { hasBallot, until: isFinal ? Infinity : Date.now() + KEPT_FOR });
+  }
+}
+
+/** Whether the user has a ballot; undefined if that is not known, or with `isFinal`, if it may still have changed. */
+export function hasVoted(id: string, isFinal = false): boolean | undefined {
+  const known = voted.get(id);
+  return known && known.until > (isFinal ? Number.MAX_VALUE : Date.now()) ? known.hasBallot : undefined;
+}
+
+export function notePending(page: Pending): void {
+  pending = { page, until: Date.now() + PENDING_KEPT_FOR };
+}
+
+/** The open votes that await the user's ballot; null if they are not known. */
+export function knownPending(): Pending | null {
+  if (pending === null || pending.until < Date.now()) {
+    return null;
+  }
+  return { ...pending.page, items: pending.page.items.filter(({ endsAt }) => Date.parse(endsAt) > Date.now()) };
+}
+
+/** Called for every ballot that this tab sends, whatever the answer. */
+export function noteBallot(id: string, isStored: boolean): void {
+  voted.delete(id);
+  if (pending !== null && isStored) {
+    pending.page = { ...pending.page, items: pending.page.items.filter(({ proposalId }) => proposalId !== id) };
+  }
+}

@@ -1,0 +1,33 @@
+// Finds how the votes of a list stand: from the answer for the page, or else with one request for all cards.
+import { batched } from "./batch";
+import { api, storedAt } from "./client";
+import { hasVoted, noteSummaries } from "./my-ballots";
+import type { Schemas } from "./types";
+
+type Summary = Schemas["VoteSummary"];
+
+/** Those that all members share. Each is used once, so that a card that is shown later gets a new one. */
+let shared = Promise.resolve(new Map<string, Summary>());
+
+export function provideSummaries(summaries: Promise<readonly Summary[] | undefined>): void {
+  shared = summaries.then((all) => new Map(all?.map((one) => [one.proposalId, one])));
+}
+
+const loadOwn = batched(
+  async (id) => {
+    const answer = await api.get("/api/v1/vote-summaries", { query: { id } });
+    if (storedAt.value === null) {
+      noteSummaries(answer.data.items);
+    }
+    return answer;
+  },
+  ({ proposalId }) => proposalId,
+);
+
+export async function loadSummary(id: string): Promise<Summary | null> {
+  const unused = await shared;
+  const summary = unused.get(id);
+  unused.delete(id);
+  const voted = hasVoted(id);
+  return summary && voted !== undefined ? { ...summary, voted } : loadOwn(id);
+}
