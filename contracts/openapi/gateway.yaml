@@ -182,7 +182,7 @@ components:
       properties:
         votes:
           type: object
-          description: "The answer of /users/me/vote-overview"
+          description: "The answer of /users/me/vote-overview, with at most five decided votes"
         meetings:
           type: object
           description: "The answer of /meetings?mine=true"

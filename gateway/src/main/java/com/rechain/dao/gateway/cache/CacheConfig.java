@@ -19,7 +19,7 @@ public interface CacheConfig {
     MemorySize size();
 
     /** The same for the parts of pages that are kept for signed-in callers. */
-    @WithDefault("48M")
+    @WithDefault("32M")
     MemorySize pagesSize();
 
     /** The largest body that is stored. Larger ones are streamed to the caller. */

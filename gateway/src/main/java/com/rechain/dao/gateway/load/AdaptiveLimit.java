@@ -21,7 +21,10 @@ public final class AdaptiveLimit {
     private static final double MAX_LATE = 0.1;
     private static final double IN_USE = 0.5;
 
-    /** After so many windows in a row in which most responses were late, a queue stands. */
+    /** A response that takes so many times as long as it may is very late. */
+    private static final int VERY = 3;
+
+    /** After so many windows in a row in which most responses were very late, a queue stands. */
     private static final int STANDING = 3;
 
     private static final double MOSTLY = 0.5;
@@ -41,6 +44,7 @@ public final class AdaptiveLimit {
     private long windowBegan;
     private int samples;
     private int late;
+    private int veryLate;
     private int peak;
     private int lateWindows;
 
@@ -64,25 +68,27 @@ public final class AdaptiveLimit {
 
     /** Records a short request that took {@code nanos}, with {@code inFlight} requests in total. */
     public void responded(long nanos, int inFlight, long now) {
-        sample(nanos > inTimeNanos, inFlight, now);
+        sample(nanos > inTimeNanos, nanos > VERY * inTimeNanos, inFlight, now);
     }
 
     /** Records that the instance reported an overload, or did not respond in time. */
     public void overloaded(int inFlight, long now) {
-        sample(true, inFlight, now);
+        sample(true, true, inFlight, now);
     }
 
-    private synchronized void sample(boolean isLate, int inFlight, long now) {
+    private synchronized void sample(boolean isLate, boolean isVeryLate, int inFlight, long now) {
         if (samples == 0) {
             windowBegan = now;
         }
         samples++;
         late += isLate ? 1 : 0;
+        veryLate += isVeryLate ? 1 : 0;
         peak = Math.max(peak, inFlight);
         if (now - windowBegan >= windowNanos && samples >= MIN_SAMPLES) {
             adjust();
             samples = 0;
             late = 0;
+            veryLate = 0;
             peak = 0;
         }
     }
@@ -93,7 +99,7 @@ public final class AdaptiveLimit {
      */
     private void adjust() {
         boolean inUse = peak >= limit * IN_USE;
-        lateWindows = late > samples * MOSTLY ? lateWindows + 1 : 0;
+        lateWindows = veryLate > samples * MOSTLY ? lateWindows + 1 : 0;
         if (lateWindows >= STANDING && peak > SHORTEST_QUEUE * min) {
             int down = (int) (Math.min(limit, peak) * DECREASE_STANDING);
             limit = Math.min(limit, Math.max(SHORTEST_QUEUE * min, down));

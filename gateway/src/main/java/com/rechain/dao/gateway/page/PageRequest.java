@@ -4,6 +4,7 @@ import com.rechain.dao.gateway.forward.Forwarder;
 import com.rechain.dao.gateway.http.Call;
 import com.rechain.dao.gateway.page.PartFetch.Fetched;
 import com.rechain.dao.gateway.page.memory.PartMemory;
+import com.rechain.dao.gateway.route.Priority;
 import com.rechain.dao.gateway.route.Route;
 import com.rechain.dao.gateway.route.Service;
 import com.rechain.dao.platform.lease.PartMark;
@@ -83,7 +84,11 @@ final class PageRequest {
             return Future.succeededFuture(Optional.empty());
         }
         String address = kind.address(key);
-        Route route = pages.routeOf(address);
+        // A proposal needs the caller's overview to come from memory, so refusing that adds load.
+        Route route =
+                kind == PartKind.OVERVIEW && !isMain
+                        ? pages.routeOf(address).with(Priority.VOTE)
+                        : pages.routeOf(address);
         long askedAt = pages.memory().now();
         pages.countFetched();
         return new PartFetch(call, kind, address, isMain)

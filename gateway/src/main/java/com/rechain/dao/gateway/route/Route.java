@@ -29,7 +29,7 @@ public record Route(
     }
 
     /** The same route with another priority. */
-    Route with(Priority other) {
+    public Route with(Priority other) {
         return new Route(template, service, traffic, methods, other, shared);
     }
 

@@ -52,6 +52,9 @@ class AdaptiveLimitTest {
 
     @Test
     void aStandingQueueLowersALimitThatIsFarFromBeingUsed() {
+        for (int i = 0; i < 10; i++) {
+            window(20, 250, 100);
+        }
         window(20, 400, 100);
         window(20, 400, 100);
         assertThat(limit.get()).isEqualTo(256);

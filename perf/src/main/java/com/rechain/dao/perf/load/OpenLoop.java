@@ -11,6 +11,8 @@ import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashSet;
+import java.util.PriorityQueue;
+import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.LongFunction;
@@ -35,6 +37,8 @@ public final class OpenLoop implements AutoCloseable {
     private final Deque<Connection> idle = new ArrayDeque<>();
     private final Set<Connection> all = new HashSet<>();
     private final Deque<DueRequest> waiting = new ArrayDeque<>();
+    private final Queue<DueRequest> later =
+            new PriorityQueue<>((a, b) -> Long.signum(a.at() - b.at()));
     private final LoadRun nothing = new LoadRun(1, 0);
     private final Deque<Stream> streams = new ArrayDeque<>();
     private LoadRun current = nothing;
@@ -93,6 +97,12 @@ public final class OpenLoop implements AutoCloseable {
     public void follow(PlannedRequest request) {
         current.follow();
         send(new DueRequest(request, System.nanoTime()), current);
+    }
+
+    /** The same after a pause. */
+    public void followAfter(Duration pause, PlannedRequest request) {
+        current.follow();
+        later.add(new DueRequest(request, System.nanoTime() + pause.toNanos()));
     }
 
     /** Keeps each stream open for {@code time} after its first event, also from run to run. */
@@ -165,7 +175,7 @@ public final class OpenLoop implements AutoCloseable {
     private void awaitConnected() {
         long deadline = System.nanoTime() + CONNECTING.toNanos();
         while (!all.stream().allMatch(Connection::connected)) {
-            if (System.nanoTime() > deadline || lost > 0) {
+            if (System.nanoTime() > deadline || (lost > 0 && maxConnections == MAX_CONNECTIONS)) {
                 throw new IllegalStateException(
                         host + " did not accept more than " + all.size() + " connections");
             }
@@ -174,6 +184,9 @@ public final class OpenLoop implements AutoCloseable {
     }
 
     private void await(long nanos, LoadRun run) {
+        while (!later.isEmpty() && System.nanoTime() - later.element().at() >= 0) {
+            send(later.remove(), run);
+        }
         try {
             if (nanos > (precise ? COARSE_NANOS : 0)) {
                 selector.select(key -> ready(key, run), Math.max(1, nanos / 1_000_000 - 1));
@@ -279,6 +292,8 @@ public final class OpenLoop implements AutoCloseable {
 
     /** Counts requests without a response at the end as failed. */
     private void abandon(LoadRun run) {
+        waiting.addAll(later);
+        later.clear();
         while (!waiting.isEmpty()) {
             run.record(waiting.removeFirst(), Response.NONE);
         }

@@ -18,6 +18,7 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Clock;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
@@ -35,6 +36,7 @@ public class MyVotes {
                 AND (ballot.cast_at < ? OR ballot.proposal_id < ?)
             ORDER BY ballot.cast_at DESC, ballot.proposal_id DESC LIMIT ?\
             """;
+    private static final int DECIDED_ON_A_PAGE = 5;
     private static final Instant END_OF_TIME = Instant.parse("9999-12-31T23:59:59Z");
 
     private final ReplicaReads reads;
@@ -86,6 +88,19 @@ public class MyVotes {
                                 .toList());
         Instant now = clock.instant();
         return page.map(cast -> view(cast, missing.get(cast.proposalId()), now));
+    }
+
+    /** The ballots in open votes, and the first of the others, as the start page shows them. */
+    List<Cast> withFewDecided(List<Cast> ballots) {
+        Instant now = clock.instant();
+        List<Cast> kept = new ArrayList<>();
+        int decided = 0;
+        for (Cast cast : ballots) {
+            if (cast.box().phaseAt(now) == Phase.ACTIVE || ++decided <= DECIDED_ON_A_PAGE) {
+                kept.add(cast);
+            }
+        }
+        return kept;
     }
 
     /** The start page shows a meeting in place of such votes. */

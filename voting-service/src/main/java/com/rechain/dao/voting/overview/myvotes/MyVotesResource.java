@@ -1,5 +1,6 @@
 package com.rechain.dao.voting.overview.myvotes;
 
+import com.rechain.dao.platform.cache.response.PageParts;
 import com.rechain.dao.platform.http.Caching;
 import com.rechain.dao.platform.http.auth.CurrentCaller;
 import com.rechain.dao.platform.http.paging.Page;
@@ -30,9 +31,15 @@ public class MyVotesResource {
     private final MyVotes votes;
     private final VoteOverviews overviews;
     private final CurrentCaller caller;
+    private final PageParts parts;
 
     MyVotesResource(
-            PendingVotes pending, MyVotes votes, VoteOverviews overviews, CurrentCaller caller) {
+            PendingVotes pending,
+            MyVotes votes,
+            VoteOverviews overviews,
+            CurrentCaller caller,
+            PageParts parts) {
+        this.parts = parts;
         this.pending = pending;
         this.votes = votes;
         this.overviews = overviews;
@@ -48,7 +55,7 @@ public class MyVotesResource {
     @APIResponse(responseCode = "200", description = "The votes")
     @ResponseHeader(name = HttpHeaders.CACHE_CONTROL, value = Caching.FOR_THE_CALLER)
     public VoteOverview overview() {
-        return overviews.of(caller.require().userId());
+        return overviews.of(caller.require().userId(), parts.isAsked());
     }
 
     @GET

@@ -40,7 +40,10 @@ class VoteOverviews {
         this.summaries = summaries;
     }
 
-    VoteOverview of(UUID userId) {
+    /**
+     * @param isForAPage whether to leave out the decided votes that the start page does not show
+     */
+    VoteOverview of(UUID userId, boolean isForAPage) {
         Optional<List<JoinedSpace>> spaces = members.spacesOf(userId);
         List<JoinedSpace> joined = spaces.orElse(List.of());
         OverviewRows rows = open.overview(userId, joined);
@@ -58,8 +61,12 @@ class VoteOverviews {
                         PageLimit.DEFAULT);
         List<IneligibleVote> others =
                 isCrowded ? ineligible.of(userId, joined) : IneligibleVotes.among(all, joined);
+        List<MyVotes.Cast> newest = rows.cast().stream().limit(PageLimit.DEFAULT).toList();
         List<MyVote> cast =
-                voted.page(rows.cast(), PageLimit.DEFAULT).items().stream()
+                voted
+                        .page(isForAPage ? voted.withFewDecided(newest) : newest, PageLimit.DEFAULT)
+                        .items()
+                        .stream()
                         .filter(vote -> !voted.isOpenInAMeeting(vote))
                         .toList();
         return new VoteOverview(

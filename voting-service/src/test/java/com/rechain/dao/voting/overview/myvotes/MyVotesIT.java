@@ -7,6 +7,7 @@ import static org.hamcrest.Matchers.nullValue;
 
 import com.rechain.dao.platform.http.Caching;
 import com.rechain.dao.platform.id.Ids;
+import com.rechain.dao.platform.lease.PartMark;
 import com.rechain.dao.platform.storage.sql.Primary;
 import com.rechain.dao.platform.storage.sql.Sql;
 import com.rechain.dao.platform.time.Micros;
@@ -25,6 +26,7 @@ import java.sql.SQLException;
 import java.time.Instant;
 import java.util.List;
 import java.util.UUID;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledIfSystemProperty;
 
@@ -309,6 +311,34 @@ class MyVotesIT {
                     "UPDATE box SET state = 'CANCELED' WHERE space_id = ? AND rules = ''",
                     space.id());
         }
+    }
+
+    @Test
+    void theStartPageGetsAllOpenVotesAndFiveOthers() {
+        FakeSpace space = users.aSpace();
+        VoterClient voter = VoterClient.of(space.aMember(1));
+        List<Proposal> all =
+                Stream.generate(() -> votes.open(Proposal.running(space.id()))).limit(7).toList();
+        all.forEach(proposal -> voter.cast(proposal, 1).then().statusCode(201));
+        ledger.tamper(
+                "UPDATE box SET state = 'CANCELED' WHERE space_id = ? AND proposal_id <> ?",
+                space.id(),
+                all.getFirst().id());
+        Votes.await(() ->
+                !voter.with().get(VOTES).jsonPath().getString("items[0].state").equals("ACTIVE"));
+
+        JsonPath part = voter.with().header(PartMark.HEADER, "true").get(OVERVIEW).jsonPath();
+
+        assertThat(part.getList("voted.proposalId"))
+                .isEqualTo(
+                        ids(
+                                all.get(6),
+                                all.get(5),
+                                all.get(4),
+                                all.get(3),
+                                all.get(2),
+                                all.get(0)));
+        assertThat(voter.with().get(OVERVIEW).jsonPath().getList("voted")).hasSize(7);
     }
 
     @Test

@@ -112,6 +112,7 @@ final class Crowd implements AutoCloseable {
         UUID vote = visitors.callVote(platform.anonymous());
         Outcomes outcomes = new Outcomes();
         Visits visits = new Visits(people, script, generator, outcomes);
+        visits.repeatRefusals();
         Round round =
                 round(
                         "evening",

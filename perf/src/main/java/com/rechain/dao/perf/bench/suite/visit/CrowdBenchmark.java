@@ -27,6 +27,8 @@ public final class CrowdBenchmark implements Benchmark {
             Target.of("evening: ballots stored", "").atLeast(Visitors.PEOPLE);
     private static final Target EVENING_P95 =
             Target.of("evening: p95 of the slowest step", "ms").atMost(1_000);
+    private static final Target REPEATED =
+            Target.of("evening: requests refused and sent again", "");
     private static final Target BEST = Target.of("pages, at most", "/s");
     private static final Target SERVED =
             Target.of("twice that: pages served, of the most", "%").atLeast(80);
@@ -46,7 +48,7 @@ public final class CrowdBenchmark implements Benchmark {
                 "crowd",
                 "The owner's targets. 5,000 signed-in people open a page every 30 s and vote on every fourth. Then all follow the mail about one vote within a minute. Then twice as many come as the machine bears.",
                 "",
-                "Open loop of pages with the requests in perf/visits, after ten minutes of warm-up. Nobody repeats a refused request. CPU is without the compilers.",
+                "Open loop of pages with the requests in perf/visits, after ten minutes of warm-up. Refused requests are repeated only in the evening. CPU is without the compilers.",
                 Stream.concat(
                                 OwnersTargets.ALL.stream(),
                                 Stream.of(
@@ -56,6 +58,7 @@ public final class CrowdBenchmark implements Benchmark {
                                         CPU,
                                         STORED,
                                         EVENING_P95,
+                                        REPEATED,
                                         BEST,
                                         SERVED,
                                         REFUSAL,
@@ -88,6 +91,7 @@ public final class CrowdBenchmark implements Benchmark {
             Outcomes evening = crowd.evening().outcomes();
             figures.add(STORED, evening.served(Outcomes.VOTE));
             figures.add(EVENING_P95, evening.highestP95());
+            figures.add(REPEATED, evening.repetitions());
 
             overload(crowd, figures);
             owners.atTheLimit();

@@ -16,6 +16,7 @@ final class Outcomes {
     private final Map<String, Integer> errors = new TreeMap<>();
     private long slowestRefusal;
     private int otherErrors;
+    private int repeated;
 
     /** Counts a step whose requests have all succeeded. */
     void served(String step, long nanos) {
@@ -35,6 +36,15 @@ final class Outcomes {
         } else {
             otherErrors++;
         }
+    }
+
+    /** Counts a refused request that is sent again. */
+    void repeated() {
+        repeated++;
+    }
+
+    int repetitions() {
+        return repeated;
     }
 
     /** The 95th percentile of each step, in milliseconds. */

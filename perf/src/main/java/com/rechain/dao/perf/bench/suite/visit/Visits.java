@@ -5,6 +5,7 @@ import com.rechain.dao.perf.capacity.VisitCost;
 import com.rechain.dao.perf.load.OpenLoop;
 import com.rechain.dao.perf.load.PlannedRequest;
 import com.rechain.dao.perf.load.Response;
+import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
@@ -28,6 +29,7 @@ final class Visits {
     private final VisitScript script;
     private final OpenLoop generator;
     private final Outcomes outcomes;
+    private int attempts = 1;
 
     Visits(List<Person> people, VisitScript script, OpenLoop generator, Outcomes outcomes) {
         this.people = people;
@@ -39,6 +41,11 @@ final class Visits {
     /** The pages that so many people open in a second. */
     static double rate(int people) {
         return (double) people / VisitCost.PAUSE.toSeconds();
+    }
+
+    /** Lets people send a refused request twice more, as the web app does. */
+    void repeatRefusals() {
+        attempts = 3;
     }
 
     /** The first request of the n-th page that somebody opens. The others follow by themselves. */
@@ -71,6 +78,11 @@ final class Visits {
         return ThreadLocalRandom.current().nextInt(VOTES_PER_COMMENT) == 0
                 ? List.of(page, "vote", "comment")
                 : List.of(page, "vote");
+    }
+
+    private static Duration pauseOf(Response refusal) {
+        String seconds = refusal.header("Retry-After");
+        return Duration.ofSeconds(seconds.isEmpty() ? 1 : Long.parseLong(seconds));
     }
 
     private static String codeOf(Response response) {
@@ -106,13 +118,22 @@ final class Visits {
         PlannedRequest begin() {
             List<Line> wave = waves.removeFirst();
             unanswered = wave.size();
-            wave.subList(0, wave.size() - 1).forEach(line -> generator.follow(request(line)));
-            return request(wave.getLast());
+            wave.subList(0, wave.size() - 1).forEach(line -> generator.follow(request(line, 1)));
+            return request(wave.getLast(), 1);
         }
 
-        private PlannedRequest request(Line line) {
+        private PlannedRequest request(Line line, int attempt) {
             long sent = System.nanoTime();
-            return requests.of(line, response -> answered(line, response, sent));
+            return requests.of(
+                    line,
+                    response -> {
+                        if (statusOf(response) == Outcomes.UNAVAILABLE && attempt < attempts) {
+                            outcomes.repeated();
+                            generator.followAfter(pauseOf(response), request(line, attempt + 1));
+                        } else {
+                            answered(line, response, sent);
+                        }
+                    });
         }
 
         private void answered(Line line, Response response, long sent) {
