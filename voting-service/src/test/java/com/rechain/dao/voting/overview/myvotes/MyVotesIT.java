@@ -320,10 +320,9 @@ class MyVotesIT {
         List<Proposal> all =
                 Stream.generate(() -> votes.open(Proposal.running(space.id()))).limit(7).toList();
         all.forEach(proposal -> voter.cast(proposal, 1).then().statusCode(201));
-        ledger.tamper(
-                "UPDATE box SET state = 'CANCELED' WHERE space_id = ? AND proposal_id <> ?",
-                space.id(),
-                all.getFirst().id());
+        for (Proposal canceled : all.subList(1, 7)) {
+            ledger.tamper("UPDATE box SET state = 'CANCELED' WHERE proposal_id = ?", canceled.id());
+        }
         Votes.await(() ->
                 !voter.with().get(VOTES).jsonPath().getString("items[0].state").equals("ACTIVE"));
 
