@@ -25,7 +25,7 @@ user-service:
     read: {secretName: dao-users-read}
     owner: {secretName: dao-users-owner}
   resources: {requests: {cpu: "1"}}
-  autoscaling: {enabled: true, minReplicas: 3, maxReplicas: 9, requestsPerSecond: 270}
+  autoscaling: {enabled: true, minReplicas: 3, maxReplicas: 9, requestsPerSecond: 200}
 
 proposal-service:
   database:
@@ -35,7 +35,7 @@ proposal-service:
     read: {secretName: dao-proposals-read}
     owner: {secretName: dao-proposals-owner}
   resources: {requests: {cpu: "1"}}
-  autoscaling: {enabled: true, minReplicas: 3, maxReplicas: 9, requestsPerSecond: 400, kafkaLag: 500}
+  autoscaling: {enabled: true, minReplicas: 3, maxReplicas: 9, requestsPerSecond: 80, kafkaLag: 500}
 
 voting-service:
   database:
@@ -45,7 +45,7 @@ voting-service:
     read: {secretName: dao-voting-read}
     owner: {secretName: dao-voting-owner}
   resources: {requests: {cpu: "1"}}
-  autoscaling: {enabled: true, minReplicas: 3, maxReplicas: 12, requestsPerSecond: 200, kafkaLag: 500, outboxAgeSeconds: 10}
+  autoscaling: {enabled: true, minReplicas: 3, maxReplicas: 12, requestsPerSecond: 340, kafkaLag: 500, outboxAgeSeconds: 10}
   podDisruptionBudget: {minAvailable: 2}
 
 notification-service:
@@ -56,7 +56,7 @@ notification-service:
     read: {secretName: dao-notifications-read}
     owner: {secretName: dao-notifications-owner}
   resources: {requests: {cpu: "1"}}
-  autoscaling: {enabled: true, minReplicas: 2, maxReplicas: 6, requestsPerSecond: 40, kafkaLag: 1000}
+  autoscaling: {enabled: true, minReplicas: 2, maxReplicas: 6, requestsPerSecond: 150, kafkaLag: 1000}
 
 media-service:
   files: {s3: {bucket: dao-media, endpoint: "https://s3.example.org", pathStyle: true, secretName: dao-media-s3}}
@@ -71,7 +71,7 @@ media-service:
 gateway:
   trustedProxies: [10.0.0.0/8]
   resources: {requests: {cpu: "1"}}
-  autoscaling: {enabled: true, minReplicas: 3, maxReplicas: 9, requestsPerSecond: 940}
+  autoscaling: {enabled: true, minReplicas: 3, maxReplicas: 9, requestsPerSecond: 1090}
   topologySpread: {whenUnsatisfiable: DoNotSchedule}
   networkPolicy:
     # The namespace of your Ingress controller.

@@ -171,7 +171,7 @@ spec:
     - type: Pods
       pods:
         metric: {name: http_server_requests_per_second}
-        target: {type: AverageValue, averageValue: "940"}
+        target: {type: AverageValue, averageValue: "1090"}
   behavior:
     scaleDown:
       policies:

@@ -254,7 +254,7 @@ spec:
     - type: Pods
       pods:
         metric: {name: http_server_requests_per_second}
-        target: {type: AverageValue, averageValue: "40"}
+        target: {type: AverageValue, averageValue: "150"}
     - type: Pods
       pods:
         metric: {name: kafka_consumer_records_lag}

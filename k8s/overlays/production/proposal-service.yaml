@@ -237,7 +237,7 @@ spec:
     - type: Pods
       pods:
         metric: {name: http_server_requests_per_second}
-        target: {type: AverageValue, averageValue: "400"}
+        target: {type: AverageValue, averageValue: "80"}
     - type: Pods
       pods:
         metric: {name: kafka_consumer_records_lag}

@@ -251,7 +251,7 @@ spec:
     - type: Pods
       pods:
         metric: {name: http_server_requests_per_second}
-        target: {type: AverageValue, averageValue: "270"}
+        target: {type: AverageValue, averageValue: "200"}
   behavior:
     scaleDown:
       policies:

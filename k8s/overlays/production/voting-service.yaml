@@ -251,7 +251,7 @@ spec:
     - type: Pods
       pods:
         metric: {name: http_server_requests_per_second}
-        target: {type: AverageValue, averageValue: "200"}
+        target: {type: AverageValue, averageValue: "340"}
     - type: Pods
       pods:
         metric: {name: kafka_consumer_records_lag}

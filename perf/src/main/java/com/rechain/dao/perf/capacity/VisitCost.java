@@ -8,7 +8,7 @@ import java.util.Map;
 
 /**
  * The cost of one page of a visit, with its share of votes, comments and streams. The row {@code
- * visits} of the bench measures it.
+ * crowd} of the bench measures it.
  *
  * @param measuredOn the machine and the number of people
  * @param cpuMicros CPU time by kind of process
