@@ -128,7 +128,7 @@ class ConfigurationTest {
         assertThat(resilience.retry().budget()).isEqualTo(0.1);
         assertThat(resilience.retry().reserve()).isEqualTo(10);
         assertThat(resilience.retry().jitter()).isEqualTo(Duration.ofMillis(25));
-        assertThat(resilience.overload().inTime()).isEqualTo(Duration.ofMillis(100));
+        assertThat(resilience.overload().inTime()).isEqualTo(Duration.ofMillis(250));
         assertThat(resilience.overload().window()).isEqualTo(Duration.ofMillis(100));
         assertThat(resilience.overload().least()).isEqualTo(8);
         assertThat(resilience.overload().loopDelay()).isEqualTo(Duration.ofMillis(100));
@@ -159,6 +159,7 @@ class ConfigurationTest {
 
         assertThat(cache.enabled()).isTrue();
         assertThat(cache.size().asLongValue()).isEqualTo(33_554_432);
+        assertThat(cache.pagesSize().asLongValue()).isEqualTo(33_554_432);
         assertThat(cache.largestBody().asLongValue()).isEqualTo(524_288);
         assertThat(cache.longestFresh()).isEqualTo(Duration.ofSeconds(10));
         assertThat(cache.longestStale()).isEqualTo(Duration.ofSeconds(1));

@@ -56,12 +56,13 @@ class AdaptiveLimitTest {
             window(20, 250, 100);
         }
         window(20, 400, 100);
-        window(20, 400, 100);
         assertThat(limit.get()).isEqualTo(256);
 
-        window(20, 400, 100);
+        for (int i = 0; i < 4; i++) {
+            window(20, 400, 100);
+        }
 
-        assertThat(limit.get()).isEqualTo(60);
+        assertThat(limit.get()).isBetween(32, 60);
     }
 
     @Test

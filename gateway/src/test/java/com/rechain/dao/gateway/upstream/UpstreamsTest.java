@@ -162,6 +162,7 @@ class UpstreamsTest {
         for (int i = 0; i < 3; i++) {
             assertThat(votes.choose(Set.of(), Traffic.STREAM, Priority.LIST))
                     .isEqualTo(new Chosen(restarted));
+            restarted.settle(Traffic.STREAM);
         }
     }
 
