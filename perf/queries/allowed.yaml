@@ -5,6 +5,9 @@
 - statement: FROM ballot JOIN ballot_revision revision ON revision.proposal_id = ballot.proposal_id AND revision.voter_id = ballot.voter_id AND revision.revision = ballot.revision WHERE ballot.voter_id = ?
   finding: 16 partitions of ballot
   because: The ballots of a voter are spread over all partitions. Each partition returns the first rows of a page from its index by voter.
+- statement: FROM ballot FORCE INDEX (ix_ballot_voter_cast_at) STRAIGHT_JOIN box
+  finding: 16 partitions of ballot
+  because: The start page has the newest ballots of a voter, which are spread over all partitions in the same way.
 - statement: ") page JOIN proposal p ON p.id = page.id"
   finding: filesort at <derived2>
   because: Only sorts one page of at most a hundred rows, after reading their columns.

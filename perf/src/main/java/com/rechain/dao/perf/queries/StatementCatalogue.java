@@ -62,7 +62,7 @@ public final class StatementCatalogue {
         List<String> parameters = new ArrayList<>();
         json.path("parameters").forEach(value -> parameters.add(value.asText()));
         String sql = json.path("sql").asText();
-        if (!sql.matches("(?is)(select|insert|update|delete|replace)\\s.*")
+        if (!sql.matches("(?is)\\(?(select|insert|update|delete|replace)\\s.*")
                 || !json.path("shape").isTextual()) {
             throw new UsageException(where + " is not a statement.");
         }

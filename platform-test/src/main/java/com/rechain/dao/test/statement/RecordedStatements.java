@@ -26,7 +26,7 @@ final class RecordedStatements {
     private static final Path FILE = Path.of("target", "statements.jsonl");
     private static final Pattern ROWS =
             Pattern.compile(
-                    "(?i)^\\s*(?:select|insert|update|delete|replace)\\b.*", Pattern.DOTALL);
+                    "(?i)^[\\s(]*(?:select|insert|update|delete|replace)\\b.*", Pattern.DOTALL);
     private static final Set<String> SEEN = ConcurrentHashMap.newKeySet();
     // Texts that need no second look. Finding the shape costs more than running most statements.
     private static final Set<String> SETTLED = ConcurrentHashMap.newKeySet();

@@ -26,7 +26,7 @@ public record WrittenSql(String site, String text) {
 
     private static final Pattern STATEMENT =
             Pattern.compile(
-                    "[\\s\u0001]*(SELECT|INSERT|UPDATE|DELETE(?! /\\w)|REPLACE)\\b[ (\n].*",
+                    "[\\s\u0001(]*(SELECT|INSERT|UPDATE|DELETE(?! /\\w)|REPLACE)\\b[ (\n].*",
                     Pattern.DOTALL);
     private static final Pattern PART =
             Pattern.compile(

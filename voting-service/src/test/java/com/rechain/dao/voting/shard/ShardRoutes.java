@@ -31,7 +31,7 @@ class ShardRoutes {
     /** Not those of Flyway, nor the search of tests for erased names. */
     private static final Pattern OURS =
             Pattern.compile(
-                    "(?i)(SELECT|INSERT|UPDATE|DELETE)\\b(?!.*(flyway|information_schema|performance_schema|` WHERE LOCATE|_lock\\()).*");
+                    "(?i)\\(?(SELECT|INSERT|UPDATE|DELETE)\\b(?!.*(flyway|information_schema|performance_schema|` WHERE LOCATE|_lock\\()).*");
 
     /** The statements that may use all shards, and why. None of them is part of a transaction. */
     private static final Map<Pattern, String> ACROSS =
@@ -43,7 +43,8 @@ class ShardRoutes {
                     "the sweep looks for tallies that were not announced; each is then announced by its key",
                     Pattern.compile("SELECT .* FROM ballot .*WHERE ballot.voter_id = .*"),
                     "\"my ballots\", a screen that decides nothing",
-                    Pattern.compile("SELECT .* FROM box FORCE INDEX .*(STRAIGHT_|LEFT )JOIN .*"),
+                    Pattern.compile(
+                            "\\(?SELECT .* FROM box FORCE INDEX .*(STRAIGHT_|LEFT )JOIN .*"),
                     "lists of a person's open votes; an invitee is then admitted by the key of each",
                     Pattern.compile("SELECT .* FROM log_queue ORDER BY .*"),
                     "the one log takes the entries of all shards; they are deleted shard by shard",
