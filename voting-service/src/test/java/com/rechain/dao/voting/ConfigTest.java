@@ -26,7 +26,7 @@ class ConfigTest {
         assertThat(config.queue()).isEqualTo(500);
         assertThat(config.batch()).isEqualTo(200);
         assertThat(config.linger()).isEqualTo(Duration.ofMillis(2));
-        assertThat(config.companyWait()).isEqualTo(Duration.ofMillis(100));
+        assertThat(config.companyWait()).isEqualTo(Duration.ofMillis(130));
         assertThat(config.deadline()).isEqualTo(Duration.ofMillis(900));
         assertThat(config.counterShards()).isEqualTo(8);
         assertThat(config.drain()).isEqualTo(Duration.ofSeconds(10));

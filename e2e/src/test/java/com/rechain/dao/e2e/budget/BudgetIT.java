@@ -59,6 +59,8 @@ class BudgetIT {
     private static final String STREAM =
             "GET /api/v1/proposals/{proposal}/stream?status=true&pending=true";
 
+    private static final String MEETINGS = "GET /api/v1/meetings?mine=true";
+
     private static final List<String> SHARED =
             List.of(
                     "GET /api/v1/spaces/{slug}/overview",
@@ -68,7 +70,6 @@ class BudgetIT {
                     "GET /api/v1/proposals/{proposal}/comments?limit=50",
                     "GET /api/v1/proposals/{proposal}/result",
                     "GET /api/v1/vote-summaries?{votes}",
-                    "GET /api/v1/meetings?mine=true",
                     "GET /api/v1/users?{people}");
 
     /** With their statements. */
@@ -88,6 +89,7 @@ class BudgetIT {
     private static final List<String> OTHERS =
             List.of(
                     STREAM,
+                    MEETINGS,
                     "PUT /api/v1/proposals/{proposal}/ballot",
                     "POST /api/v1/proposals/{proposal}/comments",
                     "POST /api/v1/auth/refresh");
@@ -104,6 +106,7 @@ class BudgetIT {
         club = Club.of(40);
         Stream.concat(SHARED.stream(), PERSONAL.keySet().stream())
                 .forEach(route -> paths.put(route, club.path(route)));
+        paths.put(MEETINGS, club.path(MEETINGS));
         counter = new WorkCounter();
         // Until the last changes have reached every replica and cache.
         Waiting.until(
@@ -138,6 +141,19 @@ class BudgetIT {
                                 (int) work.calls(),
                                 (int) work.threads()))
                 .as("statements, Redis, calls and threads of %s", work)
+                .containsOnly(0);
+    }
+
+    @Test
+    @Order(1)
+    void aMembersMeetingsTakeNoStatement() throws IOException {
+        Work work =
+                count(() -> club.member(0).api().get(paths.get(MEETINGS)).orFail())
+                        .about(club.ids());
+
+        report(MEETINGS, work);
+        assertThat(List.of(work.statements().size(), work.redis().size(), (int) work.calls()))
+                .as("statements, Redis and calls of %s", work)
                 .containsOnly(0);
     }
 

@@ -37,7 +37,7 @@ public interface BallotWriterConfig {
      * How long it waits for three more while ballots come often. A lone ballot never waits for
      * this.
      */
-    @WithDefault("100ms")
+    @WithDefault("130ms")
     Duration companyWait();
 
     /**
