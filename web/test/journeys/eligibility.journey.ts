@@ -92,10 +92,9 @@ describe("a member without a vote", () => {
       as: "mei",
       ...PHONE,
       before: (one) =>
-        one.route("**/pages/start*", async (route) => {
-          const parts = await (await route.fetch()).json();
-          const votes = { ...parts.votes, pending: { items: [], nextCursor: null } };
-          await route.fulfill({ json: { ...parts, votes } });
+        one.route("**/vote-overview", async (route) => {
+          const overview = await (await route.fetch()).json();
+          await route.fulfill({ json: { ...overview, pending: { items: [], nextCursor: null } } });
         }),
     });
 
