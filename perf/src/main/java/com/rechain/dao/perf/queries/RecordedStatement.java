@@ -22,7 +22,9 @@ record RecordedStatement(
     }
 
     Verb verb() {
-        return Verb.valueOf(sql.substring(0, sql.indexOf(' ')).toUpperCase(Locale.ROOT));
+        // A union can begin with a parenthesis.
+        int start = sql.startsWith("(") ? 1 : 0;
+        return Verb.valueOf(sql.substring(start, sql.indexOf(' ')).toUpperCase(Locale.ROOT));
     }
 
     /** Whether the statement has a plan: plain inserts look nothing up. */
