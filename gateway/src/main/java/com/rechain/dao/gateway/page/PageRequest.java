@@ -84,11 +84,10 @@ final class PageRequest {
             return Future.succeededFuture(Optional.empty());
         }
         String address = kind.address(key);
-        // A proposal needs the caller's overview to come from memory, so refusing that adds load.
-        Route route =
-                kind == PartKind.OVERVIEW && !isMain
-                        ? pages.routeOf(address).with(Priority.VOTE)
-                        : pages.routeOf(address);
+        // Memory needs these two, so refusing them makes every later page ask again.
+        boolean fillsMemory = kind == PartKind.PEOPLE || (kind == PartKind.OVERVIEW && !isMain);
+        Route usual = pages.routeOf(address);
+        Route route = fillsMemory ? usual.with(Priority.VOTE) : usual;
         long askedAt = pages.memory().now();
         pages.countFetched();
         return new PartFetch(call, kind, address, isMain)

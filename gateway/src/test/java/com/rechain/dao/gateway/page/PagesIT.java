@@ -9,6 +9,7 @@ import com.rechain.dao.gateway.support.Tokens;
 import com.rechain.dao.platform.lease.PartMark;
 import io.vertx.core.http.HttpServerRequest;
 import java.net.http.HttpResponse;
+import java.net.http.HttpResponse.BodyHandlers;
 import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
@@ -40,6 +41,7 @@ class PagesIT {
                     .proposals(service)
                     .votings(service)
                     .set("cache.enabled", "true")
+                    .set("resilience.max-requests", "10")
                     .start();
 
     @BeforeEach
@@ -98,6 +100,22 @@ class PagesIT {
 
         assertThat(page.statusCode()).isEqualTo(200);
         assertThat(page.body()).endsWith("\"missing\":[\"unread\",\"comments\"]}");
+    }
+
+    @Test
+    void thePartsThatMemoryNeedsAreAskedForWhileOtherReadsAreRefused() throws Exception {
+        for (int i = 0; i < 8; i++) {
+            answers.put("/api/v1/users/slow" + i, SILENT);
+            var _ =
+                    gateway.http()
+                            .sendAsync(
+                                    gateway.request("/api/v1/users/slow" + i).build(),
+                                    BodyHandlers.discarding());
+        }
+        await().until(() -> service.received().size() == 8);
+
+        assertThat(gateway.get("/api/v1/users/ada").statusCode()).isEqualTo(503);
+        assertThat(gateway.get(PAGE, "Authorization", token).body()).endsWith("\"missing\":[]}");
     }
 
     @ParameterizedTest
