@@ -83,16 +83,13 @@ final class BallotQueue {
         batch.add(first);
         long began = System.nanoTime();
         boolean waits = !stopping && company.isExpected(began);
-        long until = began + config.linger().toNanos();
-        long patientUntil =
-                waits
-                        ? Math.max(
-                                until, began + config.companyWait().toNanos() - first.waitedNanos())
-                        : until;
+        long linger = config.linger().toNanos();
+        long patience = waits ? config.companyWait().toNanos() - first.waitedNanos() : 0;
         queue.drainTo(batch, config.batch() - 1);
         while (batch.size() < config.batch()) {
-            long end = batch.size() < Company.ENOUGH ? patientUntil : until;
-            QueuedBallot next = queue.poll(end - System.nanoTime(), TimeUnit.NANOSECONDS);
+            long age = System.nanoTime() - began;
+            long wait = Math.max(linger - age, Company.nextWait(batch.size(), age, patience));
+            QueuedBallot next = queue.poll(wait, TimeUnit.NANOSECONDS);
             if (next == null) {
                 break;
             }

@@ -8,11 +8,16 @@ import java.time.Duration;
  * other would wait in vain. Used by one thread.
  */
 final class Company {
-    /** More than these save little for each ballot. */
+    /** A batch of this size waits only while more ballots keep coming. */
     static final int ENOUGH = 4;
 
     /** Ballots come often if {@link #ENOUGH} of them were taken within this time. */
     private static final long OFTEN = Duration.ofMillis(500).toNanos();
+
+    /** After a pause of this length, ballots no longer keep coming. */
+    private static final long GAP = Duration.ofMillis(5).toNanos();
+
+    private static final long LONGEST_RUSH = Duration.ofMillis(30).toNanos();
 
     private static final int LONELY_WAITS = 4;
     private static final int FIRST_PAUSE = 8;
@@ -27,6 +32,18 @@ final class Company {
     /** Whether the first ballot of a batch should wait. */
     boolean isExpected(long now) {
         return paused == 0 && taken >= ENOUGH && now - takenAt[(int) (taken % ENOUGH)] < OFTEN;
+    }
+
+    /**
+     * How long a batch waits for its next ballot.
+     *
+     * @param age the nanoseconds since the batch began
+     * @param patience the age up to which it may wait
+     */
+    static long nextWait(int ballots, long age, long patience) {
+        return ballots < ENOUGH
+                ? patience - age
+                : Math.min(GAP, Math.min(patience, LONGEST_RUSH) - age);
     }
 
     /**

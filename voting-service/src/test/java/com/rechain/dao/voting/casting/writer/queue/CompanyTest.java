@@ -7,6 +7,7 @@ import java.util.Deque;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class CompanyTest {
@@ -45,6 +46,23 @@ class CompanyTest {
         }
 
         assertThat(waited).isBetween(1, 15);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        // too few: the rest of the patience
+        "3, 10, 100, 90",
+        // enough: only for a ballot that follows closely, and not for long
+        "4, 10, 100, 5",
+        "40, 28, 100, 2",
+        "40, 30, 100, 0",
+        // no company is expected
+        "1, 0, 0, 0",
+        "40, 0, 0, 0"
+    })
+    void aBatchWaitsForItsNextBallot(int ballots, long age, long patience, long expected) {
+        assertThat(Company.nextWait(ballots, age * MILLI, patience * MILLI))
+                .isEqualTo(expected * MILLI);
     }
 
     /** One of two writers gets half of the forty ballots of a second, at random times. */
