@@ -57,6 +57,10 @@ class MailDispatch {
     private final Clock clock;
     private final Semaphore connections;
     private final int batch;
+    private final Turns writing =
+            new Turns(
+                    Math.max(1, Runtime.getRuntime().availableProcessors() / 2),
+                    Duration.ofSeconds(1));
 
     /** Counts the results that pause the queue, to stop the mails that were claimed before. */
     private final AtomicInteger pauses = new AtomicInteger();
@@ -113,7 +117,7 @@ class MailDispatch {
     private AttemptedMail tried(
             ClaimedMail mail, Function<ClaimedMail, ComposeOutcome> writer, int pausesBefore) {
         try {
-            return switch (writer.apply(mail)) {
+            return switch (writing.take(() -> writer.apply(mail))) {
                 case ComposeOutcome.Ready(RenderedMail rendered) ->
                         send(mail, rendered, pausesBefore);
                 case ComposeOutcome.Useless(String why) ->
