@@ -84,6 +84,7 @@ public final class OpenLoop implements AutoCloseable {
         }
         long deadline = System.nanoTime() + lateResponses.toNanos();
         while (!run.allAnswered() && System.nanoTime() < deadline) {
+            endStreams();
             await(COARSE_NANOS * 10, run);
         }
         abandon(run);
@@ -254,6 +255,10 @@ public final class OpenLoop implements AutoCloseable {
             lost++;
             all.remove(connection);
             sendWaiting(run);
+        } else if (due != null && due.request().isStream()) {
+            // It was refused. The next try has a new connection, so kept ones would pile up.
+            connection.close();
+            all.remove(connection);
         } else if (waiting.isEmpty() && usedInTurn) {
             idle.addLast(connection);
         } else if (waiting.isEmpty()) {

@@ -25,6 +25,8 @@ import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class OpenLoopTest {
     private final AtomicInteger seen = new AtomicInteger();
@@ -59,6 +61,19 @@ class OpenLoopTest {
     void stopServer() {
         load.close();
         server.stop(0);
+    }
+
+    @Test
+    void clientsOfAClosedLoopGoOnUntilTheEndAndEveryResponseCounts() {
+        URI target = URI.create("http://127.0.0.1:" + server.getAddress().getPort());
+        LoadResult warmUp = load.run(100, Duration.ofMillis(10), _ -> PlannedRequest.get("/"));
+
+        LoadResult result =
+                ClosedLoop.run(target, 3, Duration.ofSeconds(1), _ -> PlannedRequest.get("/"));
+
+        assertThat(result.sent()).isEqualTo(3);
+        assertThat(result.succeeded()).isGreaterThan(3);
+        assertThat(warmUp.sent() + result.succeeded() + result.failed()).isEqualTo(seen.get());
     }
 
     @Test
@@ -115,6 +130,31 @@ class OpenLoopTest {
 
         assertThat(result.statuses()).isEqualTo(Map.of(200, 3L));
         assertThat(load.lost()).isZero();
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "4000, 4130, true",
+        "4000, 4300, false",
+        "20000, 20500, true",
+        "20000, 21000, false"
+    })
+    void aLoadIsHeldUnlessItsResponsesFallBehind(long sending, long took, boolean isHeld) {
+        ResponseStatistics responses = new ResponseStatistics();
+        for (int i = 0; i < sending; i++) {
+            responses.add(200, 1_000);
+        }
+        LoadResult result =
+                new LoadResult(
+                        1_000,
+                        sending,
+                        sending,
+                        Map.of("", responses),
+                        Duration.ofMillis(sending),
+                        Duration.ofMillis(took),
+                        Duration.ZERO);
+
+        assertThat(result.held()).isEqualTo(isHeld);
     }
 
     @Test

@@ -1,0 +1,50 @@
+package com.rechain.dao.perf.load;
+
+import java.net.URI;
+import java.time.Duration;
+import java.util.function.LongFunction;
+
+/**
+ * Clients that each send their next request when the last is answered. That shows the highest rate
+ * of a server in one load, but says nothing about its latency.
+ */
+public final class ClosedLoop {
+    private static final Duration AFTER_A_FAILURE = Duration.ofMillis(200);
+
+    private final OpenLoop generator;
+    private final LongFunction<PlannedRequest> plan;
+    private final long end;
+    private long sent;
+
+    private ClosedLoop(OpenLoop generator, LongFunction<PlannedRequest> plan, Duration time) {
+        this.generator = generator;
+        this.plan = plan;
+        end = System.nanoTime() + time.toNanos();
+    }
+
+    /** Runs for {@code time}, and until the last responses are there. */
+    public static LoadResult run(
+            URI target, int clients, Duration time, LongFunction<PlannedRequest> plan) {
+        try (OpenLoop generator = new OpenLoop(target)) {
+            generator.neverQueue();
+            generator.awaitResponsesFor(time.plusMinutes(1));
+            ClosedLoop loop = new ClosedLoop(generator, plan, time);
+            return generator.run(clients * 10, Duration.ofMillis(100), _ -> loop.next());
+        }
+    }
+
+    private PlannedRequest next() {
+        return plan.apply(sent++).andThen(this::answered);
+    }
+
+    private void answered(Response response) {
+        if (System.nanoTime() - end >= 0) {
+            return;
+        }
+        if (response.status() / 100 == 2) {
+            generator.follow(next());
+        } else {
+            generator.followAfter(AFTER_A_FAILURE, next());
+        }
+    }
+}
