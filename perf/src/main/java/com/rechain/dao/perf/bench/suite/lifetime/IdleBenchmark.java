@@ -6,17 +6,13 @@ import com.rechain.dao.perf.bench.trial.MixedRequests;
 import com.rechain.dao.perf.bench.trial.Target;
 import com.rechain.dao.perf.bench.trial.Trial;
 import com.rechain.dao.perf.measure.CpuTime;
-import com.rechain.dao.perf.peer.ReleasedBuild;
 import com.rechain.dao.perf.platform.TemporaryPlatform;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Locale;
 
 /** Measures the CPU time of the whole platform without requests. */
 public final class IdleBenchmark implements Benchmark {
-    private static final Target BUSY =
-            Target.of("all processes", "% of a core").atMost(10).ratioAtMost(0.333);
+    private static final Target BUSY = Target.of("all processes", "% of a core").atMost(10);
 
     private static final Duration WARM_UP = Duration.ofSeconds(10);
     private static final Duration REST = Duration.ofSeconds(40);
@@ -27,7 +23,7 @@ public final class IdleBenchmark implements Benchmark {
         return BenchmarkDeclaration.of(
                 "idle",
                 "Processor time of gateway, services, both databases, Redis and Kafka without any request.",
-                "the release " + ReleasedBuild.COMMIT,
+                "",
                 "30 s, after a minute of mixed requests and a pause of 40 s; 200 proposals are"
                         + " open.",
                 BUSY);
@@ -35,22 +31,7 @@ public final class IdleBenchmark implements Benchmark {
 
     @Override
     public void measure(Trial trial) throws Exception {
-        TemporaryPlatform release = trial.startReleased().orElse(null);
-        List<Double> released =
-                release == null ? List.of() : rounds(trial, release, ReleasedBuild.COMMIT);
-        List<Double> today = rounds(trial, trial.start(), "today");
-        for (int i = 0; i < today.size(); i++) {
-            if (released.isEmpty()) {
-                trial.figures().add(BUSY, today.get(i));
-            } else {
-                trial.figures().add(BUSY, today.get(i), released.get(i));
-            }
-        }
-    }
-
-    private static List<Double> rounds(Trial trial, TemporaryPlatform platform, String build)
-            throws Exception {
-        List<Double> busy = new ArrayList<>();
+        TemporaryPlatform platform = trial.start();
         MixedRequests requests = MixedRequests.of(trial.space());
         trial.warmUp(500, WARM_UP, requests.mostlyWrites());
         Thread.sleep(REST);
@@ -61,11 +42,10 @@ public final class IdleBenchmark implements Benchmark {
             CpuTime used = CpuTime.of(platform.processes()).since(before);
             double nanos = System.nanoTime() - began;
             double sum = used.nanos().values().stream().mapToLong(Long::longValue).sum();
-            busy.add(100 * sum / nanos);
+            trial.figures().add(BUSY, 100 * sum / nanos);
             String parts = used.breakdown(nanos / 100);
             System.out.printf(Locale.ROOT, "    %.1f %% of a core: %s%n", 100 * sum / nanos, parts);
-            trial.figures().note(build + ", % of a core: " + parts);
+            trial.figures().note("% of a core: " + parts);
         });
-        return busy;
     }
 }

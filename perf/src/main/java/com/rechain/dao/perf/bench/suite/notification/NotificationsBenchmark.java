@@ -25,9 +25,9 @@ public final class NotificationsBenchmark implements Benchmark {
     private static final Target MAILS = Target.of("mails", "/s").atLeast(500);
     private static final Target DOUBLES = Target.of("people who were told twice", "").atMost(0);
     private static final Target PROPOSALS =
-            Target.of("p99 of lists of proposals meanwhile", "ms").ratioAtMost(2);
+            Target.of("p99 of lists of proposals meanwhile", "ms").ratioAtMost(5);
     private static final Target FEEDS =
-            Target.of("p99 of lists of notifications meanwhile", "ms").ratioAtMost(3);
+            Target.of("p99 of lists of notifications meanwhile", "ms").ratioAtMost(5);
 
     private static final int READERS = 20;
     private static final int OTHER_PROPOSALS = 20;

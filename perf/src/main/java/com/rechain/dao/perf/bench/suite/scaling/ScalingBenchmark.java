@@ -1,14 +1,18 @@
 package com.rechain.dao.perf.bench.suite.scaling;
 
 import com.rechain.dao.devstack.client.SignedIn;
+import com.rechain.dao.devstack.fleet.FleetSettings;
 import com.rechain.dao.devstack.fleet.ServiceInstance;
 import com.rechain.dao.perf.bench.trial.BallotRequests;
 import com.rechain.dao.perf.bench.trial.Benchmark;
 import com.rechain.dao.perf.bench.trial.BenchmarkDeclaration;
-import com.rechain.dao.perf.bench.trial.MaxRateSearch;
 import com.rechain.dao.perf.bench.trial.Target;
 import com.rechain.dao.perf.bench.trial.Trial;
+import com.rechain.dao.perf.load.ClosedLoop;
+import com.rechain.dao.perf.load.LoadResult;
 import com.rechain.dao.perf.load.PlannedRequest;
+import com.rechain.dao.perf.measure.CpuTime;
+import com.rechain.dao.perf.measure.MachineTicks;
 import com.rechain.dao.perf.peer.CpuShares;
 import com.rechain.dao.perf.platform.Space;
 import com.rechain.dao.perf.platform.TemporaryPlatform;
@@ -18,6 +22,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.LongFunction;
@@ -32,15 +37,13 @@ public final class ScalingBenchmark implements Benchmark {
     /** So small that four instances leave two cores room for gateway, databases and generator. */
     private static final double CORES = 0.15;
 
+    /** Enough to keep an instance busy, and too few to be refused. */
+    private static final int CLIENTS_OF_AN_INSTANCE = 16;
+
+    private static final Duration WARM_UP = Duration.ofSeconds(30);
     private static final Duration STRETCH = Duration.ofSeconds(10);
 
-    /**
-     * @param warmUp the rate of the warm-up, which has no limit
-     * @param first the rate for each instance at which the search begins
-     * @param maxMillis the owner's warning level for it
-     */
-    private record Kind(
-            String name, ServiceName service, double warmUp, double first, double maxMillis) {
+    private record Kind(String name, ServiceName service) {
         Target target(int instances) {
             Target rate =
                     Target.of("%s, %d of %s".formatted(name, instances, service.text()), "/s");
@@ -48,10 +51,8 @@ public final class ScalingBenchmark implements Benchmark {
         }
     }
 
-    private static final Kind READS =
-            new Kind("reads", ServiceName.PROPOSAL_SERVICE, 2_000, 200, 600);
-    private static final Kind BALLOTS =
-            new Kind("ballots", ServiceName.VOTING_SERVICE, 300, 25, 800);
+    private static final Kind READS = new Kind("reads", ServiceName.PROPOSAL_SERVICE);
+    private static final Kind BALLOTS = new Kind("ballots", ServiceName.VOTING_SERVICE);
 
     @Override
     public BenchmarkDeclaration declaration() {
@@ -59,7 +60,7 @@ public final class ScalingBenchmark implements Benchmark {
                 "scaling",
                 "Signed-in lists, and ballots, through the gateway. Each instance of their service has 0.15 cores.",
                 "one instance",
-                "Open loop, after a warm-up without the limit. A rate is held if nothing fails for 4 s, and p99 stays within 600 ms for lists and 800 ms for ballots. Instances are stopped one by one, so fewer are warmer.",
+                "16 clients for each instance send one request after the other for 10 s, and the successes count. The services have the first compiler alone: the second would take the small shares for hours.",
                 Stream.of(READS, BALLOTS)
                         .flatMap(kind -> INSTANCES.stream().map(kind::target))
                         .toList());
@@ -68,9 +69,7 @@ public final class ScalingBenchmark implements Benchmark {
     @Override
     public void measure(Trial trial) throws Exception {
         CpuShares.require().close();
-        trial.start(settings ->
-                settings.withInstances(READS.service(), INSTANCES.getFirst())
-                        .withInstances(BALLOTS.service(), INSTANCES.getFirst()));
+        trial.start(ScalingBenchmark::withAllInstances);
         Space space = trial.space();
         List<SignedIn> members = space.members(100);
         BallotRequests ballots = new BallotRequests(members, space.openProposals(20));
@@ -85,11 +84,20 @@ public final class ScalingBenchmark implements Benchmark {
         measure(trial, BALLOTS, ballots::next);
     }
 
+    private static FleetSettings withAllInstances(FleetSettings usual) {
+        FleetSettings settings =
+                usual.withInstances(READS.service(), INSTANCES.getFirst())
+                        .withInstances(BALLOTS.service(), INSTANCES.getFirst());
+        for (ServiceName service : ServiceName.values()) {
+            settings = settings.withJvmOption(service, "-XX:TieredStopAtLevel=1");
+        }
+        return settings;
+    }
+
     private static void measure(Trial trial, Kind kind, LongFunction<PlannedRequest> plan)
             throws Exception {
         TemporaryPlatform platform = trial.platform();
-        trial.load("warm-up", kind.warmUp() / 4, STRETCH, plan);
-        trial.warmUp(kind.warmUp(), STRETCH, plan);
+        double _ = rate(trial, "warm-up", INSTANCES.getFirst(), WARM_UP, plan);
         List<ServiceInstance> running = new ArrayList<>(platform.instances());
         running.removeIf(instance -> instance.service() != kind.service());
         Map<Integer, List<Double>> rates = new HashMap<>();
@@ -116,20 +124,39 @@ public final class ScalingBenchmark implements Benchmark {
             List<ServiceInstance> running,
             LongFunction<PlannedRequest> plan)
             throws Exception {
-        double first = kind.first() * running.size();
         try (CpuShares shares = CpuShares.require()) {
             limit(shares, running);
-            trial.load("settling", first, STRETCH, plan);
-            MaxRateSearch search =
-                    new MaxRateSearch(
-                            trial,
-                            "%s, %d".formatted(kind.name(), running.size()),
-                            trial.platform().gateway(),
-                            first,
-                            kind.maxMillis(),
-                            plan);
-            return Stream.generate(search::highestHeld).limit(trial.roundCount()).toList();
+            double _ = rate(trial, "settling", running.size(), STRETCH, plan);
+            return Stream.generate(() -> rate(trial, kind.name(), running.size(), STRETCH, plan))
+                    .limit(trial.roundCount())
+                    .toList();
         }
+    }
+
+    /** The successes in a second. */
+    private static double rate(
+            Trial trial,
+            String what,
+            int instances,
+            Duration time,
+            LongFunction<PlannedRequest> plan) {
+        TemporaryPlatform platform = trial.platform();
+        MachineTicks machine = MachineTicks.now();
+        CpuTime before = CpuTime.of(platform.processes());
+        LoadResult result =
+                ClosedLoop.run(platform.gateway(), CLIENTS_OF_AN_INSTANCE * instances, time, plan);
+        System.out.printf(
+                Locale.ROOT,
+                "    %s, %d running: %,.0f/s, %d failed, %.0f %% busy; %% of a core: %s%n",
+                what,
+                instances,
+                result.goodput(),
+                result.failed(),
+                100 * MachineTicks.now().shareSince(machine),
+                CpuTime.of(platform.processes())
+                        .since(before)
+                        .breakdown(result.took().toNanos() / 100.0));
+        return result.goodput();
     }
 
     private static void limit(CpuShares shares, List<ServiceInstance> instances)

@@ -19,6 +19,9 @@ final class Crowd implements AutoCloseable {
 
     private static final Duration EVENING = Duration.ofMinutes(1);
 
+    /** How long people still try after the evening's minute. */
+    private static final Duration PATIENCE = Duration.ofMinutes(1);
+
     /** A quarter of the pages has a stream, so that a fifth of the people is watching. */
     private static final Duration WATCHED = Duration.ofSeconds(24);
 
@@ -113,6 +116,7 @@ final class Crowd implements AutoCloseable {
         Outcomes outcomes = new Outcomes();
         Visits visits = new Visits(people, script, generator, outcomes);
         visits.repeatRefusals();
+        generator.awaitResponsesFor(PATIENCE);
         Round round =
                 round(
                         "evening",

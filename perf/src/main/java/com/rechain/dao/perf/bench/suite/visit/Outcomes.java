@@ -14,9 +14,9 @@ final class Outcomes {
     private final Map<String, Histogram> times = new TreeMap<>();
     private final Map<String, Integer> failedSteps = new TreeMap<>();
     private final Map<String, Integer> errors = new TreeMap<>();
-    private long slowestRefusal;
+    private final Map<String, Long> slowestRefusals = new TreeMap<>();
+    private final Map<String, Integer> repeated = new TreeMap<>();
     private int otherErrors;
-    private int repeated;
 
     /** Counts a step whose requests have all succeeded. */
     void served(String step, long nanos) {
@@ -32,19 +32,28 @@ final class Outcomes {
     void error(int status, String route, long nanos) {
         errors.merge(status + " " + route, 1, Integer::sum);
         if (status == UNAVAILABLE || status == TOO_MANY) {
-            slowestRefusal = Math.max(slowestRefusal, nanos);
+            slowestRefusals.merge(route, nanos / 1_000_000, Math::max);
         } else {
             otherErrors++;
         }
     }
 
     /** Counts a refused request that is sent again. */
-    void repeated() {
-        repeated++;
+    void repeated(String route) {
+        repeated.merge(route, 1, Integer::sum);
     }
 
     int repetitions() {
-        return repeated;
+        return repeated.values().stream().mapToInt(Integer::intValue).sum();
+    }
+
+    /** What has gone wrong, by route; empty if nothing has. */
+    String troubles() {
+        return (errors.isEmpty() ? "" : "; errors " + errors)
+                + (slowestRefusals.isEmpty()
+                        ? ""
+                        : "; ms of the slowest refusal " + slowestRefusals)
+                + (repeated.isEmpty() ? "" : "; repeated " + repeated);
     }
 
     /** The 95th percentile of each step, in milliseconds. */
@@ -74,7 +83,7 @@ final class Outcomes {
     }
 
     double slowestRefusalMillis() {
-        return slowestRefusal / 1e6;
+        return slowestRefusals.values().stream().max(Long::compare).orElse(0L);
     }
 
     long served(String step) {

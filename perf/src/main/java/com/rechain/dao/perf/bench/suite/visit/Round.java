@@ -29,6 +29,6 @@ record Round(MeasuredLoad load, Outcomes outcomes, CpuTime cpu) {
                         .collect(Collectors.joining(", ")),
                 millisPerPage(),
                 cpu.breakdown(1e6 * Math.max(1, load.result().sent())),
-                outcomes.errors().isEmpty() ? "" : "; errors " + outcomes.errors());
+                outcomes.troubles());
     }
 }

@@ -29,7 +29,7 @@ final class Visits {
     private final VisitScript script;
     private final OpenLoop generator;
     private final Outcomes outcomes;
-    private int attempts = 1;
+    private boolean repeats;
 
     Visits(List<Person> people, VisitScript script, OpenLoop generator, Outcomes outcomes) {
         this.people = people;
@@ -43,9 +43,9 @@ final class Visits {
         return (double) people / VisitCost.PAUSE.toSeconds();
     }
 
-    /** Lets people send a refused request twice more, as the web app does. */
+    /** Lets people send a refused request again until it is served, as the web app does. */
     void repeatRefusals() {
-        attempts = 3;
+        repeats = true;
     }
 
     /** The first request of the n-th page that somebody opens. The others follow by themselves. */
@@ -118,18 +118,18 @@ final class Visits {
         PlannedRequest begin() {
             List<Line> wave = waves.removeFirst();
             unanswered = wave.size();
-            wave.subList(0, wave.size() - 1).forEach(line -> generator.follow(request(line, 1)));
-            return request(wave.getLast(), 1);
+            wave.subList(0, wave.size() - 1).forEach(line -> generator.follow(request(line)));
+            return request(wave.getLast());
         }
 
-        private PlannedRequest request(Line line, int attempt) {
+        private PlannedRequest request(Line line) {
             long sent = System.nanoTime();
             return requests.of(
                     line,
                     response -> {
-                        if (statusOf(response) == Outcomes.UNAVAILABLE && attempt < attempts) {
-                            outcomes.repeated();
-                            generator.followAfter(pauseOf(response), request(line, attempt + 1));
+                        if (statusOf(response) == Outcomes.UNAVAILABLE && repeats) {
+                            outcomes.repeated(line.route() + codeOf(response));
+                            generator.followAfter(pauseOf(response), request(line));
                         } else {
                             answered(line, response, sent);
                         }
