@@ -223,12 +223,16 @@ components:
         code:
           type: string
           enum:
+          - forbidden
+          - internal-error
           - malformed-request
+          - membership-unknown
           - not-found
           - payload-too-large
           - request-timeout
           - too-many-requests
           - unauthenticated
+          - unavailable
           - unsupported-media-type
           description: "The stable code of the error, for programs"
         traceId:

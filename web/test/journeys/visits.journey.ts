@@ -3,6 +3,7 @@ import { readFileSync } from "node:fs";
 import type { Page, Request } from "playwright-core";
 import { expect, it } from "vitest";
 import { idOf } from "../mock/data.mjs";
+import { ApiError } from "../mock/server.mjs";
 import { journey } from "./harness";
 
 const { open, mock } = journey();
@@ -86,6 +87,24 @@ it("sends those of a link in a mail", async () => {
   await vote(page);
   await page.locator(".next-vote a").waitFor();
   await expectStep("vote", true);
+});
+
+it.each(["**/auth/refresh", "**/pages/**", "**/ballot"])("gets through a vote while %s is refused", async (route) => {
+  // A call tries three times, so the page has to begin anew by itself.
+  let refusals = 4;
+  const busy = {
+    status: 503,
+    headers: { "Retry-After": "1", "Content-Type": "application/problem+json" },
+    body: JSON.stringify(new ApiError(503, "unavailable").answer),
+  };
+  const page = await open(`/p/${idOf(OPEN)}#vote`, {
+    as: "ada",
+    before: (one) => one.route(route, (call) => (refusals-- > 0 ? call.fulfill(busy) : call.continue())),
+  });
+
+  await vote(page);
+
+  await page.locator(".next-vote a").waitFor();
 });
 
 it("asks for the ballot by itself if a proxy holds the stream back", async () => {
