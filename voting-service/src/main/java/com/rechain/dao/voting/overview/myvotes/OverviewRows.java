@@ -45,11 +45,12 @@ record OverviewRows(List<OpenVote> open, List<Cast> cast) {
                 AND box.space_id IN \
             """;
 
+    // Vitess cannot plan the union unless this part selects the columns that it sorts by.
     private static final String CAST =
             """
              LIMIT ?)
             UNION ALL
-            (SELECT box.proposal_id, box.space_id, box.title, box.starts_at, box.ends_at,
+            (SELECT ballot.proposal_id, box.space_id, box.title, box.starts_at, box.ends_at,
                 NULL, NULL, NULL, NULL, NULL, NULL, ballot.choice, ballot.cast_at, box.state, box.outcome
             FROM ballot FORCE INDEX (ix_ballot_voter_cast_at) STRAIGHT_JOIN box ON box.proposal_id = ballot.proposal_id
             WHERE ballot.voter_id = ? ORDER BY ballot.cast_at DESC, ballot.proposal_id DESC LIMIT ?)\

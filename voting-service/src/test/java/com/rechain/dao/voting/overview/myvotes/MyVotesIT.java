@@ -285,9 +285,9 @@ class MyVotesIT {
         awaitPending(voter, sooner, later);
         JsonPath few = voter.with().get(OVERVIEW).jsonPath();
 
+        List<UUID> others = Stream.generate(Ids::next).limit(OverviewRows.MAX_OPEN).toList();
         primary.call(connection -> {
-            for (int i = 0; i < OverviewRows.MAX_OPEN; i++) {
-                UUID id = Ids.next();
+            for (UUID id : others) {
                 Instant end = sooner.endsAt().minusSeconds(1);
                 Sql.of(OTHER_VOTE)
                         .with(id, space.id(), later.startsAt(), end, later.startsAt())
@@ -307,9 +307,10 @@ class MyVotesIT {
             }
             assertThat(many.getList("ineligible")).hasSize(20);
         } finally {
-            ledger.tamper(
-                    "UPDATE box SET state = 'CANCELED' WHERE space_id = ? AND rules = ''",
-                    space.id());
+            // One by one, because a transaction stays within a shard.
+            for (UUID id : others) {
+                ledger.tamper("UPDATE box SET state = 'CANCELED' WHERE proposal_id = ?", id);
+            }
         }
     }
 
