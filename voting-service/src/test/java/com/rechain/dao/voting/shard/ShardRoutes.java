@@ -91,7 +91,10 @@ class ShardRoutes {
 
     @BeforeAll
     static void askVtgate() throws IOException, SQLException {
-        try (Connection vtgate = DriverManager.getConnection(VitessAddress.chosen().jdbcUrl())) {
+        try (Connection vtgate = DriverManager.getConnection(VitessAddress.chosen().jdbcUrl());
+                Statement sql = vtgate.createStatement()) {
+            // Tables have grown since a statement ran, and Vitess refuses large results.
+            sql.execute("SET sql_select_limit = 1000");
             for (String statement : Files.readAllLines(StatementLog.FILE)) {
                 if (OURS.matcher(statement).matches()) {
                     ROUTES.add(Route.of(vtgate, statement));
