@@ -50,11 +50,13 @@ record Route(String statement, Set<String> variants, Set<String> shards)
 
     private static Set<String> shards(Connection vtgate, String statement) throws SQLException {
         Set<String> shards = new TreeSet<>();
+        // Tables have grown since the statement ran, and Vitess refuses large results.
+        String limited = statement.replaceFirst("^SELECT .* ORDER BY \\w+$", "$0 LIMIT 1000");
         vtgate.setAutoCommit(false);
         try (Statement explain = vtgate.createStatement()) {
             explain.execute(
                     "VEXPLAIN /*vt+ EXECUTE_DML_QUERIES */ QUERIES "
-                            + statement.replaceFirst("^INSERT INTO", "INSERT IGNORE INTO"));
+                            + limited.replaceFirst("^INSERT INTO", "INSERT IGNORE INTO"));
             ResultSet query = explain.getResultSet();
             while (query.next()) {
                 shards.add(query.getString("shard"));

@@ -70,7 +70,7 @@ class ShardRoutes {
                     "FROM electorate_entry .*FOR UPDATE",
                     "FROM electorate_flow_via .*JOIN electorate_flow",
                     "FROM ballot .*JOIN ballot_revision",
-                    "FROM idempotency_key",
+                    "FROM idempotency_key WHERE scope_id",
                     "INSERT INTO ballot_revision",
                     "INSERT INTO ballot ",
                     "INSERT INTO ballot .*ON DUPLICATE KEY UPDATE revision",
@@ -91,10 +91,7 @@ class ShardRoutes {
 
     @BeforeAll
     static void askVtgate() throws IOException, SQLException {
-        try (Connection vtgate = DriverManager.getConnection(VitessAddress.chosen().jdbcUrl());
-                Statement sql = vtgate.createStatement()) {
-            // Tables have grown since a statement ran, and Vitess refuses large results.
-            sql.execute("SET sql_select_limit = 1000");
+        try (Connection vtgate = DriverManager.getConnection(VitessAddress.chosen().jdbcUrl())) {
             for (String statement : Files.readAllLines(StatementLog.FILE)) {
                 if (OURS.matcher(statement).matches()) {
                     ROUTES.add(Route.of(vtgate, statement));
