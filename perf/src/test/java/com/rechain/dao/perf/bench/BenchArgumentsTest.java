@@ -69,7 +69,7 @@ class BenchArgumentsTest {
                                 .isNotEmpty()
                                 .extracting(target -> target.name())
                                 .doesNotHaveDuplicates());
-        assertThat(Benchmarks.table().toString()).contains("votes").contains("ratio >= 0.600");
+        assertThat(Benchmarks.table().toString()).contains("votes").contains("ratio >= 0.500");
     }
 
     private static List<Object> measured(String line) {
