@@ -19,6 +19,7 @@ import com.rechain.dao.tally.secret.Election;
 import com.rechain.dao.tally.secret.EncryptedBallot;
 import java.nio.file.Files;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -97,10 +98,17 @@ public final class TokenResultBenchmark implements Benchmark {
         System.out.println(isSecret ? "  voting in secret" : "  voting openly");
         Parallel.map(holders, holder -> cast(path, holder, choices.apply(holder)));
 
-        long began = System.nanoTime();
-        space.owner().api().post(path + "/close", Map.of()).orFail();
+        // Ballots are still taken during the countdown of a close, which is longer in a secret
+        // vote.
+        Instant end =
+                Instant.parse(
+                        space.owner()
+                                .api()
+                                .post(path + "/close", Map.of())
+                                .orFail()
+                                .text("endsAt"));
         Space.awaitReadable(space.owner().api(), path + "/result", Duration.ofMinutes(5));
-        return (System.nanoTime() - began) / 1e9;
+        return Duration.between(end, Instant.now()).toNanos() / 1e9;
     }
 
     private static Function<Holder, Map<String, ?>> encrypting(String path, Holder any) {
