@@ -100,6 +100,10 @@ components:
           type: string
           description: "The member for whom the chair or the secretary enters a new\
             \ amendment. By default, the caller."
+        replacesHash:
+          type: string
+          description: "For a rewording: the hash of the amendment's text that the\
+            \ caller has read."
     AmendmentState:
       type: string
       enum:
@@ -396,6 +400,39 @@ components:
           description: Markdown. Null if its author removed it.
         writtenAt:
           $ref: "#/components/schemas/Instant"
+    CopyKind:
+      type: string
+      enum:
+      - COPY
+      - SECOND_MEETING
+      - REHEARSAL
+    CorrectedPart:
+      type: string
+      enum:
+      - TITLE
+      - START
+      - END
+      - PLACE
+      - MESSAGE
+      - RULES
+      - AGENDA
+    CorrectionRequest:
+      type: object
+      required:
+      - meeting
+      properties:
+        meeting:
+          $ref: "#/components/schemas/MeetingRequest"
+          type: object
+          description: "The whole notice. Items that stay have their ids. Amounts\
+            \ have the decimals of the meeting, and officers stay unless it names\
+            \ them."
+        reason:
+          type:
+          - string
+          - "null"
+          maxLength: 5000
+          description: "For the mail to all members, and the minutes."
     DefaultOptionRule:
       type: object
       description: The option that stands for none of the others.
@@ -730,6 +767,7 @@ components:
       - weightUnit
       - version
       - textVersion
+      - origin
       properties:
         id:
           $ref: "#/components/schemas/UUID"
@@ -779,6 +817,12 @@ components:
           type: integer
           format: int64
           description: The last version that did more than open or decide a vote.
+        origin:
+          description: Null unless it is a copy.
+          anyOf:
+          - $ref: "#/components/schemas/MeetingOrigin"
+            type: object
+          - type: "null"
     MeetingAmendment:
       type: object
       required:
@@ -816,6 +860,39 @@ components:
           type: array
           items:
             $ref: "#/components/schemas/MeetingVote"
+    MeetingCopyRequest:
+      type: object
+      properties:
+        kind:
+          $ref: "#/components/schemas/CopyKind"
+          type: string
+          description: "By default, COPY."
+        proxies:
+          type: boolean
+          description: "Whether the proxies are carried over. By default they are\
+            \ for a second meeting, and if the meeting was called off."
+    MeetingCorrection:
+      type: object
+      required:
+      - parts
+      - itemIds
+      - before
+      properties:
+        parts:
+          type: array
+          items:
+            $ref: "#/components/schemas/CorrectedPart"
+        itemIds:
+          type: array
+          items:
+            type: string
+            format: uuid
+            pattern: "[a-fA-F0-9]{8}-[a-fA-F0-9]{4}-[a-fA-F0-9]{4}-[a-fA-F0-9]{4}-[a-fA-F0-9]{12}"
+          description: "The items that were added, changed or removed."
+        before:
+          $ref: "#/components/schemas/MeetingNotice"
+          type: object
+          description: The notice that it has replaced.
     MeetingDetails:
       type: object
       required:
@@ -828,6 +905,8 @@ components:
       - proxyLimit
       - paper
       - quorum
+      - convener
+      - message
       properties:
         title:
           type: string
@@ -860,6 +939,16 @@ components:
           anyOf:
           - $ref: "#/components/schemas/QuorumRule"
           - type: "null"
+        convener:
+          type:
+          - string
+          - "null"
+          description: "Who calls the meeting, such as the board."
+        message:
+          type:
+          - string
+          - "null"
+          description: The covering text of the notice.
     MeetingForm:
       type: string
       enum:
@@ -878,6 +967,9 @@ components:
       - note
       - amendments
       - votes
+      - number
+      - excluded
+      - withdrawn
       properties:
         id:
           $ref: "#/components/schemas/UUID"
@@ -909,6 +1001,23 @@ components:
           type: array
           items:
             $ref: "#/components/schemas/MeetingVote"
+        number:
+          type:
+          - string
+          - "null"
+          description: "Its number on the agenda, such as 2a. Null: its position."
+        excluded:
+          type: array
+          items:
+            type: string
+            format: uuid
+            pattern: "[a-fA-F0-9]{8}-[a-fA-F0-9]{4}-[a-fA-F0-9]{4}-[a-fA-F0-9]{4}-[a-fA-F0-9]{12}"
+          description: The members whom the notice bars from voting on it.
+        withdrawn:
+          type: array
+          items:
+            type: string
+          description: The candidates who have withdrawn.
     MeetingItemRequest:
       type: object
       required:
@@ -942,6 +1051,25 @@ components:
           $ref: "#/components/schemas/Rules"
           description: "As in a proposal, but the meeting decides on visibility, ending,\
             \ invitees, proxies and paper."
+        number:
+          type:
+          - string
+          - "null"
+          maxLength: 12
+          description: "Its number on the agenda, such as 2a. By default, its position."
+        excluded:
+          type: array
+          maxItems: 200
+          items:
+            type: string
+            format: uuid
+            pattern: "[a-fA-F0-9]{8}-[a-fA-F0-9]{4}-[a-fA-F0-9]{4}-[a-fA-F0-9]{4}-[a-fA-F0-9]{12}"
+          description: The members who may not vote on it.
+        id:
+          $ref: "#/components/schemas/UUID"
+          type: string
+          description: "In a correction, the item that it replaces. It is ignored\
+            \ elsewhere."
     MeetingMotion:
       type: object
       required:
@@ -969,6 +1097,52 @@ components:
             type: string
           description: "The chair's declarations by the ids of proposals, up to 1,000\
             \ characters each."
+        replaces:
+          $ref: "#/components/schemas/ReadNotes"
+          type: object
+          description: "The texts as the caller has read them. If one of them has\
+            \ changed since, nothing is stored."
+    MeetingNotice:
+      type: object
+      required:
+      - title
+      - form
+      - startsAt
+      - endsAt
+      - place
+      - joiningHash
+      - proxyLimit
+      - paper
+      - items
+      properties:
+        title:
+          type: string
+        form:
+          $ref: "#/components/schemas/MeetingForm"
+        startsAt:
+          $ref: "#/components/schemas/Instant"
+        endsAt:
+          $ref: "#/components/schemas/Instant"
+        place:
+          type:
+          - string
+          - "null"
+        joiningHash:
+          type:
+          - string
+          - "null"
+          description: SHA-256 of how to join. Only members are told.
+        proxyLimit:
+          type:
+          - integer
+          - "null"
+          format: int32
+        paper:
+          type: boolean
+        items:
+          type: array
+          items:
+            $ref: "#/components/schemas/NoticedItem"
     MeetingOfficers:
       type: object
       required:
@@ -1004,6 +1178,20 @@ components:
             type: string
             format: uuid
             pattern: "[a-fA-F0-9]{8}-[a-fA-F0-9]{4}-[a-fA-F0-9]{4}-[a-fA-F0-9]{4}-[a-fA-F0-9]{12}"
+    MeetingOrigin:
+      type: object
+      required:
+      - meetingId
+      - kind
+      - proxies
+      properties:
+        meetingId:
+          $ref: "#/components/schemas/UUID"
+        kind:
+          $ref: "#/components/schemas/CopyKind"
+        proxies:
+          type: boolean
+          description: Whether its proxies are carried over when the notice is sent.
     MeetingPage:
       type: object
       required:
@@ -1029,6 +1217,9 @@ components:
       - inNotice
       - heldAt
       - excluded
+      - meetingTitle
+      - withdrawn
+      - rehearsal
       properties:
         meetingId:
           $ref: "#/components/schemas/UUID"
@@ -1058,6 +1249,21 @@ components:
             format: uuid
             pattern: "[a-fA-F0-9]{8}-[a-fA-F0-9]{4}-[a-fA-F0-9]{4}-[a-fA-F0-9]{4}-[a-fA-F0-9]{12}"
           description: The members who may not vote in it.
+        meetingTitle:
+          type:
+          - string
+          - "null"
+          description: The title of the meeting when the vote was opened.
+        withdrawn:
+          type: array
+          items:
+            type: integer
+            format: int32
+          description: "The candidates who have withdrawn before it, by their numbers\
+            \ from 1."
+        rehearsal:
+          type: boolean
+          description: "Whether the meeting is a rehearsal, which decides nothing."
     MeetingRequest:
       type: object
       required:
@@ -1128,6 +1334,18 @@ components:
           minItems: 1
           items:
             $ref: "#/components/schemas/MeetingItemRequest"
+        convener:
+          type:
+          - string
+          - "null"
+          maxLength: 200
+          description: "Who calls the meeting, such as the board."
+        message:
+          type:
+          - string
+          - "null"
+          maxLength: 5000
+          description: The covering text of the notice.
     MeetingRules:
       type: object
       required:
@@ -1164,6 +1382,8 @@ components:
       - by
       - subjectId
       - officers
+      - text
+      - correction
       properties:
         kind:
           $ref: "#/components/schemas/StepKind"
@@ -1186,6 +1406,15 @@ components:
           anyOf:
           - $ref: "#/components/schemas/MeetingOfficers"
             type: object
+          - type: "null"
+        text:
+          type:
+          - string
+          - "null"
+          description: "The text of an addendum, or the reason for a correction."
+        correction:
+          anyOf:
+          - $ref: "#/components/schemas/MeetingCorrection"
           - type: "null"
     MeetingSummary:
       type: object
@@ -1250,6 +1479,9 @@ components:
       - secondRound
       - declaration
       - canceledBy
+      - cancelReason
+      - noBallots
+      - winners
       properties:
         proposalId:
           $ref: "#/components/schemas/UUID"
@@ -1296,6 +1528,19 @@ components:
           - $ref: "#/components/schemas/UUID"
             type: string
           - type: "null"
+        cancelReason:
+          type:
+          - string
+          - "null"
+        noBallots:
+          type: boolean
+          description: "Whether it has ended without a ballot, and so has decided\
+            \ nothing."
+        winners:
+          type: array
+          items:
+            type: string
+          description: The choices that have won.
     Method:
       type: object
       description: "The options of the voting system. Each system has its own, and\
@@ -1580,6 +1825,31 @@ components:
           minLength: 1
           maxLength: 5000
           description: Public.
+    NoticedItem:
+      type: object
+      required:
+      - id
+      - title
+      - choices
+      - textHash
+      - rulesHash
+      properties:
+        id:
+          $ref: "#/components/schemas/UUID"
+        title:
+          type: string
+        choices:
+          type: array
+          items:
+            type: string
+        textHash:
+          type:
+          - string
+          - "null"
+        rulesHash:
+          type:
+          - string
+          - "null"
     OptionMajorityRule:
       type: object
       required:
@@ -2071,6 +2341,19 @@ components:
         denominator:
           type: string
           pattern: "^(0|[1-9][0-9]{0,37})$"
+    ReadNotes:
+      type: object
+      properties:
+        notes:
+          type: string
+        items:
+          type: object
+          additionalProperties:
+            type: string
+        declarations:
+          type: object
+          additionalProperties:
+            type: string
     ReasonRequest:
       type: object
       required:
@@ -2259,6 +2542,9 @@ components:
       - ENDED
       - FINISHED
       - CANCELED
+      - CORRECTED
+      - RESUMED
+      - ADDENDUM
     SupportRule:
       type: object
       required:
@@ -2694,6 +2980,14 @@ components:
         status: 409
         detail: Explains what is wrong with this request.
         code: amendment-decided
+        traceId: 0af7651916cd43dd8448eb211c80319c
+    AmendmentUndecided:
+      value:
+        type: urn:rechain-dao:problem:amendment-undecided
+        title: An amendment must be decided first
+        status: 409
+        detail: Explains what is wrong with this request.
+        code: amendment-undecided
         traceId: 0af7651916cd43dd8448eb211c80319c
     DefaultRulesUnfit:
       value:
@@ -3363,6 +3657,7 @@ paths:
       parameters:
       - $ref: "#/components/parameters/AmendmentId"
       - $ref: "#/components/parameters/Id"
+      - $ref: "#/components/parameters/IfMatch"
       requestBody:
         content:
           application/json:
@@ -3411,6 +3706,8 @@ paths:
                   $ref: "#/components/examples/MeetingFull"
                 space-closed:
                   $ref: "#/components/examples/SpaceClosed"
+        "412":
+          $ref: "#/components/responses/PreconditionFailed"
         "413":
           $ref: "#/components/responses/PayloadTooLarge"
         "415":
@@ -3506,8 +3803,8 @@ paths:
   /api/v1/meetings/{id}/cancel:
     post:
       summary: Calls a meeting off
-      description: "For the chair and admins, until the first vote. A postal meeting\
-        \ can be called off until its end, which cancels its votes."
+      description: "For the chair and admins, until a vote has decided something.\
+        \ A postal meeting can be called off until its end, which cancels its votes."
       operationId: cancelMeeting
       tags:
       - meetings
@@ -3545,6 +3842,145 @@ paths:
                   $ref: "#/components/examples/MeetingState"
                 item-voted:
                   $ref: "#/components/examples/ItemVoted"
+        "413":
+          $ref: "#/components/responses/PayloadTooLarge"
+        "415":
+          $ref: "#/components/responses/UnsupportedMediaType"
+        "503":
+          $ref: "#/components/responses/MembershipUnknown"
+        default:
+          $ref: "#/components/responses/OtherError"
+      security:
+      - accessToken: []
+  /api/v1/meetings/{id}/copies:
+    post:
+      summary: "Copies a meeting, also as a second meeting or a rehearsal"
+      description: "For admins. The copy is a draft with a later date. A rehearsal\
+        \ begins at once, and the chair and the secretary can make one too."
+      operationId: copyMeeting
+      tags:
+      - meetings
+      parameters:
+      - $ref: "#/components/parameters/Id"
+      - $ref: "#/components/parameters/IdempotencyKey"
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/MeetingCopyRequest"
+        required: true
+      responses:
+        "201":
+          description: The copy
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/Meeting"
+        "400":
+          $ref: "#/components/responses/MalformedRequest"
+        "401":
+          $ref: "#/components/responses/Unauthenticated"
+        "403":
+          $ref: "#/components/responses/Forbidden"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "409":
+          description: item-voted; vote-undecided; default-rules-unfit; weights-do-not-fit;
+            too-heavy-for-secret; space-closed; space-limit-reached; schedule-passed
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                item-voted:
+                  $ref: "#/components/examples/ItemVoted"
+                vote-undecided:
+                  $ref: "#/components/examples/VoteUndecided"
+                default-rules-unfit:
+                  $ref: "#/components/examples/DefaultRulesUnfit"
+                weights-do-not-fit:
+                  $ref: "#/components/examples/WeightsDoNotFit"
+                too-heavy-for-secret:
+                  $ref: "#/components/examples/TooHeavyForSecret"
+                space-closed:
+                  $ref: "#/components/examples/SpaceClosed"
+                space-limit-reached:
+                  $ref: "#/components/examples/SpaceLimitReached"
+                schedule-passed:
+                  $ref: "#/components/examples/SchedulePassed"
+        "413":
+          $ref: "#/components/responses/PayloadTooLarge"
+        "415":
+          $ref: "#/components/responses/UnsupportedMediaType"
+        "422":
+          $ref: "#/components/responses/IdempotencyKeyReused"
+        "503":
+          $ref: "#/components/responses/MembershipUnknown"
+        default:
+          $ref: "#/components/responses/OtherError"
+      security:
+      - accessToken: []
+  /api/v1/meetings/{id}/corrections:
+    post:
+      summary: "Corrects the notice of a meeting, or postpones it"
+      description: "For the chair and admins, until a vote has decided something.\
+        \ All members get a mail, and the public log records it. A postal meeting\
+        \ keeps its times, rules and items. If-Match is optional."
+      operationId: correctNotice
+      tags:
+      - meetings
+      parameters:
+      - $ref: "#/components/parameters/Id"
+      - $ref: "#/components/parameters/IfMatch"
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/CorrectionRequest"
+        required: true
+      responses:
+        "200":
+          description: The meeting
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/Meeting"
+        "400":
+          $ref: "#/components/responses/MalformedRequest"
+        "401":
+          $ref: "#/components/responses/Unauthenticated"
+        "403":
+          $ref: "#/components/responses/Forbidden"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "409":
+          description: meeting-state; meeting-full; item-voted; vote-undecided; amendment-undecided;
+            default-rules-unfit; weights-do-not-fit; too-heavy-for-secret; space-closed
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                meeting-state:
+                  $ref: "#/components/examples/MeetingState"
+                meeting-full:
+                  $ref: "#/components/examples/MeetingFull"
+                item-voted:
+                  $ref: "#/components/examples/ItemVoted"
+                vote-undecided:
+                  $ref: "#/components/examples/VoteUndecided"
+                amendment-undecided:
+                  $ref: "#/components/examples/AmendmentUndecided"
+                default-rules-unfit:
+                  $ref: "#/components/examples/DefaultRulesUnfit"
+                weights-do-not-fit:
+                  $ref: "#/components/examples/WeightsDoNotFit"
+                too-heavy-for-secret:
+                  $ref: "#/components/examples/TooHeavyForSecret"
+                space-closed:
+                  $ref: "#/components/examples/SpaceClosed"
+        "412":
+          $ref: "#/components/responses/PreconditionFailed"
         "413":
           $ref: "#/components/responses/PayloadTooLarge"
         "415":
@@ -3623,12 +4059,14 @@ paths:
     patch:
       summary: Writes notes and declarations for the minutes
       description: "For the chair and the secretary, until the minutes are finished.\
-        \ All who see the meeting can read them."
+        \ All who see the meeting can read them. Send `replaces` or If-Match, so that\
+        \ you overwrite no text that you have not read."
       operationId: writeMeetingNotes
       tags:
       - meetings
       parameters:
       - $ref: "#/components/parameters/Id"
+      - $ref: "#/components/parameters/IfMatch"
       requestBody:
         content:
           application/json:
@@ -3654,7 +4092,7 @@ paths:
         "404":
           $ref: "#/components/responses/NotFound"
         "409":
-          description: meeting-state; space-closed
+          description: meeting-state; space-closed; text-changed
           content:
             application/problem+json:
               schema:
@@ -3664,6 +4102,10 @@ paths:
                   $ref: "#/components/examples/MeetingState"
                 space-closed:
                   $ref: "#/components/examples/SpaceClosed"
+                text-changed:
+                  $ref: "#/components/examples/TextChanged"
+        "412":
+          $ref: "#/components/responses/PreconditionFailed"
         "413":
           $ref: "#/components/responses/PayloadTooLarge"
         "415":
@@ -3738,12 +4180,13 @@ paths:
     put:
       summary: Replaces the officers of a meeting
       description: "For the chair and admins, from the notice until the minutes are\
-        \ finished. The public log records it."
+        \ finished. The public log records it. If-Match is optional."
       operationId: appointOfficers
       tags:
       - meetings
       parameters:
       - $ref: "#/components/parameters/Id"
+      - $ref: "#/components/parameters/IfMatch"
       requestBody:
         content:
           application/json:
@@ -3767,6 +4210,8 @@ paths:
           $ref: "#/components/responses/NotFound"
         "409":
           $ref: "#/components/responses/MeetingState"
+        "412":
+          $ref: "#/components/responses/PreconditionFailed"
         "413":
           $ref: "#/components/responses/PayloadTooLarge"
         "415":

@@ -20,12 +20,35 @@ export function votingOf(system, more = {}) {
 }
 
 export function voteOf(name, { hash }, more = {}) {
-  const unset = { heldAt: null, excluded: [], outcome: null, secondRound: null, declaration: "", canceledBy: null };
+  const unset = {
+    heldAt: null,
+    excluded: [],
+    outcome: null,
+    secondRound: null,
+    declaration: "",
+    canceledBy: null,
+    cancelReason: null,
+    noBallots: false,
+    winners: [],
+  };
   return { proposalId: idOf(`vote on ${name}`), kind: "FIRST", textHash: hash, openedAt: START, ...unset, ...more };
 }
 
 function itemOf(name, text, voting, more = {}) {
-  return { id: idOf(name), text, original: null, voting, inNotice: true, note: "", amendments: [], votes: [], ...more };
+  return {
+    id: idOf(name),
+    text,
+    original: null,
+    voting,
+    inNotice: true,
+    note: "",
+    amendments: [],
+    votes: [],
+    number: null,
+    excluded: [],
+    withdrawn: [],
+    ...more,
+  };
 }
 
 export function exampleMeeting() {
@@ -57,6 +80,8 @@ export function exampleMeeting() {
       proxyLimit: 2,
       paper: true,
       quorum: null,
+      convener: null,
+      message: null,
     },
     officers,
     items: [
@@ -69,13 +94,14 @@ export function exampleMeeting() {
         votingOf("approval", { method: { seats: "2" } }),
       ),
     ],
-    steps: [{ kind: "NOTICE", at: START, by: ADA, subjectId: null, officers }],
+    steps: [{ kind: "NOTICE", at: START, by: ADA, subjectId: null, officers, text: null, correction: null }],
     notes: "",
     cancelReason: null,
     noticedEndsAt: END,
     ...SCALE,
     version: 4,
     textVersion: 3,
+    origin: null,
   };
 }
 

@@ -1,17 +1,24 @@
 // The state machine for the steps of a meeting, as `MeetingOrder` in `tally` has it.
 
 export type Question = "AMENDMENT" | "MOTION" | "SECOND_ROUND";
-export type Ending = "DECIDED" | "SEALED" | "CANCELED";
+export type Ending = "DECIDED" | "SEALED" | "CANCELED" | "EMPTY";
 
 export type Step =
   | { kind: "notice"; isPostal: boolean }
-  | { kind: "officers" | "minutes" }
+  | { kind: "officers" | "minutes" | "corrected" | "addendum" }
   | { kind: "amended"; itemId: string }
   | { kind: "opened"; itemId: string; voteId: string; question: Question; isAfterwards: boolean }
   | { kind: "ended"; voteId: string; ending: Ending };
 
 export type Breach =
-  "NOT_NOTICED" | "FINISHED" | "VOTE_OUT_OF_TURN" | "VOTE_RUNNING" | "ITEM_VOTED" | "NO_FIRST_ROUND" | "POSTAL";
+  | "NOT_NOTICED"
+  | "FINISHED"
+  | "VOTE_OUT_OF_TURN"
+  | "VOTE_RUNNING"
+  | "ITEM_VOTED"
+  | "MEETING_VOTED"
+  | "NO_FIRST_ROUND"
+  | "POSTAL";
 
 interface Vote {
   itemId: string;
@@ -24,6 +31,7 @@ export function breachOf(steps: readonly Step[]): Breach | null {
   const votes = new Map<string, Vote>();
   const [first, second] = steps;
   const isPostal = first?.kind === "notice" && first.isPostal;
+  let isFinished = false;
   for (const [i, step] of steps.entries()) {
     if (step.kind === "ended") {
       const vote = votes.get(step.voteId);
@@ -34,7 +42,8 @@ export function breachOf(steps: readonly Step[]): Breach | null {
     } else if ((step.kind === "notice") !== (i === 0) || (i === 1 && second?.kind !== "officers")) {
       return "NOT_NOTICED";
     } else {
-      const breach = steps[i - 1]?.kind === "minutes" ? "FINISHED" : take(step, votes, isPostal);
+      const breach = isFinished === (step.kind === "addendum") ? take(step, votes, isPostal) : "FINISHED";
+      isFinished ||= step.kind === "minutes";
       if (breach) {
         return breach;
       }
@@ -44,6 +53,10 @@ export function breachOf(steps: readonly Step[]): Breach | null {
 }
 
 function take(step: Step, votes: Map<string, Vote>, isPostal: boolean): Breach | null {
+  if (step.kind === "corrected") {
+    const all = isPostal ? [] : [...votes.values()];
+    return unlessEnded(all) ?? (all.some(hasDecided) ? "MEETING_VOTED" : null);
+  }
   if (step.kind !== "amended" && step.kind !== "opened") {
     return step.kind === "minutes" ? unlessEnded([...votes.values()]) : null;
   }
@@ -70,7 +83,9 @@ function unlessAmendable(earlier: readonly Vote[], isPostal: boolean): Breach | 
   if (isPostal) {
     return "POSTAL";
   }
-  return earlier.some(({ question }) => question !== "AMENDMENT") ? "ITEM_VOTED" : unlessEnded(earlier);
+  return earlier.some((vote) => vote.question !== "AMENDMENT" && hasDecided(vote))
+    ? "ITEM_VOTED"
+    : unlessEnded(earlier);
 }
 
 function isPostalTurn([first, ...later]: readonly Vote[], isAfterwards: boolean): boolean {
@@ -78,5 +93,7 @@ function isPostalTurn([first, ...later]: readonly Vote[], isAfterwards: boolean)
     ? isAfterwards && first.ending === "SEALED" && later.every(({ ending }) => ending === "CANCELED")
     : !isAfterwards;
 }
+
+const hasDecided = ({ ending }: Vote) => ending === "DECIDED" || ending === "SEALED";
 
 const unlessEnded = (votes: readonly Vote[]) => (votes.some(({ ending }) => ending === null) ? "VOTE_RUNNING" : null);

@@ -4,7 +4,7 @@ import { expect, it } from "vitest";
 import { breachOf } from "../../../src/audit/meeting/order";
 
 const QUESTIONS = { "+": "MOTION", "@": "MOTION", "~": "AMENDMENT", "*": "SECOND_ROUND" };
-const ENDINGS = { "=": "DECIDED", "?": "SEALED", x: "CANCELED" };
+const ENDINGS = { "=": "DECIDED", "?": "SEALED", x: "CANCELED", o: "EMPTY" };
 
 function stepOf(word) {
   const [first, second, third] = word;

@@ -11,6 +11,7 @@ import com.rechain.dao.platform.storage.idempotency.IdempotencyKeys;
 import com.rechain.dao.platform.storage.idempotency.IdempotentRequest;
 import com.rechain.dao.proposal.ProposalProblem;
 import com.rechain.dao.proposal.proposal.access.ProposalAccess;
+import com.rechain.dao.proposal.proposal.api.IfMatch;
 import com.rechain.dao.proposal.space.permission.PermissionOutcome;
 import com.rechain.dao.proposal.space.permission.SpacePermissions;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -106,6 +107,16 @@ public class MeetingCalls {
     /** Applies a use case, and responds with the meeting. */
     public Response change(UUID id, Consumer<MeetingChange> useCase) {
         return ok(meetings.change(id, useCase));
+    }
+
+    /** The same, unless {@code If-Match} names another version. */
+    public Response change(UUID id, @Nullable String ifMatch, Consumer<MeetingChange> useCase) {
+        return change(
+                id,
+                change -> {
+                    change.requireVersion(new IfMatch(ifMatch));
+                    useCase.accept(change);
+                });
     }
 
     /** Responds once for an {@code Idempotency-Key}, and repeats that response afterwards. */

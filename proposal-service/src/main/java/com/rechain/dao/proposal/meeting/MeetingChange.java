@@ -2,6 +2,7 @@ package com.rechain.dao.proposal.meeting;
 
 import com.rechain.dao.platform.domain.meeting.Meeting;
 import com.rechain.dao.platform.domain.meeting.MeetingAmendment;
+import com.rechain.dao.platform.domain.meeting.MeetingCorrection;
 import com.rechain.dao.platform.domain.meeting.MeetingDetails;
 import com.rechain.dao.platform.domain.meeting.MeetingForm;
 import com.rechain.dao.platform.domain.meeting.MeetingItem;
@@ -11,7 +12,9 @@ import com.rechain.dao.platform.domain.meeting.MeetingStep;
 import com.rechain.dao.platform.domain.meeting.MeetingStep.StepKind;
 import com.rechain.dao.platform.domain.meeting.MeetingVote;
 import com.rechain.dao.platform.domain.weight.WeightScale;
+import com.rechain.dao.platform.problem.PlatformProblem;
 import com.rechain.dao.proposal.ProposalProblem;
+import com.rechain.dao.proposal.proposal.api.IfMatch;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -83,7 +86,8 @@ public final class MeetingChange {
                 scale.decimals(),
                 scale.unit(),
                 version,
-                textVersion);
+                textVersion,
+                before.origin());
     }
 
     public void requireState(MeetingState... allowed) {
@@ -127,6 +131,39 @@ public final class MeetingChange {
         state = MeetingState.NOTICED;
         noticedEndsAt = details.endsAt();
         steps.add(new MeetingStep(StepKind.NOTICE, now, by, null, officers));
+    }
+
+    /** Replaces the content of a notice that has been sent. */
+    public void correct(
+            MeetingDetails nextDetails,
+            List<MeetingItem> nextItems,
+            MeetingCorrection correction,
+            @Nullable String reason,
+            UUID by) {
+        details = nextDetails;
+        if (!isPostal()) {
+            noticedEndsAt = details.endsAt();
+        }
+        items.clear();
+        items.addAll(nextItems);
+        steps.add(new MeetingStep(StepKind.CORRECTED, now, by, null, null, reason, correction));
+    }
+
+    public void addAddendum(String text, UUID by) {
+        steps.add(new MeetingStep(StepKind.ADDENDUM, now, by, null, null, text, null));
+    }
+
+    public void resume(UUID by) {
+        state = MeetingState.NOTICED;
+        step(StepKind.RESUMED, by, null);
+    }
+
+    /** Refuses the change if its caller has read another version. */
+    public void requireVersion(IfMatch expected) {
+        Refusals.require(
+                expected.accepts(MeetingCalls.etag(before)),
+                PlatformProblem.PRECONDITION_FAILED,
+                "The meeting has changed since you read it. Read it again, and repeat your request.");
     }
 
     public void appoint(MeetingOfficers next, UUID by) {

@@ -7,6 +7,8 @@ import com.rechain.dao.platform.domain.meeting.Meeting;
 import com.rechain.dao.platform.domain.meeting.MeetingDetails;
 import com.rechain.dao.platform.domain.meeting.MeetingEvent;
 import com.rechain.dao.platform.domain.meeting.MeetingState;
+import com.rechain.dao.platform.domain.meeting.MeetingStep;
+import com.rechain.dao.platform.domain.meeting.MeetingStep.StepKind;
 import com.rechain.dao.proposal.ProposalProblem;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.transaction.Transactional;
@@ -14,13 +16,27 @@ import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Stores each change of a meeting under its lock, together with its event. */
 @ApplicationScoped
 public class MeetingLifecycle {
+
+    private static final Map<StepKind, String> EVENT_TYPES =
+            Map.of(
+                    StepKind.NOTICE,
+                    MeetingEvent.NOTICED,
+                    StepKind.EXTENDED,
+                    MeetingEvent.EXTENDED,
+                    StepKind.CANCELED,
+                    MeetingEvent.CANCELED,
+                    StepKind.FINISHED,
+                    MeetingEvent.FINISHED);
 
     private final MeetingRows rows;
     private final Outbox outbox;
@@ -113,22 +129,31 @@ public class MeetingLifecycle {
                             details.startsAt(),
                             details.endsAt(),
                             after.version(),
-                            now));
+                            now,
+                            announcedStep(before, after)));
         }
     }
 
     private static String eventType(Meeting before, Meeting after) {
-        if (before.state() == after.state()) {
-            return before.details().endsAt().equals(after.details().endsAt())
-                    ? MeetingEvent.CHANGED
-                    : MeetingEvent.EXTENDED;
-        }
-        return switch (after.state()) {
-            case NOTICED -> MeetingEvent.NOTICED;
-            case CANCELED -> MeetingEvent.CANCELED;
-            case FINISHED -> MeetingEvent.FINISHED;
-            case DRAFT, ENDED -> MeetingEvent.CHANGED;
-        };
+        return newSteps(before, after)
+                .flatMap(kind -> Stream.ofNullable(EVENT_TYPES.get(kind)))
+                .findFirst()
+                .orElse(MeetingEvent.CHANGED);
+    }
+
+    private static @Nullable String announcedStep(Meeting before, Meeting after) {
+        return newSteps(before, after)
+                .filter(kind -> kind == StepKind.CORRECTED || kind == StepKind.ADDENDUM)
+                .map(StepKind::name)
+                .findFirst()
+                .orElse(null);
+    }
+
+    /** A rehearsal has none, so that no consumer acts on it. */
+    private static Stream<StepKind> newSteps(Meeting before, Meeting after) {
+        return after.isRehearsal()
+                ? Stream.empty()
+                : after.steps().stream().skip(before.steps().size()).map(MeetingStep::kind);
     }
 
     private void invalidate(Meeting meeting) {

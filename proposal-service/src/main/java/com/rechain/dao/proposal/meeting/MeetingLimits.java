@@ -1,7 +1,9 @@
 package com.rechain.dao.proposal.meeting;
 
+import com.rechain.dao.platform.domain.meeting.Meeting;
 import com.rechain.dao.platform.domain.meeting.MeetingAmendment;
 import com.rechain.dao.platform.domain.meeting.MeetingItem;
+import com.rechain.dao.platform.domain.meeting.MeetingStep.StepKind;
 import com.rechain.dao.platform.domain.meeting.MeetingText;
 import com.rechain.dao.proposal.ProposalProblem;
 import java.util.List;
@@ -18,6 +20,14 @@ public final class MeetingLimits {
     public static final int VOTES = 200;
     public static final int AMENDMENTS_OF_A_MEMBER = 10;
     public static final int MEETINGS_A_DAY = 20;
+
+    public static final int EXCLUDED = 200;
+
+    /** Of each. Every one is mailed to all members. */
+    public static final int CORRECTIONS_OR_ADDENDA = 10;
+
+    /** With each end and resumption, the meeting grows. */
+    public static final int RESUMPTIONS = 50;
 
     private MeetingLimits() {}
 
@@ -51,6 +61,12 @@ public final class MeetingLimits {
                             .sum(),
                     "characters");
         }
+    }
+
+    /** Requires room for one more step of a kind. */
+    public static void requireRoom(Meeting meeting, StepKind kind, int most, String limit) {
+        long taken = meeting.steps().stream().filter(step -> step.kind() == kind).count();
+        requireAtMost(most, (int) taken + 1, limit);
     }
 
     public static void requireAtMost(int most, int count, String limit) {

@@ -127,6 +127,7 @@ public class MeetingRows {
         meeting.items()
                 .forEach(item ->
                         item.amendments().forEach(amendment -> people.add(amendment.moverId())));
+        meeting.items().forEach(item -> people.addAll(item.excluded()));
         meeting.votes().forEach(vote -> people.addAll(vote.excluded()));
         return people;
     }

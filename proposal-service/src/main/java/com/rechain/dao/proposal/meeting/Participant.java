@@ -38,6 +38,10 @@ public record Participant(UUID id, SpaceRole role, boolean signedIn) {
         require(chairs(meeting) || isAdmin(), "the chair and admins of the space");
     }
 
+    public void requireLeaderOrAdmin(Meeting meeting) {
+        require(leads(meeting) || isAdmin(), "the chair, the secretary and admins of the space");
+    }
+
     public void requireLeader(Meeting meeting) {
         require(leads(meeting), "the chair and the secretary");
     }

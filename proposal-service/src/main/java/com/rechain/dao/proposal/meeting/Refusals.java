@@ -64,9 +64,14 @@ public final class Refusals {
 
     /** A public reason, as it is stored. */
     public static String reason(@Nullable String given) {
-        String reason = RequiredText.clean(given);
-        requireValid(RequiredText.check("reason", reason).stream().toList());
-        return Objects.requireNonNull(reason);
+        return requiredText("reason", given);
+    }
+
+    /** A text of up to 5,000 characters, as it is stored. */
+    public static String requiredText(String field, @Nullable String given) {
+        String text = RequiredText.clean(given);
+        requireValid(RequiredText.check(field, text).stream().toList());
+        return Objects.requireNonNull(text);
     }
 
     /** Refuses to act on another text than the one that the caller has read. */

@@ -48,6 +48,10 @@ public final class StepOrder {
         refuse(open(item, vote, isOnAmendment));
     }
 
+    public void requireCorrection() {
+        refuse(order.corrected());
+    }
+
     public void requireMinutes() {
         refuse(order.minutes());
     }
@@ -62,11 +66,12 @@ public final class StepOrder {
                 .forEach(vote -> {
                     open(item, vote, !item.votes().contains(vote));
                     if (vote.outcome() != null) {
+                        Ending ending = vote.noBallots() ? Ending.EMPTY : ofResult;
                         order.ended(
                                 vote.proposalId(),
                                 MeetingVote.CANCELED.equals(vote.outcome())
                                         ? Ending.CANCELED
-                                        : ofResult);
+                                        : ending);
                     }
                 });
     }
@@ -96,6 +101,9 @@ public final class StepOrder {
             case ITEM_VOTED ->
                     ProposalProblem.ITEM_VOTED.with(
                             "The item has been put to the vote, so its text no longer changes.");
+            case MEETING_VOTED ->
+                    ProposalProblem.ITEM_VOTED.with(
+                            "The meeting has voted, so its notice no longer changes. Add an item, or end the meeting and copy it.");
             case NO_FIRST_ROUND ->
                     ProposalProblem.NO_SECOND_ROUND.with("A second round follows a result.");
             case POSTAL ->

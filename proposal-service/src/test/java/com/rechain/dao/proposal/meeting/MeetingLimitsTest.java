@@ -37,6 +37,9 @@ class MeetingLimitsTest {
                     true,
                     "",
                     List.of(),
+                    List.of(),
+                    null,
+                    List.of(),
                     List.of());
 
     private final MeetingChange change = new MeetingChange(noticed(), NOW);
@@ -91,21 +94,22 @@ class MeetingLimitsTest {
                         kind,
                         List.of(),
                         null,
-                        change.meeting().votes().size());
+                        change.meeting().votes().size(),
+                        List.of());
         UUID vote = order.open(opening).orElseThrow().proposalId();
         order.ended(
                 new MeetingVoteEnded(
                         change.meeting().id(),
                         vote,
-                        "TIED",
-                        Motions.wording(FEE.text(), FEE.voting()),
-                        null));
+                        new MeetingVoteEnded.Decided(
+                                "TIED", List.of(), Motions.wording(FEE.text(), FEE.voting()))));
     }
 
     private void amend(UUID mover, String body) {
         new Amendments(change)
                 .propose(
-                        new AmendmentRequest(FEE.id(), FEE.text().hash(), null, body, null, null),
+                        new AmendmentRequest(
+                                FEE.id(), FEE.text().hash(), null, body, null, null, null),
                         Participant.signedIn(mover));
     }
 
@@ -128,7 +132,17 @@ class MeetingLimitsTest {
                 UUID.randomUUID(),
                 MeetingState.NOTICED,
                 new MeetingDetails(
-                        "AGM", MeetingForm.HALL, NOW, NOW, null, null, null, false, null),
+                        "AGM",
+                        MeetingForm.HALL,
+                        NOW,
+                        NOW,
+                        null,
+                        null,
+                        null,
+                        false,
+                        null,
+                        null,
+                        null),
                 new MeetingOfficers(CHAIR, CHAIR, List.of()),
                 List.of(FEE),
                 List.of(),
@@ -138,6 +152,7 @@ class MeetingLimitsTest {
                 0,
                 null,
                 1,
-                1);
+                1,
+                null);
     }
 }

@@ -75,7 +75,10 @@ class MeetingMailTextTest {
                                         "CANCELED",
                                         null,
                                         "",
-                                        null),
+                                        null,
+                                        null,
+                                        false,
+                                        List.of()),
                                 vote("AGAIN", null)));
     }
 
@@ -149,6 +152,8 @@ class MeetingMailTextTest {
                         "Dial 123",
                         2,
                         true,
+                        null,
+                        null,
                         null);
         Meeting meeting =
                 new Meeting(
@@ -165,7 +170,8 @@ class MeetingMailTextTest {
                         0,
                         null,
                         1,
-                        1);
+                        1,
+                        null);
         return new SampleMails(language, !signsIn)
                 .ofMeeting(
                         kind,
@@ -201,7 +207,10 @@ class MeetingMailTextTest {
                 "SUCCEEDED",
                 null,
                 "",
-                null);
+                null,
+                null,
+                false,
+                List.of());
     }
 
     private static MeetingItem item(String title, boolean inNotice, MeetingVote... votes) {
@@ -213,7 +222,10 @@ class MeetingMailTextTest {
                 inNotice,
                 "",
                 List.of(),
-                List.of(votes));
+                List.of(votes),
+                null,
+                List.of(),
+                List.of());
     }
 
     private static MeetingText text(String title) {

@@ -27,7 +27,11 @@ public record AmendmentRequest(
         @Schema(
                         description =
                                 "The member for whom the chair or the secretary enters a new amendment. By default, the caller.")
-                @Nullable UUID moverId) {
+                @Nullable UUID moverId,
+        @Schema(
+                        description =
+                                "For a rewording: the hash of the amendment's text that the caller has read.")
+                @Nullable String replacesHash) {
 
     /** The text that the item would have. It must fit the item's rules, which are never amended. */
     MeetingText appliedTo(MeetingText base, MeetingRules voting) {

@@ -21,6 +21,7 @@ import jakarta.ws.rs.PUT;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.Produces;
+import jakarta.ws.rs.core.HttpHeaders;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
 import java.util.UUID;
@@ -93,13 +94,15 @@ public class AmendmentResource {
             responseCode = "200",
             responseDescription = "The meeting")
     @Problems({"forbidden", "muted", "meeting-state", "text-changed", "amendment-decided"})
-    @Problems({"meeting-full", "space-closed"})
+    @Problems({"meeting-full", "space-closed", "precondition-failed"})
     public Response reword(
             @PathParam("id") UUID id,
             @PathParam("amendmentId") UUID amendmentId,
+            @HeaderParam(HttpHeaders.IF_MATCH) @Nullable String ifMatch,
             AmendmentRequest request) {
         Participant by = admitWriter(id).by();
-        return calls.change(id, change -> new Amendments(change).reword(amendmentId, request, by));
+        return calls.change(
+                id, ifMatch, change -> new Amendments(change).reword(amendmentId, request, by));
     }
 
     @DELETE

@@ -61,8 +61,6 @@ public final class Amendments {
                 "A member can propose %d amendments in a meeting. Ask the chair to enter more."
                         .formatted(MeetingLimits.AMENDMENTS_OF_A_MEMBER));
         MeetingRules ofItem = Objects.requireNonNull(item.voting());
-        MeetingRules voting =
-                Motions.frozen(ofAmendment(Rules.parse(ofItem.rules()).orElseThrow()));
         MeetingAmendment amendment =
                 new MeetingAmendment(
                         Ids.next(),
@@ -71,11 +69,16 @@ public final class Amendments {
                         AmendmentState.PROPOSED,
                         item.text().hash(),
                         request.appliedTo(item.text(), ofItem),
-                        voting,
+                        rulesUnder(ofItem),
                         null,
                         List.of());
         change.replace(item.withAmendments(MeetingChange.appended(item.amendments(), amendment)));
         requireRoom(by);
+    }
+
+    /** The rules of an amendment to an item with these rules. */
+    public static MeetingRules rulesUnder(MeetingRules ofItem) {
+        return Motions.frozen(ofAmendment(Rules.parse(ofItem.rules()).orElseThrow()));
     }
 
     /** Gives an amendment another text, which the chair must admit anew. */
@@ -83,6 +86,9 @@ public final class Amendments {
         MeetingAmendment amendment = find(id);
         requireMover(amendment.moverId(), by);
         requireOpen(amendment.state().waits() && amendment.votes().isEmpty());
+        Refusals.requireSeen(
+                amendment.text(),
+                Objects.requireNonNullElse(request.replacesHash(), amendment.text().hash()));
         MeetingItem item = itemOf(amendment);
         MeetingText text = request.appliedTo(item.text(), Objects.requireNonNull(item.voting()));
         change.replace(
@@ -144,14 +150,17 @@ public final class Amendments {
         requireAdoptable(amendment);
     }
 
-    /** Applies the outcome of an amendment's vote. After a canceled vote it waits for another. */
-    public void voted(MeetingAmendment amendment, String outcome) {
-        if (outcome.equals(ProposalOutcome.SUCCEEDED.name())) {
+    /**
+     * Applies the outcome of an amendment's vote. After one that counts for nothing it waits for
+     * another.
+     */
+    public void voted(MeetingAmendment amendment, MeetingVote vote) {
+        if (ProposalOutcome.SUCCEEDED.name().equals(vote.outcome())) {
             adopt(amendment, null);
         } else {
             change.replace(
                     amendment.withState(
-                            outcome.equals(MeetingVote.CANCELED)
+                            vote.countsForNothing()
                                     ? AmendmentState.ADMITTED
                                     : AmendmentState.REJECTED));
         }
@@ -200,7 +209,7 @@ public final class Amendments {
 
     private static void requireUnvoted(MeetingItem item) {
         Refusals.require(
-                item.votes().isEmpty(),
+                item.votes().stream().allMatch(MeetingVote::countsForNothing),
                 ProposalProblem.ITEM_VOTED,
                 "The item has been put to the vote, so its text no longer changes.");
     }

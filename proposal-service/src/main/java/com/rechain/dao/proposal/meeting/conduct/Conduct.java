@@ -5,6 +5,7 @@ import com.rechain.dao.platform.domain.meeting.MeetingDetails;
 import com.rechain.dao.platform.domain.meeting.MeetingItem;
 import com.rechain.dao.platform.domain.meeting.MeetingOfficers;
 import com.rechain.dao.platform.domain.meeting.MeetingState;
+import com.rechain.dao.platform.domain.meeting.MeetingStep.StepKind;
 import com.rechain.dao.platform.domain.space.PublishingFacts;
 import com.rechain.dao.platform.problem.FieldError;
 import com.rechain.dao.platform.runtime.json.TimeText;
@@ -20,9 +21,14 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.OptionalInt;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** Checks and applies the acts of an officer that open no vote. */
 record Conduct(MeetingChange change, Participant by) {
+
+    private static final Pattern LEADING_DIGITS = Pattern.compile("^\\d{1,6}");
 
     void appoint(MeetingOfficers officers) {
         by.requireChairOrAdmin(change.meeting());
@@ -36,8 +42,33 @@ record Conduct(MeetingChange change, Participant by) {
         List<FieldError> errors = new ArrayList<>();
         MeetingItem item =
                 request.item(false, "", errors).orElseThrow(() -> Refusals.invalid(errors));
-        change.add(new RuleCompletion(change.meeting(), space).afterNotice(item), by.id());
+        change.add(
+                new RuleCompletion(change.meeting(), space).afterNotice(numbered(item)), by.id());
         MeetingLimits.Room.OFFICERS.require(change.meeting().items());
+    }
+
+    /** If the agenda has numbers of its own, a position could repeat one of them. */
+    private MeetingItem numbered(MeetingItem item) {
+        OptionalInt highest =
+                change.meeting().items().stream()
+                        .flatMap(other -> Stream.ofNullable(other.number()))
+                        .flatMap(number -> LEADING_DIGITS.matcher(number).results())
+                        .mapToInt(digits -> Integer.parseInt(digits.group()))
+                        .max();
+        return item.number() != null || highest.isEmpty()
+                ? item
+                : new MeetingItem(
+                        item.id(),
+                        item.text(),
+                        null,
+                        item.voting(),
+                        false,
+                        "",
+                        List.of(),
+                        List.of(),
+                        Integer.toString(highest.getAsInt() + 1),
+                        item.excluded(),
+                        List.of());
     }
 
     void write(MeetingNotesRequest notes) {
@@ -78,6 +109,32 @@ record Conduct(MeetingChange change, Participant by) {
                 new StepOrder(change.meeting()).requireMinutes();
             }
             change.end(by.id());
+        }
+    }
+
+    /** Takes the end back. Repeating it changes nothing. */
+    void resume() {
+        by.requireLeader(change.meeting());
+        change.requireUnfinished();
+        if (change.meeting().state() == MeetingState.ENDED) {
+            MeetingLimits.requireRoom(
+                    change.meeting(), StepKind.RESUMED, MeetingLimits.RESUMPTIONS, "resumptions");
+            change.resume(by.id());
+        }
+    }
+
+    /** Adds a text to the finished minutes. Repeating it changes nothing. */
+    void addAddendum(String given) {
+        by.requireLeader(change.meeting());
+        change.requireState(MeetingState.FINISHED);
+        String text = Refusals.requiredText("text", given);
+        if (!text.equals(change.meeting().steps().getLast().text())) {
+            MeetingLimits.requireRoom(
+                    change.meeting(),
+                    StepKind.ADDENDUM,
+                    MeetingLimits.CORRECTIONS_OR_ADDENDA,
+                    "addenda");
+            change.addAddendum(text, by.id());
         }
     }
 

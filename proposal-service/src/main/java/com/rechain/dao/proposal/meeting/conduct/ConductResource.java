@@ -24,8 +24,10 @@ import jakarta.ws.rs.PUT;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.Produces;
+import jakarta.ws.rs.core.HttpHeaders;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
+import java.util.List;
 import java.util.UUID;
 import org.eclipse.microprofile.openapi.annotations.Operation;
 import org.eclipse.microprofile.openapi.annotations.responses.APIResponseSchema;
@@ -58,20 +60,24 @@ public class ConductResource {
             operationId = "appointOfficers",
             summary = "Replaces the officers of a meeting",
             description =
-                    "For the chair and admins, from the notice until the minutes are finished. The public log records it.")
+                    "For the chair and admins, from the notice until the minutes are finished. The public log records it. If-Match is optional.")
     @APIResponseSchema(
             value = Meeting.class,
             responseCode = "200",
             responseDescription = "The meeting")
-    @Problems("meeting-state")
-    public Response appoint(@PathParam("id") UUID id, MeetingOfficersRequest request) {
+    @Problems({"meeting-state", "precondition-failed"})
+    public Response appoint(
+            @PathParam("id") UUID id,
+            @HeaderParam(HttpHeaders.IF_MATCH) @Nullable String ifMatch,
+            MeetingOfficersRequest request) {
         Call call = calls.admit(id);
         Meeting meeting = call.meeting();
         call.by().requireChairOrAdmin(meeting);
         MeetingOfficers officers = request.officers(call.by().id());
         Refusals.requireValid(
                 users.officerErrors(meeting.spaceId(), officers, meeting.details().paper()));
-        return calls.change(id, change -> new Conduct(change, call.by()).appoint(officers));
+        return calls.change(
+                id, ifMatch, change -> new Conduct(change, call.by()).appoint(officers));
     }
 
     @POST
@@ -93,6 +99,8 @@ public class ConductResource {
             @HeaderParam(IdempotentRequest.HEADER) @Nullable String key,
             MeetingItemRequest request) {
         Call call = calls.admit(id);
+        Refusals.requireValid(
+                users.exclusionErrors(call.meeting().spaceId(), List.of(request), _ -> ""));
         PublishingFacts space = users.facts(call.meeting().spaceId(), call.by().id());
         return calls.once(
                 id,
@@ -111,15 +119,18 @@ public class ConductResource {
             operationId = "writeMeetingNotes",
             summary = "Writes notes and declarations for the minutes",
             description =
-                    "For the chair and the secretary, until the minutes are finished. All who see the meeting can read them.")
+                    "For the chair and the secretary, until the minutes are finished. All who see the meeting can read them. Send `replaces` or If-Match, so that you overwrite no text that you have not read.")
     @APIResponseSchema(
             value = Meeting.class,
             responseCode = "200",
             responseDescription = "The meeting")
-    @Problems({"meeting-state", "space-closed"})
-    public Response write(@PathParam("id") UUID id, MeetingNotesRequest request) {
+    @Problems({"meeting-state", "space-closed", "text-changed", "precondition-failed"})
+    public Response write(
+            @PathParam("id") UUID id,
+            @HeaderParam(HttpHeaders.IF_MATCH) @Nullable String ifMatch,
+            MeetingNotesRequest request) {
         Participant by = calls.admitToOpen(id).by();
-        return calls.change(id, change -> new Conduct(change, by).write(request));
+        return calls.change(id, ifMatch, change -> new Conduct(change, by).write(request));
     }
 
     @POST
@@ -129,7 +140,7 @@ public class ConductResource {
             operationId = "cancelMeeting",
             summary = "Calls a meeting off",
             description =
-                    "For the chair and admins, until the first vote. A postal meeting can be called off until its end, which cancels its votes.")
+                    "For the chair and admins, until a vote has decided something. A postal meeting can be called off until its end, which cancels its votes.")
     @APIResponseSchema(
             value = Meeting.class,
             responseCode = "200",

@@ -89,6 +89,27 @@ public class InternalMeetingResource {
     }
 
     @POST
+    @Path("/cancellations")
+    @Operation(hidden = true)
+    public Meeting canceled(@PathParam("id") UUID id, MeetingsApi.Canceled vote) {
+        return votes.canceled(id, vote);
+    }
+
+    @POST
+    @Path("/resume")
+    @Operation(hidden = true)
+    public Meeting resume(@PathParam("id") UUID id, MeetingsApi.Act act) {
+        return act(id, act.by(), Conduct::resume);
+    }
+
+    @POST
+    @Path("/addenda")
+    @Operation(hidden = true)
+    public Meeting add(@PathParam("id") UUID id, MeetingsApi.Addendum addendum) {
+        return act(id, addendum.by(), conduct -> conduct.addAddendum(addendum.text()));
+    }
+
+    @POST
     @Path("/extend")
     @Operation(hidden = true)
     public Meeting extend(@PathParam("id") UUID id, MeetingsApi.Extension extension) {

@@ -7,6 +7,9 @@ import com.rechain.dao.platform.domain.meeting.MeetingRules;
 import com.rechain.dao.platform.domain.meeting.MeetingText;
 import com.rechain.dao.platform.id.Ids;
 import com.rechain.dao.platform.problem.FieldError;
+import com.rechain.dao.platform.text.TextRule;
+import com.rechain.dao.platform.text.WrittenText;
+import com.rechain.dao.proposal.meeting.MeetingLimits;
 import com.rechain.dao.proposal.meeting.Motions;
 import com.rechain.dao.proposal.meeting.Refusals;
 import com.rechain.dao.proposal.proposal.content.Wording;
@@ -16,6 +19,7 @@ import com.rechain.dao.tally.rules.SystemName;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.UUID;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.jspecify.annotations.Nullable;
 
@@ -38,11 +42,40 @@ public record MeetingItemRequest(
                         ref = RulesSchema.REFERENCE,
                         description =
                                 "As in a proposal, but the meeting decides on visibility, ending, invitees, proxies and paper.")
-                @Nullable JsonNode rules) {
+                @Nullable JsonNode rules,
+        @Schema(
+                        nullable = true,
+                        maxLength = 12,
+                        description =
+                                "Its number on the agenda, such as 2a. By default, its position.")
+                @Nullable String number,
+        @Schema(
+                        maxItems = MeetingLimits.EXCLUDED,
+                        description = "The members who may not vote on it.")
+                @Nullable List<@Nullable UUID> excluded,
+        @Schema(
+                        description =
+                                "In a correction, the item that it replaces. It is ignored elsewhere.")
+                @Nullable UUID id) {
+
+    /** The members who may not vote on it, each once. */
+    List<UUID> barred() {
+        return excluded == null || Objects.requireNonNullElse(heading, false)
+                ? List.of()
+                : excluded.stream().filter(Objects::nonNull).distinct().toList();
+    }
 
     /** The item; empty if it adds errors. Their fields begin with {@code path}. */
     public Optional<MeetingItem> item(boolean inNotice, String path, List<FieldError> errors) {
         boolean isHeading = Objects.requireNonNullElse(heading, false);
+        String label = number == null || number.isBlank() ? null : WrittenText.cleanLine(number);
+        Optional<FieldError> unfit =
+                Optional.ofNullable(label)
+                        .flatMap(text -> TextRule.line(1, 12).check(path + "number", text));
+        if (unfit.isPresent()) {
+            errors.add(unfit.get());
+            return Optional.empty();
+        }
         MeetingRules voting =
                 new MeetingRules(
                         isHeading || system == null ? SystemName.BASIC.code() : system,
@@ -70,6 +103,9 @@ public record MeetingItemRequest(
                                 inNotice,
                                 "",
                                 List.of(),
+                                List.of(),
+                                label,
+                                barred(),
                                 List.of()));
             }
         };

@@ -10,7 +10,7 @@ import java.util.UUID;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.jspecify.annotations.Nullable;
 
-/** The whole content of a draft meeting. */
+/** The whole content of a notice. */
 @Schema(requiredProperties = {"title", "form", "items"})
 public record MeetingRequest(
         @Schema(description = "Required for a new meeting. It never changes.")
@@ -49,4 +49,14 @@ public record MeetingRequest(
                 @Nullable ObjectNode quorum,
         @Nullable MeetingOfficersRequest officers,
         @Schema(minItems = 1, maxItems = MeetingLimits.ITEMS)
-                @Nullable List<@Nullable MeetingItemRequest> items) {}
+                @Nullable List<@Nullable MeetingItemRequest> items,
+        @Schema(
+                        nullable = true,
+                        maxLength = 200,
+                        description = "Who calls the meeting, such as the board.")
+                @Nullable String convener,
+        @Schema(
+                        nullable = true,
+                        maxLength = 5_000,
+                        description = "The covering text of the notice.")
+                @Nullable String message) {}

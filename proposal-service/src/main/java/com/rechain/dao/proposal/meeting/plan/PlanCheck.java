@@ -73,7 +73,9 @@ final class PlanCheck {
                         isHybrid || form == MeetingForm.ONLINE),
                 proxyLimit(),
                 Objects.requireNonNullElse(request.paper(), false),
-                quorum());
+                quorum(),
+                text("convener", request.convener(), TextRule.line(1, 200), false),
+                text("message", request.message(), TextRule.lines(1, 5_000), false));
     }
 
     List<MeetingItem> items() {

@@ -135,6 +135,7 @@ public class PlanResource {
             @HeaderParam(HttpHeaders.IF_MATCH) @Nullable String ifMatch,
             @HeaderParam(IdempotentRequest.HEADER) @Nullable String key) {
         Call call = calls.admit(id);
+        call.by().requireAdmin();
         PublishingFacts space = plans.prepareNotice(call.meeting(), call.by());
         return calls.once(
                 id,

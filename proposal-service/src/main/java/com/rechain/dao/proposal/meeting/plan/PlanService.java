@@ -10,10 +10,8 @@ import com.rechain.dao.platform.domain.space.PublishingFacts;
 import com.rechain.dao.platform.domain.weight.WeightScale;
 import com.rechain.dao.platform.id.Ids;
 import com.rechain.dao.platform.problem.FieldError;
-import com.rechain.dao.platform.problem.PlatformProblem;
 import com.rechain.dao.proposal.ProposalConfig;
 import com.rechain.dao.proposal.ProposalProblem;
-import com.rechain.dao.proposal.meeting.MeetingCalls;
 import com.rechain.dao.proposal.meeting.MeetingChange;
 import com.rechain.dao.proposal.meeting.MeetingLifecycle;
 import com.rechain.dao.proposal.meeting.MeetingLimits;
@@ -29,6 +27,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
 import java.util.UUID;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /** Checks and stores drafts of meetings, and sends their notice. */
@@ -60,19 +59,33 @@ public class PlanService {
     /** The draft that a request describes. It asks user-service, and stores nothing. */
     Meeting check(UUID spaceId, MeetingRequest request, Participant by) {
         by.requireAdmin();
-        PlanCheck check = new PlanCheck(request, clock.instant());
-        MeetingDetails details = check.details();
-        List<MeetingItem> items = check.items();
         MeetingOfficers officers =
                 Objects.requireNonNullElse(request.officers(), MeetingOfficersRequest.NONE)
                         .officers(by.id());
+        return check(spaceId, request, officers, () -> users.facts(spaceId, by.id()).scale());
+    }
+
+    /** The same for any caller. The scale is asked for only if the request is valid. */
+    Meeting check(
+            UUID spaceId,
+            MeetingRequest request,
+            MeetingOfficers officers,
+            Supplier<WeightScale> ofAmounts) {
+        PlanCheck check = new PlanCheck(request, clock.instant());
+        MeetingDetails details = check.details();
+        List<MeetingItem> items = check.items();
         Refusals.requireValid(
                 Stream.concat(
                                 check.errors().stream(),
                                 officerErrors(spaceId, officers, details).stream())
                         .toList());
         MeetingLimits.Room.NOTICE.require(items);
-        WeightScale scale = users.facts(spaceId, by.id()).scale();
+        Refusals.requireValid(
+                users.exclusionErrors(
+                        spaceId,
+                        Objects.requireNonNull(request.items()),
+                        i -> "items[" + i + "]."));
+        WeightScale scale = ofAmounts.get();
         return new Meeting(
                 Ids.next(),
                 spaceId,
@@ -87,7 +100,8 @@ public class PlanService {
                 scale.decimals(),
                 scale.unit(),
                 1,
-                1);
+                1,
+                null);
     }
 
     Meeting replace(UUID id, Meeting checked, IfMatch expected) {
@@ -105,7 +119,6 @@ public class PlanService {
 
     /** Asks user-service for what the notice needs, and whether the officers are still members. */
     PublishingFacts prepareNotice(Meeting draft, Participant by) {
-        by.requireAdmin();
         Refusals.requireValid(officerErrors(draft.spaceId(), draft.officers(), draft.details()));
         return users.facts(draft.spaceId(), by.id());
     }
@@ -159,9 +172,6 @@ public class PlanService {
 
     private static void requireDraft(MeetingChange change, IfMatch expected) {
         change.requireState(MeetingState.DRAFT);
-        Refusals.require(
-                expected.accepts(MeetingCalls.etag(change.meeting())),
-                PlatformProblem.PRECONDITION_FAILED,
-                "The meeting has changed since you read it. Read it again, and repeat your request.");
+        change.requireVersion(expected);
     }
 }

@@ -18,9 +18,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
+import java.util.function.IntFunction;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.eclipse.microprofile.rest.client.inject.RestClient;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Asks user-service about the space and the officers of a meeting. Call it before the transaction.
@@ -71,7 +75,7 @@ public class PlanningClient {
                             "second-officer",
                             "A second officer must confirm paper ballots. Name a teller."));
         }
-        Set<UUID> fit = signingIn(spaceId, officers.all());
+        Set<UUID> fit = inRegister(spaceId, officers.all(), ElectorateApi.RegisterEntry::signsIn);
         return Stream.of(
                         Map.entry("chairId", List.of(officers.chairId())),
                         Map.entry("secretaryId", List.of(officers.secretaryId())),
@@ -85,10 +89,33 @@ public class PlanningClient {
                 .toList();
     }
 
-    private Set<UUID> signingIn(UUID spaceId, List<UUID> ids) {
+    /**
+     * The reasons why these items cannot exclude the people whom they name.
+     *
+     * @param path the beginning of the fields of the item with an index
+     */
+    public List<FieldError> exclusionErrors(
+            UUID spaceId, List<@Nullable MeetingItemRequest> items, IntFunction<String> path) {
+        List<List<UUID>> barred =
+                items.stream().map(item -> item == null ? List.<UUID>of() : item.barred()).toList();
+        List<UUID> all = barred.stream().flatMap(List::stream).distinct().toList();
+        MeetingLimits.requireAtMost(MeetingLimits.EXCLUDED, all.size(), "excluded members");
+        Set<UUID> known = all.isEmpty() ? Set.of() : inRegister(spaceId, all, _ -> true);
+        return IntStream.range(0, barred.size())
+                .filter(i -> !known.containsAll(barred.get(i)))
+                .mapToObj(i ->
+                        new FieldError(
+                                path.apply(i) + "excluded",
+                                "member",
+                                "It names a person who is not in the register."))
+                .toList();
+    }
+
+    private Set<UUID> inRegister(
+            UUID spaceId, List<UUID> ids, Predicate<ElectorateApi.RegisterEntry> fits) {
         try {
             return register.registered(spaceId, new IdsRequest(ids)).stream()
-                    .filter(ElectorateApi.RegisterEntry::signsIn)
+                    .filter(fits)
                     .map(ElectorateApi.RegisterEntry::id)
                     .collect(Collectors.toSet());
         } catch (ProcessingException | WebApplicationException e) {

@@ -75,6 +75,40 @@ public final class RuleCompletion {
                 .toList();
     }
 
+    /**
+     * The items of a correction with complete rules. Their amounts are in the decimals of the
+     * notice.
+     */
+    List<MeetingItem> forCorrection() {
+        int decimals = meeting.weightDecimals();
+        return IntStream.range(0, meeting.items().size())
+                .mapToObj(i ->
+                        complete(meeting.items().get(i), "items[" + i + "].", decimals, decimals))
+                .toList();
+    }
+
+    /**
+     * Complete rules without what the meeting has decided for them, so that they follow another
+     * meeting, or a correction.
+     */
+    static JsonNode ownPart(JsonNode rules, @Nullable ObjectNode quorumOfMeeting) {
+        if (!(rules instanceof ObjectNode complete)) {
+            return rules;
+        }
+        ObjectNode own =
+                complete.deepCopy()
+                        .remove(
+                                List.of(
+                                        "visibility",
+                                        "inviteesEligible",
+                                        "paper",
+                                        "ending",
+                                        "delegation"));
+        return quorumOfMeeting != null && quorumOfMeeting.equals(own.get(QUORUM))
+                ? own.without(QUORUM)
+                : own;
+    }
+
     /** A new item with complete rules, in the decimals of the notice. */
     public MeetingItem afterNotice(MeetingItem item) {
         return complete(item, "", space.scale().decimals(), meeting.weightDecimals());
@@ -114,7 +148,10 @@ public final class RuleCompletion {
                 item.inNotice(),
                 "",
                 List.of(),
-                List.of());
+                List.of(),
+                item.number(),
+                item.excluded(),
+                item.withdrawn());
     }
 
     private Rules underTheMeeting(Rules rules, int decimals) {

@@ -89,6 +89,9 @@ public class MeetingReads {
     private Shown shown(Meeting meeting) {
         ObjectNode forGuests = json.valueToTree(meeting);
         forGuests.withObjectProperty("details").putNull("joining");
+        forGuests
+                .findParents("joiningHash")
+                .forEach(notice -> ((ObjectNode) notice).putNull("joiningHash"));
         return new Shown(
                 meeting,
                 response(meeting, MeetingCalls.etag(meeting), meeting),

@@ -3,6 +3,7 @@ package com.rechain.dao.proposal.meeting.vote;
 import com.rechain.dao.platform.domain.meeting.Meeting;
 import com.rechain.dao.platform.domain.meeting.MeetingState;
 import com.rechain.dao.platform.domain.meeting.MeetingVote;
+import com.rechain.dao.platform.domain.proposalservice.MeetingsApi;
 import com.rechain.dao.platform.domain.proposalservice.MeetingsApi.Opening;
 import com.rechain.dao.platform.problem.ProblemException;
 import com.rechain.dao.proposal.ProposalProblem;
@@ -12,6 +13,7 @@ import com.rechain.dao.proposal.meeting.Participant;
 import com.rechain.dao.proposal.meeting.Refusals;
 import com.rechain.dao.proposal.proposal.ProposalRow;
 import com.rechain.dao.proposal.proposal.access.AccessOutcome;
+import com.rechain.dao.proposal.proposal.lifecycle.MeetingCandidateWithdrawn;
 import com.rechain.dao.proposal.proposal.lifecycle.MeetingVoteEnded;
 import com.rechain.dao.proposal.proposal.lifecycle.stopping.StopService;
 import com.rechain.dao.proposal.proposal.lifecycle.voting.CertifiedResult;
@@ -22,6 +24,7 @@ import com.rechain.dao.proposal.space.permission.SpacePermissions;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.event.Observes;
 import jakarta.transaction.Transactional;
+import java.util.List;
 import java.util.UUID;
 
 /** Changes a meeting and the proposals of its votes in one transaction. */
@@ -67,17 +70,25 @@ public class MeetingVoteService {
 
     public Meeting decided(
             UUID id, UUID proposalId, ProposalOutcome outcome, CertifiedResult result) {
-        ProposalRow vote =
-                proposals
-                        .find(proposalId)
-                        .filter(row ->
-                                row.meeting() != null && row.meeting().meetingId().equals(id))
-                        .orElseThrow(
-                                () -> new ProblemException(AccessOutcome.notFound(proposalId)));
+        ProposalRow vote = voteOf(id, proposalId);
         if (outcome.isFinal()) {
             proposals.decided(vote, outcome, result);
         }
         return meetings.require(id);
+    }
+
+    /** Cancels the proposal of a vote whose box is canceled. Repeating it changes nothing. */
+    public Meeting canceled(UUID id, MeetingsApi.Canceled vote) {
+        stops.cancelUndecided(
+                voteOf(id, vote.proposalId()).id(), vote.by(), Refusals.reason(vote.reason()));
+        return meetings.require(id);
+    }
+
+    private ProposalRow voteOf(UUID id, UUID proposalId) {
+        return proposals
+                .find(proposalId)
+                .filter(row -> row.meeting() != null && row.meeting().meetingId().equals(id))
+                .orElseThrow(() -> new ProblemException(AccessOutcome.notFound(proposalId)));
     }
 
     /** Calls a meeting off, with the votes of a postal one. Repeating it changes nothing. */
@@ -95,7 +106,12 @@ public class MeetingVoteService {
         if (meeting.state() == MeetingState.CANCELED) {
             return;
         }
-        change.requireState(MeetingState.NOTICED);
+        change.requireUnfinished();
+        Refusals.require(
+                change.isPostal()
+                        || meeting.votes().stream().allMatch(vote -> vote.outcome() != null),
+                ProposalProblem.ITEM_VOTED,
+                "A vote of the meeting has no result yet. Cancel it first.");
         boolean isUndecided =
                 change.isPostal()
                         ? change.now().isBefore(meeting.details().endsAt())
@@ -104,19 +120,31 @@ public class MeetingVoteService {
                                                 vote.outcome() == null
                                                         || vote.outcome()
                                                                 .equals(MeetingVote.CANCELED))
-                        : meeting.votes().isEmpty();
+                        : meeting.votes().stream().allMatch(MeetingVote::countsForNothing);
         Refusals.require(
                 isUndecided,
                 ProposalProblem.ITEM_VOTED,
                 "The meeting has voted, so it cannot be called off. End it, and finish its minutes.");
         meeting.votes().stream()
                 .filter(vote -> vote.outcome() == null)
-                .forEach(vote -> change.replace(vote.canceled(by.id())));
+                .forEach(vote -> change.replace(vote.canceled(by.id(), reason)));
         change.cancel(reason, by.id());
     }
 
     void follow(@Observes MeetingVoteEnded ended) {
         meetings.change(ended.meetingId(), change -> new VoteOrder(change).ended(ended));
+    }
+
+    void follow(@Observes MeetingCandidateWithdrawn withdrawn) {
+        meetings.change(
+                withdrawn.part().meetingId(),
+                change ->
+                        change.meeting()
+                                .item(withdrawn.part().itemId())
+                                .ifPresent(item ->
+                                        change.replace(
+                                                item.withWithdrawn(
+                                                        List.of(withdrawn.candidate())))));
     }
 
     private void publish(VoteOrder.NewVote vote, MeetingChange change) {

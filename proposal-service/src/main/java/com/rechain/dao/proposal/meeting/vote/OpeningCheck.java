@@ -51,7 +51,12 @@ record OpeningCheck(MeetingChange change, Opening opening) {
      */
     private boolean repeatsAtTheEnd() {
         return opening.kind() == VoteKind.AGAIN
-                && opening.excluded().isEmpty()
+                && change.meeting()
+                        .item(opening.subjectId())
+                        .filter(item ->
+                                Set.copyOf(item.nextExcluded())
+                                        .equals(Set.copyOf(opening.excluded())))
+                        .isPresent()
                 && change.meeting().details().endsAt().equals(opening.heldAt());
     }
 

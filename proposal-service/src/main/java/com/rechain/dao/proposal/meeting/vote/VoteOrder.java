@@ -20,6 +20,8 @@ import com.rechain.dao.proposal.meeting.Motions;
 import com.rechain.dao.proposal.meeting.Refusals;
 import com.rechain.dao.proposal.meeting.StepOrder;
 import com.rechain.dao.proposal.meeting.amendment.Amendments;
+import com.rechain.dao.proposal.proposal.Cancellation;
+import com.rechain.dao.proposal.proposal.content.Inheritance;
 import com.rechain.dao.proposal.proposal.content.VotingSystems;
 import com.rechain.dao.proposal.proposal.content.Wording;
 import com.rechain.dao.proposal.proposal.draft.ContentCheck;
@@ -78,10 +80,17 @@ public final class VoteOrder {
         VoteKind kind = kind(opening.kind(), earlier);
         MeetingMotion motion =
                 kind == VoteKind.SECOND_ROUND ? secondRound(earlier) : motion(opening.subjectId());
-        if (kind == VoteKind.FIRST) {
+        // The text may have been amended or corrected since a vote that counts for nothing.
+        if (kind == VoteKind.FIRST
+                || (opening.textHash() != null
+                        && earlier.stream().allMatch(MeetingVote::countsForNothing))) {
             Refusals.requireSeen(motion.text(), Refusals.required("textHash", opening.textHash()));
         }
-        change.keepTextVersion();
+        MeetingItem item = meeting.itemOf(opening.subjectId()).orElseThrow();
+        if (item.withdrawn().containsAll(opening.withdrawn())) {
+            change.keepTextVersion();
+        }
+        change.replace(item.withWithdrawn(opening.withdrawn()));
         return Optional.of(add(opening, kind, motion));
     }
 
@@ -93,7 +102,14 @@ public final class VoteOrder {
                 opened.add(
                         add(
                                 new Opening(
-                                        by, item.id(), null, VoteKind.FIRST, List.of(), null, 0),
+                                        by,
+                                        item.id(),
+                                        null,
+                                        VoteKind.FIRST,
+                                        item.excluded(),
+                                        null,
+                                        0,
+                                        List.of()),
                                 VoteKind.FIRST,
                                 motion(item.id())));
             }
@@ -108,34 +124,41 @@ public final class VoteOrder {
         if (open.isEmpty()) {
             return;
         }
-        MeetingText text = change.meeting().itemOf(ended.proposalId()).orElseThrow().text();
-        boolean isLastRound = change.isPostal() || open.get().kind() == VoteKind.SECOND_ROUND;
-        Wording second = isLastRound ? null : ended.secondRound();
         MeetingVote decided =
-                ended.canceledBy() != null
-                        ? open.get().canceled(ended.canceledBy())
-                        : open.get()
-                                .decided(
-                                        ended.outcome(),
-                                        second == null
-                                                ? null
-                                                : new MeetingMotion(
-                                                        Motions.text(
-                                                                text.title(),
-                                                                text.body(),
-                                                                second.choices()),
-                                                        Motions.frozen(
-                                                                VotingSystems.rulesOf(second))));
+                switch (ended.end()) {
+                    case MeetingVoteEnded.Canceled(Cancellation why) ->
+                            open.get().canceled(why.by(), why.reason());
+                    case MeetingVoteEnded.Empty(String outcome) ->
+                            open.get().endedWithoutBallots(outcome);
+                    case MeetingVoteEnded.Decided result ->
+                            open.get()
+                                    .decided(
+                                            result.outcome(),
+                                            roundAfter(open.get(), result.secondRound()),
+                                            result.winners());
+                };
         change.replace(decided);
         Optional<MeetingAmendment> amendment =
                 change.meeting().itemOf(ended.proposalId()).orElseThrow().amendments().stream()
                         .filter(any -> any.votes().contains(decided))
                         .findFirst();
         if (amendment.isPresent()) {
-            new Amendments(change).voted(amendment.get(), ended.outcome());
-        } else if (second == null) {
+            new Amendments(change).voted(amendment.get(), decided);
+        } else if (decided.secondRound() == null
+                && decided.winners().isEmpty()
+                && !decided.countsForNothing()) {
             change.keepTextVersion();
         }
+    }
+
+    private @Nullable MeetingMotion roundAfter(MeetingVote vote, @Nullable Wording second) {
+        if (second == null || change.isPostal() || vote.kind() == VoteKind.SECOND_ROUND) {
+            return null;
+        }
+        MeetingText text = change.meeting().itemOf(vote.proposalId()).orElseThrow().text();
+        return new MeetingMotion(
+                Motions.text(text.title(), text.body(), second.choices()),
+                Motions.frozen(VotingSystems.rulesOf(second)));
     }
 
     /** A repeated second round is a second round again. */
@@ -152,7 +175,7 @@ public final class VoteOrder {
             return VoteKind.FIRST;
         }
         Refusals.require(
-                asked == VoteKind.AGAIN || MeetingVote.CANCELED.equals(last.outcome()),
+                asked == VoteKind.AGAIN || last.countsForNothing(),
                 ProposalProblem.ITEM_VOTED,
                 "It has been voted on. To repeat the vote, send the kind AGAIN.");
         return last.kind() == VoteKind.SECOND_ROUND ? VoteKind.SECOND_ROUND : VoteKind.AGAIN;
@@ -190,17 +213,8 @@ public final class VoteOrder {
         Instant heldAt = opening.heldAt();
         MeetingText text = motion.text();
         MeetingVote vote =
-                new MeetingVote(
-                        Ids.next(),
-                        kind,
-                        text.hash(),
-                        change.now(),
-                        heldAt,
-                        opening.excluded(),
-                        null,
-                        null,
-                        "",
-                        null);
+                MeetingVote.opened(
+                        Ids.next(), kind, text.hash(), change.now(), heldAt, opening.excluded());
         new StepOrder(meeting).requireOpening(item, vote, amendment != null);
         if (amendment == null) {
             change.replace(item.withVotes(MeetingChange.appended(item.votes(), vote)));
@@ -221,7 +235,12 @@ public final class VoteOrder {
                         meeting.details().form(),
                         item.inNotice(),
                         heldAt,
-                        vote.excluded());
+                        vote.excluded(),
+                        meeting.details().title(),
+                        amendment == null
+                                ? Inheritance.withdrawnAmong(text.choices(), item.withdrawn())
+                                : List.of(),
+                        meeting.isRehearsal());
         return new NewVote(
                 vote.proposalId(), scheduled(Motions.wording(text, motion.voting()), heldAt), part);
     }

@@ -1,7 +1,6 @@
 package com.rechain.dao.proposal.proposal.content;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import com.rechain.dao.proposal.proposal.action.ActionPlan;
 import com.rechain.dao.tally.rules.Method;
 import com.rechain.dao.tally.rules.Rules;
 import com.rechain.dao.tally.rules.SystemName;
@@ -59,18 +58,11 @@ public record Runoff(Rules first, Cause cause, List<Integer> options, int electe
      * so they stay with a first vote that has filled seats.
      */
     public Wording wording(Wording before, Duration period, Instant now) {
-        List<String> left = choices(before.choices());
-        List<String> out = before.choices().stream().filter(name -> !left.contains(name)).toList();
-        return new Wording(
-                before.title(),
-                first.isElection() ? CandidateSections.without(out, before.body()) : before.body(),
-                before.system(),
-                left,
-                before.labels(),
-                rules().canonical(),
-                now,
-                now.plus(period),
-                elected > 0 ? ActionPlan.NONE : before.plan());
+        Wording next =
+                Inheritance.among(choices(before.choices()), before, first.isElection())
+                        .under(rules().canonical())
+                        .during(now, now.plus(period));
+        return elected > 0 ? next.withoutActions() : next;
     }
 
     /** A default option goes on too, as the last one. */

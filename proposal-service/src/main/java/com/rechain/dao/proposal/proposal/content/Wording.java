@@ -44,6 +44,11 @@ public record Wording(
         return new Wording(title, body, system, choices, labels, rules, startsAt, endsAt, next);
     }
 
+    Wording withoutActions() {
+        return new Wording(
+                title, body, system, choices, labels, rules, startsAt, endsAt, ActionPlan.NONE);
+    }
+
     /** This wording with the voting window from {@code start} to {@code end}. */
     public Wording during(@Nullable Instant start, Instant end) {
         return new Wording(title, body, system, choices, labels, rules, start, end, plan);

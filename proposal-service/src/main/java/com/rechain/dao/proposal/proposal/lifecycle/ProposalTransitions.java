@@ -1,7 +1,6 @@
 package com.rechain.dao.proposal.proposal.lifecycle;
 
 import com.rechain.dao.platform.domain.meeting.MeetingPart;
-import com.rechain.dao.platform.domain.meeting.MeetingVote;
 import com.rechain.dao.proposal.proposal.Cancellation;
 import com.rechain.dao.proposal.proposal.Proposal;
 import com.rechain.dao.proposal.proposal.ProposalRepository;
@@ -75,9 +74,7 @@ public class ProposalTransitions {
                     new MeetingVoteEnded(
                             part.meetingId(),
                             proposal.id(),
-                            MeetingVote.CANCELED,
-                            null,
-                            cancellation.by()));
+                            new MeetingVoteEnded.Canceled(cancellation)));
         }
         changes.fire(new ProposalChanged(proposal.id(), proposal.spaceId(), transition));
         return new LifecycleOutcome.Changed(view(proposal, now));

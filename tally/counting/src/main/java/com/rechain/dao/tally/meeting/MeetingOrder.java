@@ -14,12 +14,13 @@ import org.jspecify.annotations.Nullable;
  * the state as it is and returns the rule that the step breaks.
  *
  * <pre>
- * meeting: notice → officers → (officers | amended | opened | ended)* → minutes
+ * meeting: notice → officers → (officers | corrected | amended | opened | ended)* → minutes → addendum*
  * item:    (amended | opened AMENDMENT, ended)* → (opened MOTION or SECOND_ROUND, ended)*
  * </pre>
  *
- * <p>Votes on different items may overlap. A caller that knows how a vote has ended, but not when,
- * calls {@link #ended} directly after {@link #opened}.
+ * <p>A vote that is canceled or has no ballot leaves its item as it was, and the notice can still
+ * be corrected. Votes on different items may overlap. A caller that knows how a vote has ended, but
+ * not when, calls {@link #ended} directly after {@link #opened}.
  */
 public final class MeetingOrder {
 
@@ -35,21 +36,25 @@ public final class MeetingOrder {
         DECIDED,
         /** It has a result, but its totals stayed encrypted. */
         SEALED,
-        CANCELED
+        CANCELED,
+        /** It has a result without any ballot, and has not succeeded. */
+        EMPTY
     }
 
     /** The rule that a step breaks. */
     public enum Breach {
         /** A meeting begins with one notice, and then names its officers. */
         NOT_NOTICED,
-        /** Nothing follows the minutes. */
+        /** Only addenda follow the minutes, and they follow nothing else. */
         FINISHED,
         /** A vote is opened once, and then ends once. */
         VOTE_OUT_OF_TURN,
         /** An item's next step, and the minutes, wait until its vote has ended. */
         VOTE_RUNNING,
-        /** An item is not amended once it has been put to the vote. */
+        /** An item is not amended once a vote on it has a result with ballots. */
         ITEM_VOTED,
+        /** The notice of a live meeting is not corrected once a vote has decided something. */
+        MEETING_VOTED,
         /** A second round follows a result. */
         NO_FIRST_ROUND,
         /**
@@ -73,6 +78,10 @@ public final class MeetingOrder {
         Vote(Question question) {
             this.question = question;
         }
+
+        boolean hasDecided() {
+            return ending == Ending.DECIDED || ending == Ending.SEALED;
+        }
     }
 
     private final Map<UUID, Vote> votes = new HashMap<>();
@@ -94,6 +103,18 @@ public final class MeetingOrder {
             phase = Phase.SITTING;
         }
         return unlessSitting();
+    }
+
+    /** The votes of a postal meeting run on, because its correction leaves their terms alone. */
+    public Optional<Breach> corrected() {
+        List<Vote> all = isPostal ? List.of() : List.copyOf(votes.values());
+        return unlessSitting()
+                .or(() -> unlessEnded(all))
+                .or(() -> when(all.stream().anyMatch(Vote::hasDecided), Breach.MEETING_VOTED));
+    }
+
+    public Optional<Breach> addendum() {
+        return when(phase != Phase.FINISHED, Breach.FINISHED);
     }
 
     public Optional<Breach> amended(UUID itemId) {
@@ -158,7 +179,9 @@ public final class MeetingOrder {
     }
 
     private Optional<Breach> unlessAmendable(List<Vote> earlier) {
-        boolean isVoted = earlier.stream().anyMatch(vote -> vote.question != Question.AMENDMENT);
+        boolean isVoted =
+                earlier.stream()
+                        .anyMatch(vote -> vote.question != Question.AMENDMENT && vote.hasDecided());
         return when(isPostal, Breach.POSTAL)
                 .or(() -> when(isVoted, Breach.ITEM_VOTED))
                 .or(() -> unlessEnded(earlier));

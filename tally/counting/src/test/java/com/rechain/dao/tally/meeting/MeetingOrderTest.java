@@ -38,9 +38,12 @@ class MeetingOrderTest {
     private Optional<Breach> take(String step) {
         UUID first = new UUID(0, step.charAt(0));
         UUID second = new UUID(0, step.charAt(1));
-        return switch (step.replaceFirst("^[ab]?\\d?(\\W|x)$", "$1")) {
+        return switch (step.replaceFirst("^[ab]?\\d?(\\W|x|o)$", "$1")) {
             case "hall", "postal" -> order.notice(step.equals("postal"));
             case "officers" -> order.officers();
+            case "corrected" -> order.corrected();
+            case "addendum" -> order.addendum();
+            case "o" -> order.ended(first, Ending.EMPTY);
             case "minutes" -> order.minutes();
             case "!" -> order.amended(first);
             case "+" -> order.opened(first, second, Question.MOTION, false);

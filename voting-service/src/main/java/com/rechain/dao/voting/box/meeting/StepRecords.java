@@ -33,7 +33,8 @@ record StepRecords(Meeting meeting) {
             case OFFICERS -> Stream.of(officers(step));
             case AMENDED -> Stream.of(amended(step));
             case OPENED -> Stream.of(opened(Objects.requireNonNull(step.subjectId())));
-            case ITEM_ADDED, EXTENDED, ENDED, FINISHED, CANCELED -> Stream.empty();
+            case ITEM_ADDED, EXTENDED, ENDED, FINISHED, CANCELED, RESUMED, CORRECTED, ADDENDUM ->
+                    Stream.empty();
         };
     }
 

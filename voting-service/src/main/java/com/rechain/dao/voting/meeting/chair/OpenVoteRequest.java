@@ -1,6 +1,7 @@
 package com.rechain.dao.voting.meeting.chair;
 
 import com.rechain.dao.platform.domain.meeting.Meeting;
+import com.rechain.dao.platform.domain.meeting.MeetingItem;
 import com.rechain.dao.platform.domain.meeting.MeetingVote;
 import com.rechain.dao.platform.domain.proposalservice.MeetingsApi;
 import jakarta.validation.constraints.NotNull;
@@ -19,7 +20,10 @@ public record OpenVoteRequest(
                 @Size(max = 64)
                 @Nullable String textHash,
         @Schema(description = "FIRST if it is missing") MeetingVote.@Nullable VoteKind kind,
-        @Schema(description = "The members who may not vote in it") @Size(max = 200)
+        @Schema(
+                        description =
+                                "The members who may not vote in it. By default, those of the item's last vote, or of the notice")
+                @Size(max = 200)
                 @Nullable List<@NotNull UUID> excluded,
         @Schema(description = "When it was held on paper, if it is entered afterwards")
                 @Nullable Instant heldAt) {
@@ -30,8 +34,11 @@ public record OpenVoteRequest(
                 subjectId,
                 textHash,
                 Objects.requireNonNullElse(kind, MeetingVote.VoteKind.FIRST),
-                excluded == null ? List.of() : excluded.stream().distinct().toList(),
+                excluded == null
+                        ? seen.itemOf(subjectId).map(MeetingItem::nextExcluded).orElse(List.of())
+                        : excluded.stream().distinct().toList(),
                 heldAt,
-                seen.votes().size());
+                seen.votes().size(),
+                List.of());
     }
 }

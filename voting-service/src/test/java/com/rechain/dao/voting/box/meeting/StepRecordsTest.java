@@ -30,7 +30,10 @@ class StepRecordsTest {
                                         "TIED",
                                         null,
                                         "",
-                                        null))
+                                        null,
+                                        null,
+                                        false,
+                                        List.of()))
                         .toList();
         List<MeetingStep> steps =
                 votes.stream()
@@ -43,7 +46,18 @@ class StepRecordsTest {
                                         null))
                         .toList();
         MeetingItem item =
-                new MeetingItem(Ids.next(), null, null, null, true, "", List.of(), votes);
+                new MeetingItem(
+                        Ids.next(),
+                        null,
+                        null,
+                        null,
+                        true,
+                        "",
+                        List.of(),
+                        votes,
+                        null,
+                        List.of(),
+                        List.of());
         Meeting meeting =
                 new Meeting(
                         Ids.next(),
@@ -59,7 +73,8 @@ class StepRecordsTest {
                         0,
                         null,
                         1,
-                        1);
+                        1,
+                        null);
         String again = votes.get(1).proposalId().toString();
 
         assertThat(new StepRecords(meeting).after(1))

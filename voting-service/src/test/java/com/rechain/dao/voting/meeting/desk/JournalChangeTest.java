@@ -289,7 +289,10 @@ class JournalChangeTest {
                         null,
                         null,
                         "",
-                        null));
+                        null,
+                        null,
+                        false,
+                        List.of()));
         ends.put(id, START.plusSeconds(to));
     }
 
@@ -318,14 +321,35 @@ class JournalChangeTest {
     private List<String> apply(UUID by, Instant heldAt, Consumer<JournalChange> act) {
         MeetingOfficers officers = new MeetingOfficers(CHAIR, SECRETARY, List.of());
         MeetingItem item =
-                new MeetingItem(Ids.next(), null, null, null, true, "", List.of(), votes);
+                new MeetingItem(
+                        Ids.next(),
+                        null,
+                        null,
+                        null,
+                        true,
+                        "",
+                        List.of(),
+                        votes,
+                        null,
+                        List.of(),
+                        List.of());
         Meeting meeting =
                 new Meeting(
                         Ids.next(),
                         Ids.next(),
                         state,
                         new MeetingDetails(
-                                "A meeting", form, START, START, null, null, 1, true, null),
+                                "A meeting",
+                                form,
+                                START,
+                                START,
+                                null,
+                                null,
+                                1,
+                                true,
+                                null,
+                                null,
+                                null),
                         officers,
                         List.of(item),
                         List.of(
@@ -341,7 +365,8 @@ class JournalChangeTest {
                         0,
                         null,
                         1,
-                        1);
+                        1,
+                        null);
         now = now.plusSeconds(1);
         JournalChange change =
                 new JournalChange(new FloorState(meeting, null, desk), by, now, heldAt, ends);

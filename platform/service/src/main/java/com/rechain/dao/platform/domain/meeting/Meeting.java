@@ -1,13 +1,16 @@
 package com.rechain.dao.platform.domain.meeting;
 
+import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.stream.Stream;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.jspecify.annotations.Nullable;
 
@@ -29,7 +32,28 @@ public record Meeting(
         @Nullable String weightUnit,
         @Schema(description = "Counts the changes, from 1.") long version,
         @Schema(description = "The last version that did more than open or decide a vote.")
-                long textVersion) {
+                long textVersion,
+        @Schema(description = "Null unless it is a copy.") @Nullable MeetingOrigin origin) {
+
+    @JsonIgnore
+    public boolean isRehearsal() {
+        return origin != null && origin.kind() == MeetingOrigin.CopyKind.REHEARSAL;
+    }
+
+    /** The number of an item as the agenda shows it. */
+    public String numberOf(MeetingItem item) {
+        return Objects.requireNonNullElse(item.number(), Integer.toString(items.indexOf(item) + 1));
+    }
+
+    /** The notice as it was after the step with this index. */
+    public MeetingNotice noticeAfter(int index) {
+        return steps.stream()
+                .skip(index + 1L)
+                .flatMap(step -> Stream.ofNullable(step.correction()))
+                .map(MeetingCorrection::before)
+                .findFirst()
+                .orElseGet(() -> MeetingNotice.of(this));
+    }
 
     public Optional<MeetingItem> item(UUID itemId) {
         return items.stream().filter(item -> item.id().equals(itemId)).findFirst();

@@ -55,6 +55,11 @@ public record MeetingAmendment(
         return new MeetingAmendment(id, moverId, movedAt, state, base, next, voting, reason, votes);
     }
 
+    public MeetingAmendment under(MeetingRules next) {
+        return new MeetingAmendment(
+                id, moverId, movedAt, state, baseHash, text, next, reason, votes);
+    }
+
     public MeetingAmendment withVotes(List<MeetingVote> next) {
         return new MeetingAmendment(
                 id, moverId, movedAt, state, baseHash, text, voting, reason, next);

@@ -21,17 +21,40 @@ public record MeetingDetails(
         @Schema(description = "Whether tellers may enter paper ballots and shows of hands.")
                 boolean paper,
         @Schema(ref = QUORUM_SCHEMA, description = "The quorum of items that name none.")
-                @Nullable ObjectNode quorum) {
+                @Nullable ObjectNode quorum,
+        @Schema(description = "Who calls the meeting, such as the board.")
+                @Nullable String convener,
+        @Schema(description = "The covering text of the notice.") @Nullable String message) {
 
     public static final String QUORUM_SCHEMA = "#/components/schemas/QuorumRule";
 
     public MeetingDetails during(Instant start, Instant end) {
         return new MeetingDetails(
-                title, form, start, end, place, joining, proxyLimit, paper, quorum);
+                title,
+                form,
+                start,
+                end,
+                place,
+                joining,
+                proxyLimit,
+                paper,
+                quorum,
+                convener,
+                message);
     }
 
     public MeetingDetails withQuorum(@Nullable ObjectNode next) {
         return new MeetingDetails(
-                title, form, startsAt, endsAt, place, joining, proxyLimit, paper, next);
+                title,
+                form,
+                startsAt,
+                endsAt,
+                place,
+                joining,
+                proxyLimit,
+                paper,
+                next,
+                convener,
+                message);
     }
 }

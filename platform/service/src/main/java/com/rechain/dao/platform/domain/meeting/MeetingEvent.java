@@ -3,8 +3,14 @@ package com.rechain.dao.platform.domain.meeting;
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import java.time.Instant;
 import java.util.UUID;
+import org.jspecify.annotations.Nullable;
 
-/** The payload of every event about a meeting. Consumers ask proposal-service for the rest. */
+/**
+ * The payload of every event about a meeting. Consumers ask proposal-service for the rest. All
+ * events of a rehearsal have the type {@link #CHANGED}, and no step.
+ *
+ * @param step {@code CORRECTED} or {@code ADDENDUM} if the members must be told of such a step
+ */
 @JsonIgnoreProperties(ignoreUnknown = true)
 public record MeetingEvent(
         UUID meetingId,
@@ -14,7 +20,8 @@ public record MeetingEvent(
         Instant startsAt,
         Instant endsAt,
         long version,
-        Instant at) {
+        Instant at,
+        @Nullable String step) {
 
     public static final String NOTICED = "meeting.noticed.v1";
     public static final String EXTENDED = "meeting.extended.v1";

@@ -2,6 +2,7 @@ package com.rechain.dao.platform.domain.meeting;
 
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import java.util.List;
+import java.util.Objects;
 import java.util.UUID;
 import java.util.stream.Stream;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
@@ -18,7 +19,27 @@ public record MeetingItem(
         @Schema(description = "False if it was added after the notice.") boolean inNotice,
         @Schema(description = "For the minutes.") String note,
         List<MeetingAmendment> amendments,
-        List<MeetingVote> votes) {
+        List<MeetingVote> votes,
+        @Schema(description = "Its number on the agenda, such as 2a. Null: its position.")
+                @Nullable String number,
+        @Schema(description = "The members whom the notice bars from voting on it.")
+                List<UUID> excluded,
+        @Schema(description = "The candidates who have withdrawn.") List<String> withdrawn) {
+
+    /** Older releases did not store the last fields. */
+    public MeetingItem {
+        excluded = Objects.requireNonNullElse(excluded, List.of());
+        withdrawn = Objects.requireNonNullElse(withdrawn, List.of());
+    }
+
+    /** The members who are barred from its next vote, unless the chair names others. */
+    public List<UUID> nextExcluded() {
+        return votes.reversed().stream()
+                .filter(vote -> !vote.countsForNothing() || !vote.excluded().isEmpty())
+                .findFirst()
+                .map(MeetingVote::excluded)
+                .orElse(excluded);
+    }
 
     /** The text with which it came on the agenda. */
     public MeetingText firstText() {
@@ -40,18 +61,70 @@ public record MeetingItem(
     }
 
     public MeetingItem amendedTo(MeetingText next) {
-        return new MeetingItem(id, next, firstText(), voting, inNotice, note, amendments, votes);
+        return new MeetingItem(
+                id,
+                next,
+                firstText(),
+                voting,
+                inNotice,
+                note,
+                amendments,
+                votes,
+                number,
+                excluded,
+                withdrawn);
     }
 
     public MeetingItem withNote(String next) {
-        return new MeetingItem(id, text, original, voting, inNotice, next, amendments, votes);
+        return new MeetingItem(
+                id,
+                text,
+                original,
+                voting,
+                inNotice,
+                next,
+                amendments,
+                votes,
+                number,
+                excluded,
+                withdrawn);
     }
 
     public MeetingItem withAmendments(List<MeetingAmendment> next) {
-        return new MeetingItem(id, text, original, voting, inNotice, note, next, votes);
+        return new MeetingItem(
+                id, text, original, voting, inNotice, note, next, votes, number, excluded,
+                withdrawn);
     }
 
     public MeetingItem withVotes(List<MeetingVote> next) {
-        return new MeetingItem(id, text, original, voting, inNotice, note, amendments, next);
+        return new MeetingItem(
+                id,
+                text,
+                original,
+                voting,
+                inNotice,
+                note,
+                amendments,
+                next,
+                number,
+                excluded,
+                withdrawn);
+    }
+
+    /** The item after these candidates have withdrawn too. */
+    public MeetingItem withWithdrawn(List<String> names) {
+        List<String> all = Stream.concat(withdrawn.stream(), names.stream()).distinct().toList();
+        return new MeetingItem(
+                id,
+                text,
+                original,
+                voting,
+                inNotice,
+                note,
+                amendments,
+                votes,
+                number,
+                excluded,
+                all);
     }
 }

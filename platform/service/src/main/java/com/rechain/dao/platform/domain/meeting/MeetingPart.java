@@ -3,6 +3,7 @@ package com.rechain.dao.platform.domain.meeting;
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import java.time.Instant;
 import java.util.List;
+import java.util.Objects;
 import java.util.UUID;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.jspecify.annotations.Nullable;
@@ -18,4 +19,19 @@ public record MeetingPart(
         @Schema(description = "False if the item was added after the notice.") boolean inNotice,
         @Schema(description = "When the vote was held, if it was entered afterwards.")
                 @Nullable Instant heldAt,
-        @Schema(description = "The members who may not vote in it.") List<UUID> excluded) {}
+        @Schema(description = "The members who may not vote in it.") List<UUID> excluded,
+        @Schema(description = "The title of the meeting when the vote was opened.")
+                @Nullable String meetingTitle,
+        @Schema(
+                        description =
+                                "The candidates who have withdrawn before it, by their numbers from 1.")
+                List<Integer> withdrawn,
+        @Schema(description = "Whether the meeting is a rehearsal, which decides nothing.")
+                Boolean rehearsal) {
+
+    /** Older releases did not store the last fields. */
+    public MeetingPart {
+        withdrawn = Objects.requireNonNullElse(withdrawn, List.of());
+        rehearsal = Objects.requireNonNullElse(rehearsal, false);
+    }
+}

@@ -15,7 +15,19 @@ public record MeetingStep(
         @Schema(description = "The added item, the adopted amendment or the opened proposal.")
                 @Nullable UUID subjectId,
         @Schema(description = "The officers from this step on, if it names them.")
-                @Nullable MeetingOfficers officers) {
+                @Nullable MeetingOfficers officers,
+        @Schema(description = "The text of an addendum, or the reason for a correction.")
+                @Nullable String text,
+        @Nullable MeetingCorrection correction) {
+
+    public MeetingStep(
+            StepKind kind,
+            Instant at,
+            @Nullable UUID by,
+            @Nullable UUID subjectId,
+            @Nullable MeetingOfficers officers) {
+        this(kind, at, by, subjectId, officers, null, null);
+    }
 
     /** The kinds of steps. */
     public enum StepKind {
@@ -27,6 +39,12 @@ public record MeetingStep(
         EXTENDED,
         ENDED,
         FINISHED,
-        CANCELED
+        CANCELED,
+        /** The notice was corrected, or the meeting postponed. */
+        CORRECTED,
+        /** The meeting goes on after its end. */
+        RESUMED,
+        /** A text was added to the finished minutes. */
+        ADDENDUM
     }
 }

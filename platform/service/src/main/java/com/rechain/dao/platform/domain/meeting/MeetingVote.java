@@ -3,6 +3,7 @@ package com.rechain.dao.platform.domain.meeting;
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import java.time.Instant;
 import java.util.List;
+import java.util.Objects;
 import java.util.UUID;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.jspecify.annotations.Nullable;
@@ -28,7 +29,11 @@ public record MeetingVote(
                 @Nullable MeetingMotion secondRound,
         @Schema(description = "The chair's declaration, for the minutes.") String declaration,
         @Schema(description = "The account that has canceled it; only zeros for the platform.")
-                @Nullable UUID canceledBy) {
+                @Nullable UUID canceledBy,
+        @Nullable String cancelReason,
+        @Schema(description = "Whether it has ended without a ballot, and so has decided nothing.")
+                Boolean noBallots,
+        @Schema(description = "The choices that have won.") List<String> winners) {
 
     /** The outcome of a vote that has no result. */
     public static final String CANCELED = "CANCELED";
@@ -40,7 +45,42 @@ public record MeetingVote(
         SECOND_ROUND
     }
 
-    public MeetingVote decided(String result, @Nullable MeetingMotion next) {
+    /** Older releases did not store the last fields. */
+    public MeetingVote {
+        noBallots = Objects.requireNonNullElse(noBallots, false);
+        winners = Objects.requireNonNullElse(winners, List.of());
+    }
+
+    /** A vote that has just been opened. */
+    public static MeetingVote opened(
+            UUID proposalId,
+            VoteKind kind,
+            String textHash,
+            Instant at,
+            @Nullable Instant heldAt,
+            List<UUID> excluded) {
+        return new MeetingVote(
+                proposalId,
+                kind,
+                textHash,
+                at,
+                heldAt,
+                excluded,
+                null,
+                null,
+                "",
+                null,
+                null,
+                false,
+                List.of());
+    }
+
+    /** Whether it was canceled or has ended without a ballot, so that its item is as before. */
+    public boolean countsForNothing() {
+        return noBallots || CANCELED.equals(outcome);
+    }
+
+    public MeetingVote decided(String result, @Nullable MeetingMotion next, List<String> won) {
         return new MeetingVote(
                 proposalId,
                 kind,
@@ -51,10 +91,30 @@ public record MeetingVote(
                 result,
                 next,
                 declaration,
-                null);
+                null,
+                null,
+                false,
+                won);
     }
 
-    public MeetingVote canceled(UUID by) {
+    public MeetingVote endedWithoutBallots(String result) {
+        return new MeetingVote(
+                proposalId,
+                kind,
+                textHash,
+                openedAt,
+                heldAt,
+                excluded,
+                result,
+                null,
+                declaration,
+                null,
+                null,
+                true,
+                List.of());
+    }
+
+    public MeetingVote canceled(UUID by, String reason) {
         return new MeetingVote(
                 proposalId,
                 kind,
@@ -65,7 +125,10 @@ public record MeetingVote(
                 CANCELED,
                 null,
                 declaration,
-                by);
+                by,
+                reason,
+                false,
+                List.of());
     }
 
     public MeetingVote withDeclaration(String next) {
@@ -79,6 +142,9 @@ public record MeetingVote(
                 outcome,
                 secondRound,
                 next,
-                canceledBy);
+                canceledBy,
+                cancelReason,
+                noBallots,
+                winners);
     }
 }

@@ -19,6 +19,7 @@ import jakarta.ws.rs.core.Response;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.UUID;
 import org.eclipse.microprofile.rest.client.annotation.RegisterClientHeaders;
@@ -52,6 +53,11 @@ public interface MeetingsApi {
     @Path("/results")
     Meeting decided(@PathParam("id") UUID id, Decided result);
 
+    /** Tells that an officer has canceled a vote, whose box is canceled already. */
+    @POST
+    @Path("/cancellations")
+    Meeting canceled(@PathParam("id") UUID id, Canceled vote);
+
     /** Gives a postal meeting a later end. The caller then moves the ends of its votes. */
     @POST
     @Path("/extend")
@@ -60,6 +66,15 @@ public interface MeetingsApi {
     @POST
     @Path("/end")
     Meeting end(@PathParam("id") UUID id, Act act);
+
+    @POST
+    @Path("/resume")
+    Meeting resume(@PathParam("id") UUID id, Act act);
+
+    /** Adds a text to the finished minutes, which must be in the public log already. */
+    @POST
+    @Path("/addenda")
+    Meeting add(@PathParam("id") UUID id, Addendum addendum);
 
     /** Freezes the minutes. Every vote must have an outcome. */
     @POST
@@ -81,6 +96,7 @@ public interface MeetingsApi {
      * @param textHash the hash of the text that the officer sees; required for a first vote
      * @param heldAt when the vote was held on paper; null for a vote that begins now
      * @param knownVotes how many votes the meeting had when the caller found none of them open
+     * @param withdrawn the candidates who have withdrawn in earlier votes on the item
      */
     record Opening(
             UUID by,
@@ -89,10 +105,12 @@ public interface MeetingsApi {
             MeetingVote.VoteKind kind,
             List<UUID> excluded,
             @Nullable Instant heldAt,
-            int knownVotes) {
+            int knownVotes,
+            List<String> withdrawn) {
 
         public Opening {
             heldAt = heldAt == null ? null : heldAt.truncatedTo(ChronoUnit.MICROS);
+            withdrawn = Objects.requireNonNullElse(withdrawn, List.of());
         }
     }
 
@@ -103,9 +121,15 @@ public interface MeetingsApi {
     /** The fields of the same names in result.certified.v1. */
     record Decided(UUID proposalId, String outcome, @Nullable JsonNode result) {}
 
+    /** A canceled vote. */
+    record Canceled(UUID proposalId, UUID by, String reason) {}
+
+    /** An officer adds a text to the finished minutes. */
+    record Addendum(UUID by, String text) {}
+
     /** The chair moves the end of a postal meeting. */
     record Extension(UUID by, Instant endsAt) {}
 
-    /** An officer ends a meeting, or finishes its minutes. */
+    /** An officer ends or resumes a meeting, or finishes its minutes. */
     record Act(UUID by) {}
 }

@@ -15,6 +15,7 @@ import com.rechain.dao.proposal.proposal.state.Transition;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.transaction.Transactional;
 import java.time.Instant;
+import java.util.Objects;
 import java.util.UUID;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -80,7 +81,10 @@ public class StopService {
     private LifecycleOutcome cancel(Proposal proposal, Stop request, Instant now) {
         if (isLedByAChair(proposal, now)) {
             return new LifecycleOutcome.NotAllowed(
-                    "A vote in a meeting is not canceled. Its chair can close it, and vote again.");
+                    "A vote in a meeting is canceled there, by the chair or an admin: POST /api/v1/meetings/%s/floor/votes/%s/cancel."
+                            .formatted(
+                                    Objects.requireNonNull(proposal.meeting()).meetingId(),
+                                    proposal.id()));
         }
         boolean own = proposal.meeting() == null && proposal.authorId().equals(request.callerId());
         if (!own && !request.moderates() && !request.mayVeto(proposal.enactment().terms())) {

@@ -7,19 +7,36 @@ import com.rechain.dao.proposal.proposal.state.ProposalOutcome;
 import com.rechain.dao.tally.rules.Rules;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
-/** The fields of a certified result that say whether a runoff follows. */
+/** The fields of a certified result that say who has won, and whether a runoff follows. */
 @JsonIgnoreProperties(ignoreUnknown = true)
 public record CertifiedResult(
         @Nullable List<Integer> tied,
         @Nullable List<Integer> winners,
-        @Nullable Election election) {
+        @Nullable Election election,
+        @Nullable Cast cast) {
 
-    public static final CertifiedResult MISSING = new CertifiedResult(null, null, null);
+    public static final CertifiedResult MISSING = new CertifiedResult(null, null, null, null);
 
     @JsonIgnoreProperties(ignoreUnknown = true)
     record Election(@Nullable List<Integer> secondRound) {}
+
+    @JsonIgnoreProperties(ignoreUnknown = true)
+    record Cast(@Nullable String ballots) {}
+
+    /** An optimistic vote succeeds without ballots, and has then decided something. */
+    boolean decidesNothing(ProposalOutcome outcome) {
+        return outcome != ProposalOutcome.SUCCEEDED && cast != null && "0".equals(cast.ballots());
+    }
+
+    List<String> winnersAmong(List<String> choices) {
+        return IntStream.range(0, choices.size())
+                .filter(i -> winners != null && winners.contains(i + 1))
+                .mapToObj(choices::get)
+                .toList();
+    }
 
     Optional<Runoff> runoff(Rules rules, ProposalOutcome outcome) {
         int elected = winners == null ? 0 : winners.size();

@@ -11,6 +11,7 @@ import com.rechain.dao.proposal.proposal.ProposalRow;
 import com.rechain.dao.proposal.proposal.ProposalRows;
 import com.rechain.dao.proposal.proposal.content.VotingSystems;
 import com.rechain.dao.proposal.proposal.content.Wording;
+import com.rechain.dao.proposal.proposal.draft.ContentCheck;
 import com.rechain.dao.proposal.proposal.draft.VersionRepository;
 import com.rechain.dao.proposal.proposal.lifecycle.MeetingVoteEnded;
 import com.rechain.dao.proposal.proposal.lifecycle.ProposalEvents;
@@ -23,6 +24,7 @@ import jakarta.enterprise.event.Event;
 import jakarta.transaction.Transactional;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
@@ -73,6 +75,7 @@ public class MeetingProposals implements MeetingVotes {
                         meeting.weightDecimals(),
                         rules.oneMemberOneVote() ? null : meeting.weightUnit()));
         vote.publish(rules, null, Objects.requireNonNull(wording.startsAt()), now);
+        part.withdrawn().forEach(choice -> vote.withdraw(choice, now));
         proposals.persistAndFlush(vote);
         versions.keep(vote, vote.authorId(), now);
         events.published(vote);
@@ -96,13 +99,19 @@ public class MeetingProposals implements MeetingVotes {
                 result.runoff(VotingSystems.rulesOf(first), outcome)
                         .map(runoff -> runoff.wording(first, Duration.ZERO, first.endsAt()))
                         .orElse(null);
+        boolean hasOptions = !first.choices().equals(ContentCheck.BASIC_CHOICES);
         ended.fire(
                 new MeetingVoteEnded(
                         Objects.requireNonNull(vote.meeting()).meetingId(),
                         vote.id(),
-                        outcome.name(),
-                        second,
-                        null));
+                        result.decidesNothing(outcome)
+                                ? new MeetingVoteEnded.Empty(outcome.name())
+                                : new MeetingVoteEnded.Decided(
+                                        outcome.name(),
+                                        hasOptions
+                                                ? result.winnersAmong(first.choices())
+                                                : List.of(),
+                                        second)));
     }
 
     public Optional<ProposalRow> find(UUID id) {

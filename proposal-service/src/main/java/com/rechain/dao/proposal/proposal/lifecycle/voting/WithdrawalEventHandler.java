@@ -5,8 +5,10 @@ import com.rechain.dao.platform.background.event.EventHandler;
 import com.rechain.dao.platform.background.event.EventPayloads;
 import com.rechain.dao.platform.background.event.PoisonEventException;
 import com.rechain.dao.platform.background.event.outbox.Outbox;
+import com.rechain.dao.platform.domain.meeting.MeetingPart;
 import com.rechain.dao.proposal.proposal.Proposal;
 import com.rechain.dao.proposal.proposal.lifecycle.LifecycleOutcome;
+import com.rechain.dao.proposal.proposal.lifecycle.MeetingCandidateWithdrawn;
 import com.rechain.dao.proposal.proposal.lifecycle.ProposalTransitions;
 import com.rechain.dao.proposal.proposal.state.ProposalState;
 import com.rechain.dao.proposal.proposal.state.Transition;
@@ -30,12 +32,15 @@ public class WithdrawalEventHandler implements EventHandler {
     private final StartAnnouncer starts;
     private final Outbox outbox;
     private final EventPayloads payloads;
+    private final jakarta.enterprise.event.Event<MeetingCandidateWithdrawn> meetings;
 
     WithdrawalEventHandler(
             ProposalTransitions transitions,
             StartAnnouncer starts,
             Outbox outbox,
-            EventPayloads payloads) {
+            EventPayloads payloads,
+            jakarta.enterprise.event.Event<MeetingCandidateWithdrawn> meetings) {
+        this.meetings = meetings;
         this.transitions = transitions;
         this.starts = starts;
         this.outbox = outbox;
@@ -81,8 +86,12 @@ public class WithdrawalEventHandler implements EventHandler {
             starts.announceIfDue(proposal, now);
         }
         proposal.withdraw(choice, now);
-        outbox.append(
-                "proposal.candidate-withdrawn.v1", proposal.id(), named(proposal, choice, at));
+        NamedWithdrawal named = named(proposal, choice, at);
+        outbox.append("proposal.candidate-withdrawn.v1", proposal.id(), named);
+        MeetingPart part = proposal.meeting();
+        if (part != null) {
+            meetings.fire(new MeetingCandidateWithdrawn(part, named.candidate()));
+        }
         return transitions.done(proposal, Transition.CANDIDATE_WITHDRAWN, now);
     }
 

@@ -153,6 +153,7 @@ final class OrderCheck {
         return switch (breach) {
             case NOT_NOTICED -> "The meeting does not begin with its notice and its officers.";
             case FINISHED -> "The meeting has a step after its minutes.";
+            case MEETING_VOTED -> "The notice was corrected after a vote had decided something.";
             case VOTE_OUT_OF_TURN -> "A vote was opened twice, or has ended twice.";
             case VOTE_RUNNING -> "A step was taken while a vote on its item was running.";
             case ITEM_VOTED -> "An item was amended after its vote.";

@@ -1,0 +1,132 @@
+package com.rechain.dao.proposal.meeting.plan;
+
+import com.rechain.dao.platform.domain.meeting.Meeting;
+import com.rechain.dao.platform.domain.meeting.MeetingDetails;
+import com.rechain.dao.platform.domain.meeting.MeetingItem;
+import com.rechain.dao.platform.domain.meeting.MeetingOrigin;
+import com.rechain.dao.platform.domain.meeting.MeetingOrigin.CopyKind;
+import com.rechain.dao.platform.domain.meeting.MeetingRules;
+import com.rechain.dao.platform.domain.meeting.MeetingState;
+import com.rechain.dao.platform.domain.meeting.MeetingText;
+import com.rechain.dao.platform.id.Ids;
+import com.rechain.dao.proposal.ProposalProblem;
+import com.rechain.dao.proposal.meeting.Motions;
+import com.rechain.dao.proposal.meeting.Refusals;
+import com.rechain.dao.proposal.proposal.content.Inheritance;
+import com.rechain.dao.proposal.proposal.draft.ContentCheck;
+import com.rechain.dao.proposal.proposal.state.ProposalOutcome;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+
+/** Derives the draft of a meeting from another meeting. */
+record Copies(Meeting source, Instant now) {
+
+    /** A copy begins at the same time of the week, and no sooner than this. */
+    private static final Duration NOTICE_PERIOD = Duration.ofDays(22);
+
+    private static final Duration REHEARSAL = Duration.ofHours(3);
+
+    Meeting draft(CopyRequest request) {
+        CopyKind kind = Objects.requireNonNullElse(request.kind(), CopyKind.COPY);
+        boolean isSecond = kind == CopyKind.SECOND_MEETING;
+        boolean carriesProxies =
+                kind != CopyKind.REHEARSAL
+                        && Objects.requireNonNullElse(
+                                request.proxies(),
+                                isSecond || source.state() == MeetingState.CANCELED);
+        List<MeetingItem> items = isSecond ? leftUndecided() : source.items();
+        return new Meeting(
+                Ids.next(),
+                source.spaceId(),
+                MeetingState.DRAFT,
+                kind == CopyKind.REHEARSAL
+                        ? source.details().during(now, now.plus(REHEARSAL))
+                        : rescheduled(),
+                source.officers(),
+                items.stream().map(this::copy).toList(),
+                List.of(),
+                "",
+                null,
+                null,
+                source.weightDecimals(),
+                source.weightUnit(),
+                1,
+                1,
+                new MeetingOrigin(source.id(), kind, carriesProxies && !source.isRehearsal()));
+    }
+
+    private List<MeetingItem> leftUndecided() {
+        if (source.state() == MeetingState.DRAFT || source.isRehearsal()) {
+            throw Refusals.invalid(
+                    "kind",
+                    "first-meeting",
+                    "A draft or a rehearsal has no second meeting. Send COPY.");
+        }
+        Refusals.require(
+                source.votes().stream().allMatch(vote -> vote.outcome() != null),
+                ProposalProblem.VOTE_UNDECIDED,
+                "A vote has no result yet. The second meeting takes the items that stay undecided.");
+        List<MeetingItem> left = source.items().stream().filter(item -> !isDecided(item)).toList();
+        Refusals.require(
+                left.stream().anyMatch(item -> item.voting() != null),
+                ProposalProblem.ITEM_VOTED,
+                "All items are decided, so nothing is left for a second meeting. Send COPY.");
+        return left;
+    }
+
+    private static boolean isDecided(MeetingItem item) {
+        return item.votes().reversed().stream()
+                .filter(vote -> !vote.countsForNothing())
+                .findFirst()
+                .filter(vote -> !ProposalOutcome.NO_QUORUM.name().equals(vote.outcome()))
+                .isPresent();
+    }
+
+    private MeetingDetails rescheduled() {
+        MeetingDetails details = source.details();
+        long days = Duration.between(details.startsAt(), now.plus(NOTICE_PERIOD)).toDays();
+        Duration shift = Duration.ofDays(days < 0 ? 0 : 7 * (days / 7 + 1));
+        return details.during(details.startsAt().plus(shift), details.endsAt().plus(shift));
+    }
+
+    /** It has the text with its adopted amendments, and lacks the candidates who have withdrawn. */
+    private MeetingItem copy(MeetingItem item) {
+        MeetingText text = item.text();
+        MeetingRules voting = item.voting();
+        if (voting != null) {
+            List<String> standing =
+                    text.choices().stream()
+                            .filter(name -> !item.withdrawn().contains(name))
+                            .toList();
+            voting =
+                    new MeetingRules(
+                            voting.system(),
+                            RuleCompletion.ownPart(voting.rules(), source.details().quorum()),
+                            null);
+            MeetingText shorter =
+                    Motions.text(Inheritance.among(standing, Motions.wording(text, voting), true));
+            // Too few candidates for the seats make no valid item. They then stay, as withdrawn.
+            if (Motions.check(shorter.title(), shorter.body(), new ArrayList<>(standing), voting)
+                    instanceof ContentCheck.Verdict.Valid) {
+                text = shorter;
+            }
+        }
+        List<String> withdrawn =
+                item.withdrawn().stream().filter(text.choices()::contains).toList();
+        return new MeetingItem(
+                Ids.next(),
+                text,
+                null,
+                voting,
+                true,
+                "",
+                List.of(),
+                List.of(),
+                item.number(),
+                item.nextExcluded(),
+                withdrawn);
+    }
+}

@@ -1,0 +1,185 @@
+package com.rechain.dao.proposal.meeting.plan;
+
+import com.rechain.dao.platform.domain.meeting.Meeting;
+import com.rechain.dao.platform.domain.meeting.MeetingAmendment;
+import com.rechain.dao.platform.domain.meeting.MeetingAmendment.AmendmentState;
+import com.rechain.dao.platform.domain.meeting.MeetingCorrection;
+import com.rechain.dao.platform.domain.meeting.MeetingCorrection.CorrectedPart;
+import com.rechain.dao.platform.domain.meeting.MeetingDetails;
+import com.rechain.dao.platform.domain.meeting.MeetingForm;
+import com.rechain.dao.platform.domain.meeting.MeetingItem;
+import com.rechain.dao.platform.domain.meeting.MeetingNotice;
+import com.rechain.dao.platform.domain.meeting.MeetingRules;
+import com.rechain.dao.platform.domain.meeting.MeetingState;
+import com.rechain.dao.platform.domain.meeting.MeetingStep.StepKind;
+import com.rechain.dao.proposal.ProposalProblem;
+import com.rechain.dao.proposal.meeting.MeetingChange;
+import com.rechain.dao.proposal.meeting.MeetingLimits;
+import com.rechain.dao.proposal.meeting.Participant;
+import com.rechain.dao.proposal.meeting.Refusals;
+import com.rechain.dao.proposal.meeting.StepOrder;
+import com.rechain.dao.proposal.meeting.amendment.Amendments;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.UUID;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Replaces a notice that has been sent, and keeps what has happened to its items. */
+record Correction(MeetingChange change, Participant by) {
+
+    /**
+     * Applies a new notice. One that changes nothing is no step.
+     *
+     * @param wanted its details, and its items with complete rules and the ids of those that they
+     *     replace
+     */
+    void apply(Meeting wanted, @Nullable String reason) {
+        Meeting meeting = change.meeting();
+        by.requireChairOrAdmin(meeting);
+        change.requireState(MeetingState.NOTICED);
+        new StepOrder(meeting).requireCorrection();
+        requireSameTerms(meeting.details(), wanted.details());
+        List<MeetingItem> items = wanted.items().stream().map(this::withHistory).toList();
+        requireHistoryKept(items);
+        List<UUID> itemIds =
+                Stream.concat(items.stream(), meeting.items().stream())
+                        .map(MeetingItem::id)
+                        .distinct()
+                        .filter(id ->
+                                !meeting.item(id)
+                                        .map(Correction::noticed)
+                                        .equals(wanted.item(id).map(Correction::noticed)))
+                        .toList();
+        List<CorrectedPart> parts = parts(meeting, wanted, itemIds);
+        if (change.isPostal()) {
+            requirePostal(parts);
+        }
+        if (!parts.isEmpty()) {
+            MeetingLimits.requireRoom(
+                    meeting,
+                    StepKind.CORRECTED,
+                    MeetingLimits.CORRECTIONS_OR_ADDENDA,
+                    "corrections");
+            change.correct(
+                    wanted.details(),
+                    items,
+                    new MeetingCorrection(parts, itemIds, MeetingNotice.of(meeting)),
+                    reason,
+                    by.id());
+        }
+        change.appoint(wanted.officers(), by.id());
+    }
+
+    private static void requireSameTerms(MeetingDetails before, MeetingDetails after) {
+        if ((before.form() == MeetingForm.POSTAL) != (after.form() == MeetingForm.POSTAL)) {
+            throw Refusals.invalid(
+                    "form",
+                    "postal",
+                    "A meeting cannot become a postal vote, or the reverse. Call it off, and copy it.");
+        }
+        Integer limit = after.proxyLimit();
+        if (limit != null
+                && limit < Objects.requireNonNullElse(before.proxyLimit(), Integer.MAX_VALUE)) {
+            throw Refusals.invalid(
+                    "proxyLimit",
+                    "lower",
+                    "Members may have given proxies already, so the limit can only rise. Call the meeting off, and copy it.");
+        }
+    }
+
+    private static void requirePostal(List<CorrectedPart> parts) {
+        Refusals.require(
+                Set.of(CorrectedPart.TITLE, CorrectedPart.PLACE, CorrectedPart.MESSAGE)
+                        .containsAll(parts),
+                ProposalProblem.MEETING_STATE,
+                "The votes of a postal meeting are published, so its times, rules and items stay. Extend it, or call it off and copy it.");
+    }
+
+    /** Amendments that were written for another text must be reworded. */
+    private MeetingItem withHistory(MeetingItem next) {
+        MeetingItem before = change.meeting().item(next.id()).orElse(next);
+        MeetingRules voting = next.voting();
+        List<MeetingAmendment> amendments =
+                before.amendments().stream()
+                        .map(amendment ->
+                                voting == null
+                                        ? amendment
+                                        : amendment.under(Amendments.rulesUnder(voting)))
+                        .map(amendment ->
+                                amendment.state().waits()
+                                                && !amendment.baseHash().equals(next.text().hash())
+                                        ? amendment.withState(AmendmentState.OUTDATED)
+                                        : amendment)
+                        .toList();
+        return new MeetingItem(
+                next.id(),
+                next.text(),
+                null,
+                voting,
+                true,
+                before.note(),
+                amendments,
+                before.votes(),
+                next.number(),
+                next.excluded(),
+                before.withdrawn());
+    }
+
+    /** The log names the items that have had a vote or an adopted amendment. */
+    private void requireHistoryKept(List<MeetingItem> items) {
+        for (MeetingItem before : change.meeting().items()) {
+            if (items.stream()
+                    .noneMatch(item -> item.id().equals(before.id()) && item.voting() != null)) {
+                String title = before.text().title();
+                List<AmendmentState> states =
+                        before.amendments().stream().map(MeetingAmendment::state).toList();
+                Refusals.require(
+                        before.allVotes().findAny().isEmpty()
+                                && !states.contains(AmendmentState.ADOPTED),
+                        ProposalProblem.ITEM_VOTED,
+                        "The item \"%s\" has had a vote or was amended, so it stays on the agenda. The chair need not call it."
+                                .formatted(title));
+                Refusals.require(
+                        states.stream().noneMatch(AmendmentState::waits),
+                        ProposalProblem.AMENDMENT_UNDECIDED,
+                        "The item \"%s\" has an amendment that is not decided. The chair must refuse it first."
+                                .formatted(title));
+            }
+        }
+    }
+
+    private static List<CorrectedPart> parts(Meeting before, Meeting after, List<UUID> itemIds) {
+        return Stream.of(CorrectedPart.values())
+                .filter(part ->
+                        !fields(part, before).equals(fields(part, after))
+                                || (part == CorrectedPart.AGENDA && !itemIds.isEmpty()))
+                .toList();
+    }
+
+    private static List<?> fields(CorrectedPart part, Meeting meeting) {
+        MeetingDetails details = meeting.details();
+        return switch (part) {
+            case TITLE -> List.of(details.title());
+            case START -> List.of(details.startsAt());
+            case END -> List.of(details.endsAt());
+            case PLACE -> Arrays.asList(details.form(), details.place(), details.joining());
+            case MESSAGE -> Arrays.asList(details.convener(), details.message());
+            case RULES -> Arrays.asList(details.quorum(), details.paper(), details.proxyLimit());
+            case AGENDA -> meeting.items().stream().map(MeetingItem::id).toList();
+        };
+    }
+
+    /** What a notice says about an item. */
+    private static List<?> noticed(MeetingItem item) {
+        MeetingRules voting = item.voting();
+        return Arrays.asList(
+                item.text().hash(),
+                voting == null ? null : voting.rulesHash(),
+                item.number(),
+                Set.copyOf(item.excluded()),
+                item.inNotice());
+    }
+}
