@@ -984,6 +984,15 @@ components:
           type: string
         outcome:
           $ref: "#/components/schemas/Outcome"
+    AddendumRequest:
+      type: object
+      required:
+      - text
+      properties:
+        text:
+          type: string
+          minLength: 1
+          maxLength: 5000
     Attendee:
       type: object
       required:
@@ -1431,6 +1440,16 @@ components:
           anyOf:
           - $ref: "#/components/schemas/UUID"
           - type: "null"
+    CancelVoteRequest:
+      type: object
+      required:
+      - reason
+      properties:
+        reason:
+          type: string
+          minLength: 1
+          maxLength: 5000
+          description: "For the members, the minutes and the archive"
     CeremonyRequest:
       type: object
       required:
@@ -2232,6 +2251,7 @@ components:
       - weightDecimals
       - weightUnit
       - votes
+      - addenda
       properties:
         meetingId:
           $ref: "#/components/schemas/UUID"
@@ -2258,6 +2278,12 @@ components:
           type: array
           items:
             $ref: "#/components/schemas/MeetingVoteRecord"
+        addenda:
+          type: array
+          items:
+            type: string
+          description: "The records of the addenda, byte for byte. The public log\
+            \ has the SHA-256 of each"
     MeetingVoteRecord:
       type: object
       required:
@@ -2508,7 +2534,8 @@ components:
             type: string
             format: uuid
             pattern: "[a-fA-F0-9]{8}-[a-fA-F0-9]{4}-[a-fA-F0-9]{4}-[a-fA-F0-9]{4}-[a-fA-F0-9]{12}"
-          description: The members who may not vote in it
+          description: "The members who may not vote in it. By default, those of the\
+            \ item's last vote, or of the notice"
         heldAt:
           $ref: "#/components/schemas/Instant"
           type: string
@@ -4632,6 +4659,58 @@ paths:
           description: "not-found: no such meeting, or you may not see it"
         default:
           $ref: "#/components/responses/OtherError"
+  /api/v1/meetings/{id}/floor/addenda:
+    post:
+      summary: Adds an addendum to the finished minutes
+      description: "It changes no result. Members get it by mail, and the public log\
+        \ commits to it."
+      operationId: addAddendum
+      tags:
+      - meetings
+      parameters:
+      - $ref: "#/components/parameters/Id"
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/AddendumRequest"
+        required: true
+      responses:
+        "200":
+          description: The record
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/MeetingRecord"
+        "400":
+          $ref: "#/components/responses/MalformedRequest"
+        "401":
+          $ref: "#/components/responses/Unauthenticated"
+        "403":
+          $ref: "#/components/responses/Forbidden"
+          description: "forbidden: you are neither chair nor secretary"
+        "404":
+          $ref: "#/components/responses/NotFound"
+          description: "not-found: no such meeting, or you may not see it"
+        "409":
+          description: "meeting-state: the minutes are not finished; meeting-full"
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                meeting-state:
+                  $ref: "#/components/examples/MeetingState"
+                meeting-full:
+                  $ref: "#/components/examples/MeetingFull"
+        "413":
+          $ref: "#/components/responses/PayloadTooLarge"
+        "415":
+          $ref: "#/components/responses/UnsupportedMediaType"
+        default:
+          $ref: "#/components/responses/OtherError"
+      security:
+      - accessToken: []
   /api/v1/meetings/{id}/floor/archive:
     get:
       summary: "All that is needed to verify a meeting, as one file"
@@ -4659,7 +4738,7 @@ paths:
           description: "not-found: no such meeting, or you may not see it"
         "409":
           $ref: "#/components/responses/MeetingState"
-          description: "meeting-state: the minutes are not finished"
+          description: "meeting-state: the minutes are not finished, or it is a rehearsal"
         "503":
           $ref: "#/components/responses/Unavailable"
           description: "unavailable: the minutes are not in the log yet; repeat the\
@@ -4761,6 +4840,46 @@ paths:
       security:
       - accessToken: []
   /api/v1/meetings/{id}/floor/end:
+    delete:
+      summary: Resumes a meeting that was ended
+      operationId: resumeMeeting
+      tags:
+      - meetings
+      parameters:
+      - $ref: "#/components/parameters/Id"
+      responses:
+        "200":
+          description: The floor
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/Floor"
+        "400":
+          $ref: "#/components/responses/MalformedRequest"
+        "401":
+          $ref: "#/components/responses/Unauthenticated"
+        "403":
+          $ref: "#/components/responses/Forbidden"
+          description: "forbidden: you are neither the chair nor the secretary"
+        "404":
+          $ref: "#/components/responses/NotFound"
+          description: "not-found: no such meeting, or you may not see it"
+        "409":
+          description: "meeting-state: its minutes are finished, or it was called\
+            \ off; meeting-full"
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                meeting-state:
+                  $ref: "#/components/examples/MeetingState"
+                meeting-full:
+                  $ref: "#/components/examples/MeetingFull"
+        default:
+          $ref: "#/components/responses/OtherError"
+      security:
+      - accessToken: []
     post:
       summary: Ends the meeting
       description: "Until the minutes are finished, officers can still enter what\
@@ -4860,7 +4979,7 @@ paths:
     post:
       summary: Finishes the minutes
       description: "The public log commits to the journal and the notes, and members\
-        \ get the results by mail. Nothing can be entered afterwards."
+        \ get the results by mail. Afterwards only addenda can be entered."
       operationId: finishMeeting
       tags:
       - meetings
@@ -5758,6 +5877,51 @@ paths:
           $ref: "#/components/responses/OtherError"
       security:
       - accessToken: []
+  /api/v1/meetings/{id}/floor/votes/{proposalId}/cancel:
+    post:
+      summary: Cancels a vote that has no result yet
+      description: Its ballots are not counted. In a live meeting its item can be
+        amended and opened anew.
+      operationId: cancelMeetingVote
+      tags:
+      - meetings
+      parameters:
+      - $ref: "#/components/parameters/Id"
+      - $ref: "#/components/parameters/ProposalId"
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/CancelVoteRequest"
+        required: true
+      responses:
+        "200":
+          description: The floor
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/Floor"
+        "400":
+          $ref: "#/components/responses/MalformedRequest"
+        "401":
+          $ref: "#/components/responses/Unauthenticated"
+        "403":
+          $ref: "#/components/responses/Forbidden"
+          description: "forbidden: you are neither the chair nor an admin"
+        "404":
+          $ref: "#/components/responses/NotFound"
+          description: "not-found: no such meeting or vote, or you may not see it"
+        "409":
+          $ref: "#/components/responses/StateConflict"
+          description: "state-conflict: it has been counted"
+        "413":
+          $ref: "#/components/responses/PayloadTooLarge"
+        "415":
+          $ref: "#/components/responses/UnsupportedMediaType"
+        default:
+          $ref: "#/components/responses/OtherError"
+      security:
+      - accessToken: []
   /api/v1/proposals/{id}/auditor-link:
     get:
       summary: Whether a vote has a link for an auditor
@@ -6346,7 +6510,7 @@ paths:
           $ref: "#/components/responses/MalformedRequest"
         "404":
           description: "not-found: no such proposal, or you may not see it; result-not-ready,\
-            \ with endsAt; no-result: the vote was canceled"
+            \ with endsAt; no-result: the vote was canceled, or is one of a rehearsal"
           content:
             application/problem+json:
               schema:

@@ -7,6 +7,7 @@ export interface CanceledVote {
   id: string;
   title: string;
   ballots: number;
+  reason: string | undefined;
   /** Null if the platform canceled it; undefined if an earlier version has logged no name. */
   by: string | null | undefined;
 }
@@ -31,6 +32,6 @@ export function checkCanceled(
     "votes",
     id,
   );
-  const by = of("CANCELED")[0]?.by as CanceledVote["by"];
-  return { id, title: String(published.title), ballots: of("BALLOT").length, by };
+  const { by, reason } = (of("CANCELED")[0] ?? {}) as Partial<CanceledVote>;
+  return { id, title: String(published.title), ballots: of("BALLOT").length, by, reason };
 }

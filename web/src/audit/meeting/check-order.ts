@@ -3,6 +3,7 @@ import type { Entries } from "../verify/entries";
 import type { Findings } from "../verify/findings";
 import { type LoggedRecord, microsOf } from "../verify/records";
 import { CLOCK_ERROR } from "./journal";
+import { isCorrection } from "./notices";
 import { breachOf, type Ending, type Step } from "./order";
 
 /** A vote's positions in the log, and its times. */
@@ -69,7 +70,7 @@ function stepsOf(fields: LoggedRecord["fields"], position: number, votes: Readon
       : [];
   }
   const step = new Map<unknown, Step>([
-    ["NOTICE", { kind: "notice", isPostal: fields.form === "POSTAL" }],
+    ["NOTICE", isCorrection(fields) ? { kind: "corrected" } : { kind: "notice", isPostal: fields.form === "POSTAL" }],
     ["OFFICERS", { kind: "officers" }],
     ["AMENDED", { kind: "amended", itemId }],
     ["MINUTES", { kind: "minutes" }],

@@ -5,7 +5,7 @@ export type Ending = "DECIDED" | "SEALED" | "CANCELED" | "EMPTY";
 
 export type Step =
   | { kind: "notice"; isPostal: boolean }
-  | { kind: "officers" | "minutes" | "corrected" | "addendum" }
+  | { kind: "officers" | "minutes" | "corrected" }
   | { kind: "amended"; itemId: string }
   | { kind: "opened"; itemId: string; voteId: string; question: Question; isAfterwards: boolean }
   | { kind: "ended"; voteId: string; ending: Ending };
@@ -31,7 +31,6 @@ export function breachOf(steps: readonly Step[]): Breach | null {
   const votes = new Map<string, Vote>();
   const [first, second] = steps;
   const isPostal = first?.kind === "notice" && first.isPostal;
-  let isFinished = false;
   for (const [i, step] of steps.entries()) {
     if (step.kind === "ended") {
       const vote = votes.get(step.voteId);
@@ -42,8 +41,7 @@ export function breachOf(steps: readonly Step[]): Breach | null {
     } else if ((step.kind === "notice") !== (i === 0) || (i === 1 && second?.kind !== "officers")) {
       return "NOT_NOTICED";
     } else {
-      const breach = isFinished === (step.kind === "addendum") ? take(step, votes, isPostal) : "FINISHED";
-      isFinished ||= step.kind === "minutes";
+      const breach = steps[i - 1]?.kind === "minutes" ? "FINISHED" : take(step, votes, isPostal);
       if (breach) {
         return breach;
       }

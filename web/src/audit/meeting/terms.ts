@@ -5,6 +5,7 @@ import type { Findings } from "../verify/findings";
 import { microsOf, textsOf } from "../verify/records";
 import { CLOCK_ERROR, periodOf } from "./journal";
 import type { Fields } from "./logged";
+import { isCorrection } from "./notices";
 
 export interface Terms {
   notice: Fields;
@@ -20,8 +21,10 @@ export interface Terms {
 export function termsOf(records: readonly Fields[], from = 0): Terms {
   const inForce = records.map(({ kind }) => kind).lastIndexOf("OFFICERS", from);
   const named = records.filter(({ kind }, i) => kind === "OFFICERS" && i >= inForce);
+  const [first = {}] = records;
+  const corrections = first.form === "POSTAL" ? [] : records.slice(0, from).filter(isCorrection);
   return {
-    notice: records[0] ?? {},
+    notice: corrections.at(-1) ?? first,
     chairs: named.map(({ chair }) => chair).filter(Boolean),
     officers: new Set(
       named.flatMap(({ chair, secretary, tellers }) => [chair, secretary, ...textsOf(tellers)]).filter(Boolean),

@@ -1,7 +1,7 @@
 // Verifies a meeting with its archive. `./dao verify` does the same: docs/formats/meeting.md.
 import { sha256Hex } from "../../crypto/sha256";
 import { statementInMeeting } from "../statement/officer-shares";
-import type { Statement } from "../statement/statement";
+import { decidesNothing, type Statement } from "../statement/statement";
 import { Archive } from "../verify/archive";
 import { pageOfMeeting } from "../verify/archive-page";
 import type { MeetingVote } from "../verify/attendance";
@@ -16,6 +16,7 @@ import { deskShares } from "./desk-shares";
 import { Item } from "./item";
 import { checkAgainstJournal, checkLines } from "./journal";
 import { checkLogged, type Fields } from "./logged";
+import { type Correction, checkCorrection, isCorrection } from "./notices";
 import { markOtherRegisters } from "./register";
 import { checkTerms, termsOf } from "./terms";
 
@@ -25,7 +26,9 @@ export interface VerifiedMeeting extends Signed {
   title: string;
   /** The entries of the meeting and of each vote, by their ids. */
   entries: Map<string, Entries>;
+  /** The latest notice. */
   notice: Fields;
+  corrections: Correction[];
   /** Each with the number of its item if the notice has that, and with its statement if nothing is wrong. */
   votes: (MeetingVote & { number: number | null; statement: Statement | null })[];
   spans: Map<string, Span>;
@@ -91,13 +94,15 @@ async function check(archive: Archive, findings: Findings, run: Run): Promise<Ve
   const entries = await checkEntries(archive, id, signed.checkpoint, findings);
   const logged = await checkLogged(archive, id, entries, findings);
   const records = logged.map(({ fields }) => fields);
-  const [notice = {}, minutes = {}] = [records[0], records.at(-1)];
+  const [first = {}, minutes = {}] = [records[0], records.at(-1)];
+  const notice = records.filter(isCorrection).at(-1) ?? first;
   const read: VerifiedMeeting = {
     ...signed,
     id,
     title: String(notice.title ?? ""),
     entries: new Map([[id, entries]]),
     notice,
+    corrections: [],
     votes: [],
     spans: new Map(),
     hasOtherOfficers: records.filter(({ kind }) => kind === "OFFICERS").length > 1,
@@ -106,9 +111,10 @@ async function check(archive: Archive, findings: Findings, run: Run): Promise<Ve
     others: [...archive.others],
   };
   const isWhole =
-    notice.kind === "NOTICE" &&
+    first.kind === "NOTICE" &&
+    !isCorrection(first) &&
     minutes.kind === "MINUTES" &&
-    records.slice(1, -1).every(({ kind }) => STEPS.includes(kind));
+    records.slice(1, -1).every((record) => STEPS.includes(record.kind) || isCorrection(record));
   if (findings.require(isWhole, "entries")) {
     findings.require((await sha256Hex(await archive.text("journal.jsonl"))) === minutes.journalHash, "minutes");
     findings.require((await sha256Hex(await archive.text("notes.json"))) === minutes.notesHash, "minutes");
@@ -134,13 +140,21 @@ async function follow(
   { onProgress, isQuick }: Run,
 ): Promise<void> {
   const terms = termsOf(records);
-  const agenda = terms.notice.items as Fields[];
-  const items = new Map(agenda.map((item, i) => [item.itemId, new Item(item, findings, i + 1)]));
-  findings.require(items.size === agenda.length, "notice");
+  let items = agendaOf(terms.notice, findings);
+  let notice = terms.notice;
   const journal = (await archive.allLines("journal.jsonl")).map((line) => readForm("journal", line, findings));
-  checkLines(journal, terms.notice.form, terms.officers, findings);
-  const steps = records.filter(({ kind }) => kind === "AMENDED" || kind === "OPENED");
+  checkLines(journal, read.notice.form, terms.officers, findings);
+  const steps = records.filter(
+    (record) => record.kind === "AMENDED" || record.kind === "OPENED" || isCorrection(record),
+  );
   for (const [done, step] of steps.entries()) {
+    if (isCorrection(step)) {
+      read.corrections.push(checkCorrection(notice, step, findings));
+      notice = step;
+      // No vote before a correction has decided anything, so its items begin anew.
+      items = step.form === "POSTAL" ? items : agendaOf(step, findings);
+      continue;
+    }
     const item = items.get(step.itemId) ?? new Item(null, findings);
     items.set(step.itemId, item);
     const inForce = termsOf(records, records.indexOf(step));
@@ -166,6 +180,13 @@ async function follow(
   for (const vote of findings.wrong.size === 0 ? read.votes : []) {
     vote.statement = statementInMeeting(vote, deskShares(vote, journal));
   }
+}
+
+function agendaOf(notice: Fields, findings: Findings): Map<unknown, Item> {
+  const agenda = notice.items as Fields[];
+  const items = new Map(agenda.map((item, i) => [item.itemId, new Item(item, findings, i + 1)]));
+  findings.require(items.size === agenda.length, "notice");
+  return items;
 }
 
 /** Null for a vote that was canceled, or cannot be compared with the meeting. */
@@ -194,7 +215,9 @@ async function checkVote(
   const vote = verified.read?.ofMeeting ?? null;
   const isOurs = vote?.shown.id === id && vote.records.first("PUBLISHED").meetingId === read.id;
   if (isOurs) {
-    read.spans.set(id, spanOf(vote.records.all, entries, vote.shown.result.sealed ? "SEALED" : "DECIDED"));
+    const { result } = vote.shown;
+    const isEmpty = decidesNothing(result) && read.notice.form !== "POSTAL";
+    read.spans.set(id, spanOf(vote.records.all, entries, isEmpty ? "EMPTY" : result.sealed ? "SEALED" : "DECIDED"));
   }
   return findings.require(isOurs, "votes", id) ? vote : null;
 }

@@ -11,6 +11,7 @@ export const REMARKS = [
   "amended",
   "by-chair",
   "other-options",
+  "no-ballots",
   "few-ballots",
   "fixed-amount",
   "round-due",
@@ -98,6 +99,7 @@ export function statementOf(
   const moved = rules.ending?.chair ? Date.parse(result.endsAt) - Date.parse(result.scheduledEndsAt) : 0;
   const remarks: (Remark | false | undefined)[] = [
     moved < 0 && !haveAllVoted(result) && "closed-early",
+    decidesNothing(result) && "no-ballots",
     result.sealed === "FEW_BALLOTS" && "few-ballots",
     hasFixedAmount(rules, result) && "fixed-amount",
     moved > 0 && "extended",
@@ -132,3 +134,7 @@ function hasFixedAmount(rules: Rules, result: ResultDocument): boolean {
 /** Whether all have voted who were present or, outside a meeting, who could vote. */
 export const haveAllVoted = ({ eligible, cast }: ResultDocument): boolean =>
   (eligible.present ?? eligible).weight === cast.weight;
+
+/** Whether a vote has ended without a ballot. An optimistic vote succeeds that way. */
+export const decidesNothing = ({ cast, outcome }: Statement["result"]) =>
+  cast.ballots === "0" && outcome !== "SUCCEEDED";

@@ -9,7 +9,7 @@ import { distinctTitles } from "./distinct-titles";
 const text = messages<typeof import("../../i18n/verdict.en.json")>("verdict");
 
 /** The notice as the log has it, and the outcomes that rest on the word of the platform or of the officers. */
-export default function MeetingSummary({ notice, votes, canceled }: VerifiedMeeting) {
+export default function MeetingSummary({ notice, votes, canceled, corrections }: VerifiedMeeting) {
   const statements = votes.flatMap(({ statement }) => statement ?? []);
   const titles = distinctTitles(statements.map(({ title }) => title));
   const decidedBy = (shareOf: (statement: Statement) => Share | undefined) =>
@@ -27,11 +27,17 @@ export default function MeetingSummary({ notice, votes, canceled }: VerifiedMeet
       />
       <p>{text("explain")}</p>
       <p>{text("no-keys")}</p>
-      {canceled.map(({ id, title, ballots, by }) => (
+      {canceled.map(({ id, title, ballots, by, reason }) => (
         <p key={id}>
           {text("canceled", { title, ballots })}{" "}
           {by === undefined ? text("canceled.unnamed") : text(by ? "canceled.by" : "canceled.platform")}{" "}
-          {by && <code class="hash">{by}</code>}
+          {by && <code class="hash">{by}</code>} {reason && text("reason", { reason })}
+        </p>
+      ))}
+      {corrections.map(({ first, at, reason, keepsAgenda }) => (
+        <p key={at}>
+          {text("corrected", { first: formatMoment(first), at: formatMoment(at) })}{" "}
+          {!keepsAgenda && text("corrected.agenda")} {reason && text("reason", { reason })}
         </p>
       ))}
       <p>{text("notice")}</p>

@@ -85,3 +85,10 @@ it("reads unpacked files, and names a page that was put among them", async () =>
 
   expect([found.findings.wrong.size, found.anchor, found.read.others]).toEqual([0, null, ["result.html"]]);
 });
+
+it("names a correction of the notice, and checks the votes against it", async () => {
+  expect(await read("meeting-honest-corrected")).toMatchObject({
+    corrections: [{ reason: "A typo", keepsAgenda: false }],
+    undecided: [],
+  });
+});

@@ -21,7 +21,13 @@ public final class ResponseContractCallback implements QuarkusTestBeforeEachCall
     public void beforeEach(QuarkusTestMethodContext context) {
         CompiledJsonPaths.install();
         spareWork();
-        if (RestAssured.filters().stream().anyMatch(ResponseContract.class::isInstance)) {
+        if (Boolean.getBoolean("dao.contracts.update")) {
+            // ContractIT may have written the file anew.
+            RestAssured.replaceFiltersWith(
+                    RestAssured.filters().stream()
+                            .filter(filter -> !(filter instanceof ResponseContract))
+                            .toList());
+        } else if (RestAssured.filters().stream().anyMatch(ResponseContract.class::isInstance)) {
             return;
         }
         String service =

@@ -174,6 +174,44 @@ public final class FakeMeeting {
         return json;
     }
 
+    Object canceled(JsonNode vote) {
+        return decided(vote.<ObjectNode>deepCopy().put("outcome", "CANCELED"));
+    }
+
+    Object resumed(JsonNode act) {
+        json.put("state", "NOTICED");
+        step("RESUMED", act.path("by").asText(), null);
+        return json;
+    }
+
+    Object added(JsonNode addendum) {
+        step("ADDENDUM", addendum.path("by").asText(), null).set("text", addendum.get("text"));
+        return json;
+    }
+
+    /** Corrects the title and the start, in a meeting whose items all have a vote. */
+    public synchronized void correct(String title, Instant startsAt) {
+        ObjectNode details = json.withObjectProperty("details");
+        ObjectNode correction =
+                step("CORRECTED", chair(), null).put("text", "A typo").putObject("correction");
+        correction.putArray("parts").add("TITLE").add("START");
+        correction.putArray("itemIds");
+        ObjectNode before = details.deepCopy();
+        before.putArray("items");
+        for (JsonNode item : json.path("items")) {
+            before.withArrayProperty("items")
+                    .add(
+                            item.withObjectProperty("text")
+                                    .deepCopy()
+                                    .retain("title", "choices")
+                                    .put("id", item.path("id").asText())
+                                    .put("textHash", item.at("/text/hash").asText())
+                                    .put("rulesHash", item.at("/voting/rulesHash").asText()));
+        }
+        correction.set("before", before);
+        details.put("title", title).put("startsAt", startsAt.toString());
+    }
+
     Object extended(JsonNode extension) {
         if (Instant.parse(extension.path("endsAt").asText())
                 .isBefore(Instant.parse(json.at("/details/endsAt").asText()))) {
@@ -216,7 +254,13 @@ public final class FakeMeeting {
                                 .put("openedAt", fromNow(Duration.ZERO))
                                 .putNull("outcome")
                                 .put("declaration", ""));
+        List<JsonNode> choices = own.at("/text/choices").valueStream().toList();
+        opening.path("withdrawn")
+                .forEach(
+                        name -> part.withArrayProperty("withdrawn").add(choices.indexOf(name) + 1));
         part.put("meetingId", id.toString())
+                .put("meetingTitle", "Assemblée générale")
+                .put("rehearsal", json.at("/origin/kind").asText().equals("REHEARSAL"))
                 .put("itemId", subject.item().path("id").asText())
                 .put("form", json.at("/details/form").asText())
                 .set("inNotice", subject.item().get("inNotice"));

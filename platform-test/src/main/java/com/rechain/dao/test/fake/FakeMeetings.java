@@ -28,6 +28,9 @@ public final class FakeMeetings {
                                 .formatted(meeting.id()));
         on("POST", "/votes", FakeMeeting::opened);
         on("POST", "/results", FakeMeeting::decided);
+        on("POST", "/cancellations", FakeMeeting::canceled);
+        on("POST", "/resume", FakeMeeting::resumed);
+        on("POST", "/addenda", FakeMeeting::added);
         on("POST", "/extend", FakeMeeting::extended);
         on("POST", "/end", (meeting, act) -> meeting.entered("ENDED", act));
         on("POST", "/finish", (meeting, act) -> meeting.entered("FINISHED", act));

@@ -66,7 +66,7 @@ public final class StepOrder {
                 .forEach(vote -> {
                     open(item, vote, !item.votes().contains(vote));
                     if (vote.outcome() != null) {
-                        Ending ending = vote.noBallots() ? Ending.EMPTY : ofResult;
+                        Ending ending = vote.noBallots() && !isPostal ? Ending.EMPTY : ofResult;
                         order.ended(
                                 vote.proposalId(),
                                 MeetingVote.CANCELED.equals(vote.outcome())

@@ -183,4 +183,9 @@ public record Box(
     public boolean hidesUntilClose() {
         return rules.visibility() == Visibility.HIDDEN_UNTIL_CLOSE;
     }
+
+    /** Whether it is a vote of a rehearsal, which decides nothing. */
+    public boolean isRehearsed() {
+        return meeting != null && meeting.rehearsal();
+    }
 }

@@ -3,6 +3,7 @@ package com.rechain.dao.voting.box;
 import com.rechain.dao.platform.background.event.outbox.Outbox;
 import com.rechain.dao.platform.storage.sql.Sql;
 import com.rechain.dao.tally.record.MeetingRecords;
+import com.rechain.dao.tally.record.VoteRecord;
 import com.rechain.dao.voting.log.store.LogRecordRows;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -46,12 +47,17 @@ public final class BoxCancellation {
      */
     public static boolean cancel(Connection connection, UUID proposalId, @Nullable UUID by)
             throws SQLException {
-        Sql.of(DROP_ELECTORATE).with(proposalId).update(connection);
-        boolean canceled = BoxRows.cancel(connection, proposalId);
+        return cancel(
+                connection, MeetingRecords.canceled(proposalId, PLATFORM.equals(by) ? null : by));
+    }
+
+    /** The same with the record that the log gets. */
+    public static boolean cancel(Connection connection, VoteRecord cancellation)
+            throws SQLException {
+        Sql.of(DROP_ELECTORATE).with(cancellation.proposalId()).update(connection);
+        boolean canceled = BoxRows.cancel(connection, cancellation.proposalId());
         if (canceled) {
-            LogRecordRows.append(
-                    connection,
-                    MeetingRecords.canceled(proposalId, PLATFORM.equals(by) ? null : by));
+            LogRecordRows.append(connection, cancellation);
         }
         return canceled;
     }

@@ -85,6 +85,10 @@ public final class BoxCreation {
         if (isNew) {
             BoxRows.insert(connection, box, title);
             LogRecordRows.append(connection, logRecord(box, published));
+            MeetingPart part = box.meeting();
+            for (int choice : part == null ? List.<Integer>of() : part.withdrawn()) {
+                WithdrawalRows.add(connection, box, choice, null, box.startsAt());
+            }
         } else if (title != null) {
             BoxRows.addTitle(connection, box.proposalId(), title);
         }
@@ -104,6 +108,10 @@ public final class BoxCreation {
                         .with("rulesHash", box.rulesHash())
                         .with("startsAt", box.startsAt())
                         .with("endsAt", box.scheduledEnd());
+        if (box.isRehearsed()) {
+            // No verifier knows this field, so no archive of this vote can pass for a real one.
+            record.with("rehearsal", true);
+        }
         return part == null
                 ? record
                 : MeetingRecords.published(record, part.meetingId(), part.heldAt());

@@ -22,8 +22,8 @@ public final class BoxRows {
     private static final String INSERT =
             """
             INSERT INTO box (proposal_id, space_id, choices, rules, rules_hash, starts_at, ends_at, scheduled_ends_at,
-                state, published_at, labels, title, meeting)
-            VALUES (?, ?, ?, ?, ?, ?, ?, ?, 'WAITING', ?, ?, ?, ?) ON DUPLICATE KEY UPDATE space_id = space_id\
+                state, published_at, labels, title, meeting, rehearsal)
+            VALUES (?, ?, ?, ?, ?, ?, ?, ?, 'WAITING', ?, ?, ?, ?, ?) ON DUPLICATE KEY UPDATE space_id = space_id\
             """;
     private static final String FIND =
             """
@@ -74,7 +74,9 @@ public final class BoxRows {
                 .with(box.rules().canonical(), box.rulesHash(), box.startsAt())
                 .with(box.scheduledEnd(), box.scheduledEnd(), box.publishedAt())
                 .with(TextListJson.json(box.labels()), title)
-                .with(box.meeting() == null ? null : MeetingPartJson.json(box.meeting()))
+                .with(
+                        box.meeting() == null ? null : MeetingPartJson.json(box.meeting()),
+                        box.isRehearsed())
                 .update(connection);
     }
 

@@ -1,5 +1,6 @@
 package com.rechain.dao.voting.box;
 
+import com.fasterxml.jackson.core.json.JsonWriteFeature;
 import com.fasterxml.jackson.databind.SerializationFeature;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.rechain.dao.platform.domain.meeting.MeetingPart;
@@ -11,6 +12,8 @@ final class MeetingPartJson {
             JsonMapper.builder()
                     .findAndAddModules()
                     .disable(SerializationFeature.WRITE_DATES_AS_TIMESTAMPS)
+                    // The column has only ASCII.
+                    .enable(JsonWriteFeature.ESCAPE_NON_ASCII)
                     .build();
 
     private MeetingPartJson() {}

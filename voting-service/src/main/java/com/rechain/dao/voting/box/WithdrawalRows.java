@@ -8,6 +8,7 @@ import java.sql.SQLException;
 import java.time.Instant;
 import java.util.List;
 import java.util.UUID;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Stores the withdrawals of candidates. They exist only as records of the log, so none can count
@@ -17,8 +18,13 @@ public final class WithdrawalRows {
 
     private WithdrawalRows() {}
 
-    /** The transaction must hold the lock of the box. */
-    public static void add(Connection connection, Box box, int choice, UUID by, Instant at)
+    /**
+     * The transaction must hold the lock of the box.
+     *
+     * @param by null if the candidate has withdrawn in an earlier vote
+     */
+    public static void add(
+            Connection connection, Box box, int choice, @Nullable UUID by, Instant at)
             throws SQLException {
         LogRecordRows.append(
                 connection,

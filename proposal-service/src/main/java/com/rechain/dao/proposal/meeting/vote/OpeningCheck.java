@@ -40,8 +40,15 @@ record OpeningCheck(MeetingChange change, Opening opening) {
                     "paper",
                     "The notice does not allow paper, so no vote can be entered afterwards.");
         }
-        if (heldAt.isBefore(meeting.steps().getFirst().at()) || !heldAt.isBefore(change.now())) {
-            throw Refusals.invalid("heldAt", "held-at", "It must be between the notice and now.");
+        Instant noticedAt =
+                meeting.steps().reversed().stream()
+                        .filter(step -> step.correction() != null && !change.isPostal())
+                        .findFirst()
+                        .orElse(meeting.steps().getFirst())
+                        .at();
+        if (heldAt.isBefore(noticedAt) || !heldAt.isBefore(change.now())) {
+            throw Refusals.invalid(
+                    "heldAt", "held-at", "It must be between the latest notice and now.");
         }
     }
 

@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  * the state as it is and returns the rule that the step breaks.
  *
  * <pre>
- * meeting: notice → officers → (officers | corrected | amended | opened | ended)* → minutes → addendum*
+ * meeting: notice → officers → (officers | corrected | amended | opened | ended)* → minutes
  * item:    (amended | opened AMENDMENT, ended)* → (opened MOTION or SECOND_ROUND, ended)*
  * </pre>
  *
@@ -45,7 +45,7 @@ public final class MeetingOrder {
     public enum Breach {
         /** A meeting begins with one notice, and then names its officers. */
         NOT_NOTICED,
-        /** Only addenda follow the minutes, and they follow nothing else. */
+        /** Nothing follows the minutes. */
         FINISHED,
         /** A vote is opened once, and then ends once. */
         VOTE_OUT_OF_TURN,
@@ -111,10 +111,6 @@ public final class MeetingOrder {
         return unlessSitting()
                 .or(() -> unlessEnded(all))
                 .or(() -> when(all.stream().anyMatch(Vote::hasDecided), Breach.MEETING_VOTED));
-    }
-
-    public Optional<Breach> addendum() {
-        return when(phase != Phase.FINISHED, Breach.FINISHED);
     }
 
     public Optional<Breach> amended(UUID itemId) {

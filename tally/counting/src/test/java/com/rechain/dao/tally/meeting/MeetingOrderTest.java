@@ -42,7 +42,6 @@ class MeetingOrderTest {
             case "hall", "postal" -> order.notice(step.equals("postal"));
             case "officers" -> order.officers();
             case "corrected" -> order.corrected();
-            case "addendum" -> order.addendum();
             case "o" -> order.ended(first, Ending.EMPTY);
             case "minutes" -> order.minutes();
             case "!" -> order.amended(first);

@@ -2,72 +2,86 @@ package com.rechain.dao.voting.box.meeting;
 
 import com.rechain.dao.platform.domain.meeting.Meeting;
 import com.rechain.dao.platform.domain.meeting.MeetingAmendment;
-import com.rechain.dao.platform.domain.meeting.MeetingDetails;
-import com.rechain.dao.platform.domain.meeting.MeetingItem;
+import com.rechain.dao.platform.domain.meeting.MeetingNotice;
 import com.rechain.dao.platform.domain.meeting.MeetingOfficers;
 import com.rechain.dao.platform.domain.meeting.MeetingStep;
-import com.rechain.dao.platform.domain.meeting.MeetingText;
 import com.rechain.dao.platform.domain.meeting.MeetingVote;
-import com.rechain.dao.tally.json.Sha256;
 import com.rechain.dao.tally.record.MeetingRecords;
 import com.rechain.dao.tally.record.VoteRecord;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** Turns the steps of a meeting into records of the public log. */
-record StepRecords(Meeting meeting) {
+public record StepRecords(Meeting meeting) {
     /**
      * The records of all steps but the first {@code logged}. The minutes are logged with their
      * journal, not here.
      */
     List<VoteRecord> after(int logged) {
-        return meeting.steps().stream().skip(logged).flatMap(this::records).toList();
+        return IntStream.range(logged, meeting.steps().size())
+                .boxed()
+                .flatMap(this::records)
+                .toList();
     }
 
-    private Stream<VoteRecord> records(MeetingStep step) {
+    /**
+     * The id under which the addenda of a meeting are logged. Under its own id, each would make the
+     * archives that members have saved look incomplete.
+     */
+    public static UUID addendaId(UUID meetingId) {
+        return UUID.nameUUIDFromBytes((meetingId + " addenda").getBytes(StandardCharsets.UTF_8));
+    }
+
+    private Stream<VoteRecord> records(int index) {
+        MeetingStep step = meeting.steps().get(index);
         return switch (step.kind()) {
-            case NOTICE -> Stream.of(notice(step), officers(step));
+            case NOTICE -> Stream.of(notice(index), officers(step));
+            case CORRECTED ->
+                    Stream.of(
+                            notice(index)
+                                    .with("correctedBy", step.by())
+                                    .with("reason", step.text()));
             case OFFICERS -> Stream.of(officers(step));
             case AMENDED -> Stream.of(amended(step));
             case OPENED -> Stream.of(opened(Objects.requireNonNull(step.subjectId())));
-            case ITEM_ADDED, EXTENDED, ENDED, FINISHED, CANCELED, RESUMED, CORRECTED, ADDENDUM ->
-                    Stream.empty();
+            case ADDENDUM -> Stream.of(addendum(step));
+            case ITEM_ADDED, EXTENDED, ENDED, RESUMED, FINISHED, CANCELED -> Stream.empty();
         };
     }
 
-    private VoteRecord notice(MeetingStep step) {
-        MeetingDetails details = meeting.details();
-        String joining = details.joining();
+    private VoteRecord notice(int index) {
+        MeetingNotice notice = meeting.noticeAfter(index);
         return MeetingRecords.notice(
                         meeting.id(),
                         meeting.spaceId(),
-                        details.title(),
-                        details.form().name(),
-                        step.at(),
-                        details.proxyLimit(),
-                        details.paper(),
-                        meeting.items().stream()
-                                .filter(MeetingItem::inNotice)
-                                .map(StepRecords::item)
-                                .toList())
-                .with("startsAt", details.startsAt())
-                .with("endsAt", meeting.noticedEndsAt())
-                .with("place", details.place())
-                .with("howToJoinHash", joining == null ? null : Sha256.hex(joining));
+                        notice.title(),
+                        notice.form().name(),
+                        meeting.steps().get(index).at(),
+                        notice.proxyLimit(),
+                        notice.paper(),
+                        notice.items().stream().map(StepRecords::item).toList())
+                .with("startsAt", notice.startsAt())
+                .with("endsAt", notice.endsAt())
+                .with("place", notice.place())
+                .with("howToJoinHash", notice.joiningHash());
     }
 
-    private static MeetingRecords.Item item(MeetingItem item) {
-        MeetingText text = item.firstText();
-        var voting = item.voting();
+    private static MeetingRecords.Item item(MeetingNotice.NoticedItem item) {
         return new MeetingRecords.Item(
-                item.id(),
-                text.title(),
-                voting == null ? null : text.hash(),
-                text.choices(),
-                voting == null ? null : voting.rulesHash());
+                item.id(), item.title(), item.textHash(), item.choices(), item.rulesHash());
+    }
+
+    private VoteRecord addendum(MeetingStep step) {
+        return new VoteRecord(VoteRecord.Kind.MINUTES, addendaId(meeting.id()))
+                .with("meetingId", meeting.id())
+                .with("addendum", step.text())
+                .with("by", step.by())
+                .with("at", step.at());
     }
 
     private VoteRecord officers(MeetingStep step) {

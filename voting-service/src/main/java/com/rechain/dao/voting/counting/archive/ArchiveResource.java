@@ -93,7 +93,7 @@ public class ArchiveResource {
                             schema = @Schema(type = SchemaType.STRING, format = "binary")))
     @Problems("not-found: no such proposal, or you may not see it")
     @Problems("result-not-ready, with endsAt")
-    @Problems("no-result: the vote was canceled")
+    @Problems("no-result: the vote was canceled, or is one of a rehearsal")
     @Problems("result-sealed: hidden until voting closes, and not certified yet")
     @Problems("unavailable: the result is not in the log yet; repeat the request after Retry-After")
     public Response archive(

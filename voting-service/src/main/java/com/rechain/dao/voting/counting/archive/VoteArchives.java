@@ -3,6 +3,7 @@ package com.rechain.dao.voting.counting.archive;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.rechain.dao.platform.domain.proposalservice.ProposalServiceApi;
+import com.rechain.dao.platform.problem.ProblemException;
 import com.rechain.dao.platform.storage.clock.PrimaryTime;
 import com.rechain.dao.platform.storage.replica.PrimaryFirstReads;
 import com.rechain.dao.platform.storage.replica.ReplicaReads;
@@ -10,6 +11,7 @@ import com.rechain.dao.tally.json.StrictJson;
 import com.rechain.dao.tally.log.LogEntry;
 import com.rechain.dao.tally.record.ArchiveFile;
 import com.rechain.dao.tally.record.VoteRecord;
+import com.rechain.dao.voting.VotingProblem;
 import com.rechain.dao.voting.box.Box;
 import com.rechain.dao.voting.box.WithdrawalRows;
 import com.rechain.dao.voting.box.electorate.store.Electorate;
@@ -80,6 +82,10 @@ public class VoteArchives {
 
     /** Waits a moment for a new result to get its position in the log; empty if it does not. */
     public Optional<Content> prepare(Subject result, long since) {
+        if (result.box().isRehearsed()) {
+            throw new ProblemException(
+                    VotingProblem.NO_RESULT.with("A vote of a rehearsal has no archive."));
+        }
         return anchor(Map.of(result.proposalId(), result.last()), since)
                 .map(anchor -> content(result, anchor));
     }

@@ -1,6 +1,8 @@
 package com.rechain.dao.voting.meeting.access;
 
+import com.rechain.dao.platform.domain.meeting.Meeting;
 import com.rechain.dao.platform.domain.meeting.MeetingOfficers;
+import com.rechain.dao.platform.domain.meeting.MeetingState;
 import com.rechain.dao.platform.domain.member.Memberships;
 import com.rechain.dao.platform.domain.space.Membership;
 import com.rechain.dao.platform.domain.space.SpaceRole;
@@ -79,9 +81,22 @@ public class FloorAccess {
                 meetingId, (officers, user) -> officers.chairId().equals(user), "the chair");
     }
 
-    /** Whether a person sees the meeting's space. Needs no request. */
+    public FloorState chairOrAdmin(UUID meetingId) {
+        boolean isAdmin =
+                role(member(meetingId), userId()).filter(SpaceRole::isOwnerOrAdmin).isPresent();
+        return inOffice(
+                meetingId,
+                (officers, user) -> isAdmin || officers.chairId().equals(user),
+                "an admin or the chair");
+    }
+
+    /** Whether a person sees the meeting. Only members see a rehearsal. Needs no request. */
     public boolean maySee(FloorState floor, Optional<UUID> userId) {
-        return !visibility.isPrivate(floor.meeting().spaceId())
+        Meeting meeting = floor.meeting();
+        if (meeting.isRehearsal() && meeting.state() == MeetingState.CANCELED) {
+            return false;
+        }
+        return (!meeting.isRehearsal() && !visibility.isPrivate(meeting.spaceId()))
                 || userId.flatMap(user -> role(floor, user)).isPresent();
     }
 

@@ -5,11 +5,13 @@ import com.rechain.dao.voting.meeting.access.FloorAccess;
 import com.rechain.dao.voting.meeting.floor.FloorReads;
 import com.rechain.dao.voting.meeting.floor.FloorResponses;
 import com.rechain.dao.voting.meeting.floor.FloorView;
+import com.rechain.dao.voting.meeting.floor.OfficerText;
 import io.quarkus.security.Authenticated;
 import io.smallrye.common.annotation.RunOnVirtualThread;
 import jakarta.validation.Valid;
 import jakarta.validation.constraints.NotNull;
 import jakarta.ws.rs.Consumes;
+import jakarta.ws.rs.DELETE;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.PUT;
 import jakarta.ws.rs.Path;
@@ -35,8 +37,14 @@ public class ChairResource {
     private final FloorAccess access;
     private final ChairService chair;
     private final FloorReads reads;
+    private final VoteCancellations cancellations;
 
-    ChairResource(FloorAccess access, ChairService chair, FloorReads reads) {
+    ChairResource(
+            FloorAccess access,
+            ChairService chair,
+            FloorReads reads,
+            VoteCancellations cancellations) {
+        this.cancellations = cancellations;
         this.access = access;
         this.chair = chair;
         this.reads = reads;
@@ -46,6 +54,15 @@ public class ChairResource {
     public record CallItemRequest(
             @Schema(description = "An item or an amendment; null for none", nullable = true)
                     @Nullable UUID subjectId) {}
+
+    /** Why a vote is canceled. */
+    @Schema(requiredProperties = "reason")
+    public record CancelVoteRequest(
+            @Schema(
+                            minLength = 1,
+                            maxLength = OfficerText.MAX_LENGTH,
+                            description = "For the members, the minutes and the archive")
+                    @Nullable String reason) {}
 
     /** The new end of all votes. */
     public record MeetingExtensionRequest(@NotNull Instant endsAt) {}
@@ -96,6 +113,30 @@ public class ChairResource {
     }
 
     @POST
+    @Path("/votes/{proposalId}/cancel")
+    @Consumes(MediaType.APPLICATION_JSON)
+    @Operation(
+            operationId = "cancelMeetingVote",
+            summary = "Cancels a vote that has no result yet",
+            description =
+                    "Its ballots are not counted. In a live meeting its item can be amended and opened anew.")
+    @APIResponseSchema(value = FloorView.class, responseDescription = "The floor")
+    @Problems("not-found: no such meeting or vote, or you may not see it")
+    @Problems("forbidden: you are neither the chair nor an admin")
+    @Problems("state-conflict: it has been counted")
+    public Response cancel(
+            @PathParam("id") UUID meetingId,
+            @PathParam("proposalId") UUID proposalId,
+            @NotNull CancelVoteRequest request) {
+        cancellations.cancel(
+                access.chairOrAdmin(meetingId),
+                proposalId,
+                access.userId(),
+                OfficerText.required("reason", request.reason()));
+        return FloorResponses.of(reads.view(meetingId));
+    }
+
+    @POST
     @Path("/extension")
     @Consumes(MediaType.APPLICATION_JSON)
     @Operation(
@@ -127,6 +168,19 @@ public class ChairResource {
     @Problems("vote-open, with proposalId")
     public Response end(@PathParam("id") UUID meetingId) {
         chair.end(access.leader(meetingId), access.userId());
+        return FloorResponses.of(reads.view(meetingId));
+    }
+
+    @DELETE
+    @Path("/end")
+    @Operation(operationId = "resumeMeeting", summary = "Resumes a meeting that was ended")
+    @APIResponseSchema(value = FloorView.class, responseDescription = "The floor")
+    @Problems("not-found: no such meeting, or you may not see it")
+    @Problems("forbidden: you are neither the chair nor the secretary")
+    @Problems("meeting-state: its minutes are finished, or it was called off")
+    @Problems("meeting-full")
+    public Response resume(@PathParam("id") UUID meetingId) {
+        chair.resume(access.leader(meetingId), access.userId());
         return FloorResponses.of(reads.view(meetingId));
     }
 }

@@ -3,9 +3,11 @@ package com.rechain.dao.voting.meeting.chair;
 import com.rechain.dao.platform.domain.meeting.Meeting;
 import com.rechain.dao.platform.domain.proposalservice.MeetingsApi;
 import com.rechain.dao.platform.problem.ProblemException;
+import com.rechain.dao.platform.storage.sql.Primary;
 import com.rechain.dao.voting.VotingProblem;
 import com.rechain.dao.voting.box.Box;
 import com.rechain.dao.voting.box.Boxes;
+import com.rechain.dao.voting.box.WithdrawalRows;
 import com.rechain.dao.voting.box.meeting.FloorState;
 import com.rechain.dao.voting.box.meeting.Floors;
 import com.rechain.dao.voting.box.meeting.PlacedVote;
@@ -36,6 +38,7 @@ class ChairService {
     private final VoteEnds ends;
     private final Boxes boxes;
     private final FloorMetrics metrics;
+    private final Primary primary;
 
     ChairService(
             @RestClient MeetingsApi meetings,
@@ -47,7 +50,9 @@ class ChairService {
             PostalRepeatCheck postal,
             VoteEnds ends,
             Boxes boxes,
-            FloorMetrics metrics) {
+            FloorMetrics metrics,
+            Primary primary) {
+        this.primary = primary;
         this.meetings = meetings;
         this.floors = floors;
         this.reads = reads;
@@ -79,14 +84,21 @@ class ChairService {
      */
     void open(FloorState floor, UUID by, OpenVoteRequest request) {
         long startedAt = System.nanoTime();
-        MeetingsApi.Opening opening = request.by(by, floor.meeting());
+        MeetingsApi.Opening opening =
+                request.by(by, floor.meeting(), withdrawn(floor, request.subjectId()));
         if (floor.isPostal()) {
             postal.requireAllowed(floor, opening);
         } else {
             requireLive(floor);
         }
         requireNoOtherVote(floor, opening.subjectId());
-        registers.require(floor, "excluded", opening.excluded());
+        // Those whom the vote inherits may have left the space since.
+        registers.require(
+                floor,
+                "excluded",
+                opening.excluded().stream()
+                        .filter(id -> !request.inherited(floor.meeting()).contains(id))
+                        .toList());
         outcomes.report(floor);
         MeetingsApi.Opened opened = meetings.open(floor.id(), opening);
         opener.open(floors.store(opened.meeting()).meeting(), opened.publication());
@@ -119,6 +131,22 @@ class ChairService {
         requireNoOtherVote(floor, null);
         outcomes.report(floor);
         floors.store(meetings.end(floor.id(), new MeetingsApi.Act(by)));
+    }
+
+    void resume(FloorState floor, UUID by) {
+        floors.store(meetings.resume(floor.id(), new MeetingsApi.Act(by)));
+    }
+
+    /** Those of the item's last vote. proposal-service may not have heard of them yet. */
+    private List<String> withdrawn(FloorState floor, UUID subjectId) {
+        return floor.meeting().item(subjectId).stream()
+                .flatMap(item -> item.votes().reversed().stream().limit(1))
+                .flatMap(last -> boxes.find(last.proposalId()).stream())
+                .filter(box -> box.rules().isElection())
+                .flatMap(box ->
+                        primary.call(connection -> WithdrawalRows.find(connection, box)).stream()
+                                .map(choice -> box.choices().get(choice - 1)))
+                .toList();
     }
 
     private static void requireLive(FloorState floor) {

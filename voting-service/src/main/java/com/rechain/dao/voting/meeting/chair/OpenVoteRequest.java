@@ -28,17 +28,20 @@ public record OpenVoteRequest(
         @Schema(description = "When it was held on paper, if it is entered afterwards")
                 @Nullable Instant heldAt) {
 
-    MeetingsApi.Opening by(UUID officerId, Meeting seen) {
+    MeetingsApi.Opening by(UUID officerId, Meeting seen, List<String> withdrawn) {
         return new MeetingsApi.Opening(
                 officerId,
                 subjectId,
                 textHash,
                 Objects.requireNonNullElse(kind, MeetingVote.VoteKind.FIRST),
-                excluded == null
-                        ? seen.itemOf(subjectId).map(MeetingItem::nextExcluded).orElse(List.of())
-                        : excluded.stream().distinct().toList(),
+                excluded == null ? inherited(seen) : excluded.stream().distinct().toList(),
                 heldAt,
                 seen.votes().size(),
-                List.of());
+                withdrawn);
+    }
+
+    /** The exclusions of the item, which hold for its amendments too. */
+    List<UUID> inherited(Meeting seen) {
+        return seen.itemOf(subjectId).map(MeetingItem::nextExcluded).orElse(List.of());
     }
 }

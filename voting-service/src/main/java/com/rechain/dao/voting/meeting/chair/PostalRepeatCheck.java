@@ -51,11 +51,17 @@ class PostalRepeatCheck {
                         .map(MeetingVote::proposalId)
                         .flatMap(id -> boxes.find(id).stream())
                         .toList();
-        if (!opening.excluded().isEmpty()
+        Set<UUID> excluded =
+                Set.copyOf(
+                        floor.meeting()
+                                .item(opening.subjectId())
+                                .map(MeetingItem::nextExcluded)
+                                .orElse(List.of()));
+        if (!excluded.equals(Set.copyOf(opening.excluded()))
                 || !primary.call(
                         connection -> allowsRepeat(connection, opening.subjectId(), votes))) {
             throw floor.refusal(
-                    "A postal vote is repeated only on paper and for all members, after it was counted without paper and had too few secret online ballots for a result.");
+                    "A postal vote is repeated only on paper and for the same members, after it was counted without paper and had too few secret online ballots for a result.");
         }
     }
 

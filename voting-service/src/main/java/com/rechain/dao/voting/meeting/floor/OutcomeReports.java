@@ -1,14 +1,19 @@
 package com.rechain.dao.voting.meeting.floor;
 
+import com.rechain.dao.platform.domain.meeting.Meeting;
 import com.rechain.dao.platform.domain.meeting.MeetingVote;
 import com.rechain.dao.platform.domain.proposalservice.MeetingsApi;
 import com.rechain.dao.platform.storage.sql.Primary;
 import com.rechain.dao.tally.json.StrictJson;
+import com.rechain.dao.tally.record.VoteRecord;
 import com.rechain.dao.voting.box.meeting.FloorState;
 import com.rechain.dao.voting.box.meeting.Floors;
 import com.rechain.dao.voting.counting.result.ResultRows;
 import com.rechain.dao.voting.counting.result.StoredResult;
+import com.rechain.dao.voting.log.store.LogRecordRows;
 import jakarta.enterprise.context.ApplicationScoped;
+import java.util.Optional;
+import java.util.UUID;
 import org.eclipse.microprofile.rest.client.inject.RestClient;
 
 /**
@@ -27,19 +32,36 @@ public class OutcomeReports {
         this.primary = primary;
     }
 
-    /** Reports the results that the meeting lacks, and returns it with them. */
+    /** Reports the results and cancellations that the meeting lacks, and returns it with them. */
     public FloorState report(FloorState floor) {
         FloorState latest = floor;
         for (MeetingVote vote : floor.meeting().votes()) {
             if (vote.outcome() == null) {
-                latest =
-                        primary.call(connection -> ResultRows.find(connection, vote.proposalId()))
-                                .map(result ->
-                                        floors.store(meetings.decided(floor.id(), decided(result))))
-                                .orElse(latest);
+                latest = report(floor.id(), vote.proposalId()).map(floors::store).orElse(latest);
             }
         }
         return latest;
+    }
+
+    private Optional<Meeting> report(UUID meetingId, UUID proposalId) {
+        return primary.call(connection -> ResultRows.find(connection, proposalId))
+                .map(result -> meetings.decided(meetingId, decided(result)))
+                .or(() ->
+                        cancellation(proposalId)
+                                .map(canceled -> meetings.canceled(meetingId, canceled)));
+    }
+
+    /** Only a cancellation that has begun in this service has a reason in the log. */
+    private Optional<MeetingsApi.Canceled> cancellation(UUID proposalId) {
+        return primary.call(connection ->
+                        LogRecordRows.document(connection, proposalId, VoteRecord.Kind.CANCELED))
+                .map(document -> StrictJson.parse(document).orElseThrow())
+                .filter(record -> record.has("reason"))
+                .map(record ->
+                        new MeetingsApi.Canceled(
+                                proposalId,
+                                UUID.fromString(record.path("by").asText()),
+                                record.path("reason").asText()));
     }
 
     private static MeetingsApi.Decided decided(StoredResult result) {

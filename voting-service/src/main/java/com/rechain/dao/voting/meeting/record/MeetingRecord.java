@@ -20,7 +20,11 @@ public record MeetingRecord(
                 List<Attendee> attendees,
         @Schema(description = "Of the attendees' weights") int weightDecimals,
         @Nullable String weightUnit,
-        List<MeetingVoteRecord> votes) {
+        List<MeetingVoteRecord> votes,
+        @Schema(
+                        description =
+                                "The records of the addenda, byte for byte. The public log has the SHA-256 of each")
+                List<String> addenda) {
 
     /** The record of the minutes in the public log. */
     public record MinutesSeal(

@@ -10,9 +10,12 @@ import com.rechain.dao.voting.counting.archive.ArchiveResponses;
 import com.rechain.dao.voting.counting.archive.MeetingArchives;
 import com.rechain.dao.voting.meeting.access.FloorAccess;
 import com.rechain.dao.voting.meeting.floor.FloorResponses;
+import com.rechain.dao.voting.meeting.floor.OfficerText;
 import io.quarkus.security.Authenticated;
 import io.smallrye.common.annotation.RunOnVirtualThread;
 import jakarta.validation.constraints.Min;
+import jakarta.validation.constraints.NotNull;
+import jakarta.ws.rs.Consumes;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
@@ -82,13 +85,40 @@ public class MeetingRecordResource {
             operationId = "finishMeeting",
             summary = "Finishes the minutes",
             description =
-                    "The public log commits to the journal and the notes, and members get the results by mail. Nothing can be entered afterwards.")
+                    "The public log commits to the journal and the notes, and members get the results by mail. Afterwards only addenda can be entered.")
     @APIResponseSchema(value = MeetingRecord.class, responseDescription = "The record")
     @Problems("forbidden: you are neither chair nor secretary")
     @Problems({"vote-undecided: a vote has no outcome yet", "meeting-state: it was called off"})
     public Response finish(@PathParam("id") UUID meetingId) {
         return FloorResponses.of(
                 records.of(minutes.finish(access.leader(meetingId), access.userId())));
+    }
+
+    /** A text for the finished minutes. */
+    @Schema(requiredProperties = "text")
+    public record AddendumRequest(
+            @Schema(minLength = 1, maxLength = OfficerText.MAX_LENGTH) @Nullable String text) {}
+
+    @POST
+    @Path("/addenda")
+    @Authenticated
+    @Consumes(MediaType.APPLICATION_JSON)
+    @Produces(MediaType.APPLICATION_JSON)
+    @Operation(
+            operationId = "addAddendum",
+            summary = "Adds an addendum to the finished minutes",
+            description =
+                    "It changes no result. Members get it by mail, and the public log commits to it.")
+    @APIResponseSchema(value = MeetingRecord.class, responseDescription = "The record")
+    @Problems("forbidden: you are neither chair nor secretary")
+    @Problems({"meeting-state: the minutes are not finished", "meeting-full"})
+    public Response add(@PathParam("id") UUID meetingId, @NotNull AddendumRequest request) {
+        return FloorResponses.of(
+                records.of(
+                        minutes.add(
+                                access.leader(meetingId),
+                                access.userId(),
+                                OfficerText.required("text", request.text()))));
     }
 
     @GET
@@ -105,7 +135,7 @@ public class MeetingRecordResource {
                     @Content(
                             mediaType = ArchiveResponses.ZIP,
                             schema = @Schema(type = SchemaType.STRING, format = "binary")))
-    @Problems("meeting-state: the minutes are not finished")
+    @Problems("meeting-state: the minutes are not finished, or it is a rehearsal")
     @Problems(
             "unavailable: the minutes are not in the log yet; repeat the request after Retry-After")
     public Response archive(
@@ -118,6 +148,9 @@ public class MeetingRecordResource {
                     @Nullable Long since) {
         FloorState floor = floors.read(access.reader(meetingId).id()).orElseThrow();
         Meeting meeting = floor.meeting();
+        if (meeting.isRehearsal()) {
+            throw floor.refusal("A rehearsal has no archive.");
+        }
         if (minutes.seal(meeting).isEmpty()) {
             return ProblemResponses.of(
                     VotingProblem.MEETING_STATE

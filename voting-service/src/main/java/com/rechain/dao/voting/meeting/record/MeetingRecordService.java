@@ -46,6 +46,7 @@ class MeetingRecordService {
     MeetingRecord of(FloorState floor) {
         Meeting meeting = floor.meeting();
         MeetingRecord.MinutesSeal seal = minutes.seal(meeting).orElse(null);
+        List<String> addenda = minutes.addenda(meeting);
         List<Box> votes =
                 meeting.votes().stream()
                         .flatMap(vote -> boxes.find(vote.proposalId()).stream())
@@ -66,7 +67,8 @@ class MeetingRecordService {
                     weights.attendees(),
                     weights.scale().decimals(),
                     weights.scale().unit(),
-                    held);
+                    held,
+                    addenda);
         });
     }
 

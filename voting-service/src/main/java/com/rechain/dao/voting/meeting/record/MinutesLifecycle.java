@@ -6,17 +6,22 @@ import com.rechain.dao.platform.domain.meeting.MeetingStep;
 import com.rechain.dao.platform.domain.proposalservice.MeetingsApi;
 import com.rechain.dao.platform.problem.ProblemException;
 import com.rechain.dao.platform.storage.sql.Primary;
+import com.rechain.dao.tally.json.StrictJson;
 import com.rechain.dao.tally.record.MeetingRecords;
 import com.rechain.dao.tally.record.VoteRecord;
 import com.rechain.dao.voting.box.MeetingLogOrder;
 import com.rechain.dao.voting.box.meeting.FloorState;
 import com.rechain.dao.voting.box.meeting.Floors;
+import com.rechain.dao.voting.box.meeting.StepRecords;
 import com.rechain.dao.voting.counting.archive.MeetingArchives;
 import com.rechain.dao.voting.log.store.LogRecordRows;
 import com.rechain.dao.voting.meeting.floor.OutcomeReports;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
@@ -54,6 +59,34 @@ class MinutesLifecycle {
     FloorState finish(FloorState floor, UUID officer) {
         outcomes.report(floor);
         return floors.store(meetings.finish(floor.id(), new MeetingsApi.Act(officer)));
+    }
+
+    /** The log gets the minutes first, and the addendum with the meeting's next copy. */
+    FloorState add(FloorState floor, UUID officer, String text) {
+        seal(floor.meeting());
+        return floors.store(meetings.add(floor.id(), new MeetingsApi.Addendum(officer, text)));
+    }
+
+    /** The records of the addenda as the log commits to them, the oldest first. */
+    List<String> addenda(Meeting meeting) {
+        if (meeting.step(MeetingStep.StepKind.ADDENDUM).isEmpty()) {
+            return List.of();
+        }
+        return primary
+                .call(connection ->
+                        LogRecordRows.documents(
+                                connection,
+                                StepRecords.addendaId(meeting.id()),
+                                VoteRecord.Kind.MINUTES))
+                .stream()
+                .sorted(
+                        Comparator.comparing(record ->
+                                Instant.parse(
+                                        StrictJson.parse(record)
+                                                .orElseThrow()
+                                                .path("at")
+                                                .asText())))
+                .toList();
     }
 
     /**

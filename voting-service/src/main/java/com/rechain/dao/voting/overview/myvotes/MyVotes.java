@@ -32,7 +32,7 @@ public class MyVotes {
             SELECT ballot.proposal_id, box.space_id, box.title, ballot.choice, ballot.cast_at,
                 box.state, box.outcome, box.starts_at, box.ends_at
             FROM ballot STRAIGHT_JOIN box ON box.proposal_id = ballot.proposal_id
-            WHERE ballot.voter_id = ? AND ballot.cast_at <= ?
+            WHERE ballot.voter_id = ? AND NOT box.rehearsal AND ballot.cast_at <= ?
                 AND (ballot.cast_at < ? OR ballot.proposal_id < ?)
             ORDER BY ballot.cast_at DESC, ballot.proposal_id DESC LIMIT ?\
             """;

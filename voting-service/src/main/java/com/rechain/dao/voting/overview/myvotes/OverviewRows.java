@@ -53,7 +53,7 @@ record OverviewRows(List<OpenVote> open, List<Cast> cast) {
             (SELECT ballot.proposal_id, box.space_id, box.title, box.starts_at, box.ends_at,
                 NULL, NULL, NULL, NULL, NULL, NULL, ballot.choice, ballot.cast_at, box.state, box.outcome
             FROM ballot FORCE INDEX (ix_ballot_voter_cast_at) STRAIGHT_JOIN box ON box.proposal_id = ballot.proposal_id
-            WHERE ballot.voter_id = ? ORDER BY ballot.cast_at DESC, ballot.proposal_id DESC LIMIT ?)\
+            WHERE ballot.voter_id = ? AND NOT box.rehearsal ORDER BY ballot.cast_at DESC, ballot.proposal_id DESC LIMIT ?)\
             """;
 
     /** The order of ids in the database. */

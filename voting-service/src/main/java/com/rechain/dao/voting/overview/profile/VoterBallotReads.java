@@ -38,7 +38,7 @@ class VoterBallotReads {
             STRAIGHT_JOIN electorate ON electorate.proposal_id = ballot.proposal_id
             STRAIGHT_JOIN ballot_revision revision ON revision.proposal_id = ballot.proposal_id
                 AND revision.voter_id = ballot.voter_id AND revision.revision = ballot.revision
-            WHERE ballot.voter_id = ? AND box.space_id = ? AND ballot.cast_at <= ?
+            WHERE ballot.voter_id = ? AND box.space_id = ? AND NOT box.rehearsal AND ballot.cast_at <= ?
                 AND (ballot.cast_at < ? OR ballot.proposal_id < ?)
             ORDER BY ballot.cast_at DESC, ballot.proposal_id DESC LIMIT ?\
             """;

@@ -38,6 +38,12 @@ public record ShownVote(
         return frame.proposalId();
     }
 
+    /** Whether it has ended without a ballot. An optimistic vote succeeds that way. */
+    public boolean decidesNothing() {
+        return Fields.json(document()).at("/cast/ballots").asText().equals("0")
+                && !outcome().equals("SUCCEEDED");
+    }
+
     /**
      * False for a secret vote whose totals are still encrypted: its document has only times and
      * ids.

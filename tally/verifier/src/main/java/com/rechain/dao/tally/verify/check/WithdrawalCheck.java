@@ -41,7 +41,7 @@ final class WithdrawalCheck {
                         "%s has withdrawn, as entered at %s by %s.",
                         names.get(withdrawn.getLast() - 1),
                         at,
-                        record.fields().path("by").asText());
+                        record.fields().path("by").asText("the platform, after an earlier vote"));
             }
         }
         return withdrawn;

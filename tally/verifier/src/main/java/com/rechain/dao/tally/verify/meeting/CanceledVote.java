@@ -50,6 +50,10 @@ final class CanceledVote {
                 by.isMissingNode()
                         ? "someone whom the log does not name"
                         : by.asText("the platform"));
+        JsonNode reason = records.of(Kind.CANCELED).getFirst().path("reason");
+        if (reason.isTextual()) {
+            findings.note("The reason given: %s", reason.asText());
+        }
         findings.caveat("A vote was canceled.");
         return Optional.of(
                 new Span(

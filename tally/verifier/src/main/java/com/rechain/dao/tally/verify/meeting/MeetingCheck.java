@@ -41,6 +41,7 @@ public final class MeetingCheck {
     private final Map<UUID, ItemCheck> items = new LinkedHashMap<>();
     private final Map<UUID, String> decided = new LinkedHashMap<>();
     private final RegisterCheck register = new RegisterCheck();
+    private boolean isPostal;
 
     /** Runs all checks of one vote's archive. */
     public interface VoteChecks {
@@ -92,8 +93,13 @@ public final class MeetingCheck {
     public Map<UUID, VoteEntries> run() {
         LoggedRecords records =
                 LoggedRecords.check(archive, meetingId, entriesOf(archive, meetingId), findings);
+        List<JsonNode> notices = records.of(Kind.NOTICE);
         boolean isWhole =
-                records.beginWith(Kind.NOTICE)
+                !notices.isEmpty()
+                        && notices.stream()
+                                .filter(notice -> !Notices.isCorrection(notice))
+                                .toList()
+                                .equals(List.of(records.all().getFirst()))
                         && records.of(Kind.MINUTES).equals(List.of(records.all().getLast()))
                         && KINDS.stream().mapToInt(kind -> records.of(kind).size()).sum()
                                 == records.all().size();
@@ -104,7 +110,7 @@ public final class MeetingCheck {
             requireSealed(ArchiveFile.NOTES, records.all().getLast().path("notesHash"));
             follow(records);
             OrderCheck.run(records, spans, findings);
-            checkPage(records.all().getFirst());
+            checkPage(notices.getLast());
             findings.require(
                     entries.keySet().containsAll(archive.votes())
                             && !archive.votes().contains(meetingId),
@@ -117,18 +123,24 @@ public final class MeetingCheck {
         JsonNode notice = records.all().getFirst();
         TermsCheck terms = new TermsCheck(notice, statements, findings);
         terms.describe(meetingId);
-        for (JsonNode item : notice.path("items")) {
-            findings.require(
-                    items.put(Fields.id(item, "itemId"), new ItemCheck(item, statements, findings))
-                            == null,
-                    "The notice has an item twice.");
-        }
+        isPostal = JournalCheck.isPostal(notice);
+        takeAgenda(notice);
         Officers officers = Officers.of(records, findings);
-        JournalCheck journal = new JournalCheck(archive, notice, statements, findings);
+        JournalCheck journal =
+                new JournalCheck(archive, records.of(Kind.NOTICE).getLast(), statements, findings);
         journal.checkLines(officers);
         for (JsonNode record : records.all()) {
             if (LoggedRecords.is(record, Kind.OFFICERS)) {
                 officers = officers.from(record);
+            } else if (Notices.isCorrection(record)) {
+                Notices.check(notice, record, findings);
+                notice = record;
+                TermsCheck corrected = new TermsCheck(notice, statements, findings);
+                corrected.describe(meetingId);
+                if (!journal.isPostal()) {
+                    terms = corrected;
+                    takeAgenda(notice);
+                }
             } else if (LoggedRecords.is(record, Kind.AMENDED)) {
                 itemOf(record).amended(record, officers);
             } else if (LoggedRecords.is(record, Kind.OPENED)) {
@@ -144,6 +156,17 @@ public final class MeetingCheck {
         items.values().forEach(ItemCheck::finish);
         if (decided.isEmpty()) {
             findings.caveat("No vote of this meeting has a result.");
+        }
+    }
+
+    /** No vote before a correction has decided anything, so its items begin anew. */
+    private void takeAgenda(JsonNode notice) {
+        items.clear();
+        for (JsonNode item : notice.path("items")) {
+            findings.require(
+                    items.put(Fields.id(item, "itemId"), new ItemCheck(item, statements, findings))
+                            == null,
+                    "The notice has an item twice.");
         }
     }
 
@@ -191,7 +214,8 @@ public final class MeetingCheck {
         findings.require(
                 vote.isPresent() && shown.id().equals(voteId) && shown.hasResult(),
                 "This is no decided vote of this meeting.");
-        vote.ifPresent(found -> spans.put(voteId, Span.of(found, entriesOf(nested, voteId))));
+        vote.ifPresent(
+                found -> spans.put(voteId, Span.of(found, entriesOf(nested, voteId), isPostal)));
         return vote;
     }
 

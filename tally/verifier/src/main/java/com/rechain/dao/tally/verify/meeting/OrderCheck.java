@@ -39,7 +39,11 @@ final class OrderCheck {
             Optional<Instant> heldAt,
             boolean isCurrent) {
 
-        static Span of(MeetingVote vote, VoteEntries entries) {
+        static Span of(MeetingVote vote, VoteEntries entries, boolean isPostal) {
+            Ending ofBallots =
+                    Fields.json(vote.shown().document()).has("sealed")
+                            ? Ending.SEALED
+                            : Ending.DECIDED;
             Function<Kind, Long> position =
                     kind ->
                             vote.records().all(kind).stream()
@@ -50,9 +54,7 @@ final class OrderCheck {
                     entries.firstPosition(),
                     position.apply(Kind.ELECTORATE),
                     position.apply(Kind.RESULT),
-                    Fields.json(vote.shown().document()).has("sealed")
-                            ? Ending.SEALED
-                            : Ending.DECIDED,
+                    vote.shown().decidesNothing() && !isPostal ? Ending.EMPTY : ofBallots,
                     vote.shown().frame().startsAt(),
                     vote.heldAt(),
                     !vote.records().field(Kind.ATTENDED, "removedRows").isMissingNode());
@@ -99,7 +101,13 @@ final class OrderCheck {
 
     private void add(JsonNode record, long position, Map<UUID, Span> votes) {
         switch (Kind.valueOf(Fields.text(record, "kind"))) {
-            case NOTICE -> add(position, order -> order.notice(JournalCheck.isPostal(record)));
+            case NOTICE ->
+                    add(
+                            position,
+                            order ->
+                                    Notices.isCorrection(record)
+                                            ? order.corrected()
+                                            : order.notice(JournalCheck.isPostal(record)));
             case OFFICERS -> add(position, MeetingOrder::officers);
             case AMENDED -> add(position, order -> order.amended(Fields.id(record, "itemId")));
             case MINUTES -> add(position, MeetingOrder::minutes);

@@ -11,6 +11,7 @@ public enum Remark {
     OTHER_OPTIONS(
             "Its options are not those of the notice.",
             "An amendment has changed the options of an item."),
+    NO_BALLOTS("No ballot was cast, so it has decided nothing.", null),
     FEW_BALLOTS("Too few encrypted ballots were cast to decrypt them.", null),
     FIXED_AMOUNT(
             "A threshold is a fixed amount, and only the platform states its unit. Compare it with the announcement.",
@@ -31,7 +32,7 @@ public enum Remark {
             "The chair closed it before all had voted.",
             "The chair has closed a vote before all present had voted."),
     EXTENDED("The chair moved its end to a later time.", "The chair has extended a vote."),
-    WITHDRAWN("A candidate was withdrawn during the vote.", "A candidate was withdrawn."),
+    WITHDRAWN("A candidate was withdrawn before or during the vote.", "A candidate was withdrawn."),
     READDRESSED(
             "An admin passed an invited person's vote to another address.",
             "An admin has passed an invited person's vote to another address."),

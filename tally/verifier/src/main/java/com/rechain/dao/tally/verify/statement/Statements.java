@@ -42,6 +42,9 @@ public final class Statements {
         if (vote.rules().chairEnds() && end.isAfter(scheduled)) {
             statement.add(Remark.EXTENDED);
         }
+        if (vote.decidesNothing()) {
+            statement.add(Remark.NO_BALLOTS);
+        }
         if (!records.all(Kind.CANDIDATE_WITHDRAWN).isEmpty()) {
             statement.add(Remark.WITHDRAWN);
         }

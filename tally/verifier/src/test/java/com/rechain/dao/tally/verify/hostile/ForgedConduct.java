@@ -39,7 +39,13 @@ final class ForgedConduct {
     private ForgedConduct() {}
 
     static List<HostileCase> all(KeyCeremony group) {
-        return Stream.of(postal(group), officers(), registers(), secondRounds(), files())
+        return Stream.of(
+                        postal(group),
+                        officers(),
+                        registers(),
+                        secondRounds(),
+                        files(),
+                        ForgedCorrections.all())
                 .flatMap(List::stream)
                 .toList();
     }

@@ -136,28 +136,7 @@ final class OperatedMeeting {
     }
 
     OperatedMeeting begin(Item... agenda) {
-        append(
-                MeetingRecords.notice(
-                                ID,
-                                ADA,
-                                "General meeting",
-                                "HALL",
-                                now.minus(Duration.ofDays(21)),
-                                2,
-                                true,
-                                Stream.of(agenda)
-                                        .map(item ->
-                                                new MeetingRecords.Item(
-                                                        item.id(),
-                                                        item.title(),
-                                                        hashOf.apply(item),
-                                                        item.choices(),
-                                                        item.rules().hash()))
-                                        .toList())
-                        .with("startsAt", now)
-                        .with("endsAt", now.plus(Duration.ofHours(4)))
-                        .with("place", "The boathouse")
-                        .with("howToJoinHash", null));
+        append(notice(now.minus(Duration.ofDays(21)), agenda));
         append(MeetingRecords.officers(ID, ADA, null, List.of(CEM, DORA)));
         proxy(GUS, ADA, DORA)
                 .proxy(HANA, ADA, DORA)
@@ -165,6 +144,38 @@ final class OperatedMeeting {
                 .in(ADA, BEN, CEM, DORA, EVA, FINN);
         now = now.plusSeconds(600);
         return this;
+    }
+
+    OperatedMeeting correct(Item... agenda) {
+        append(
+                notice(now.minusSeconds(1), agenda)
+                        .with("correctedBy", ADA)
+                        .with("reason", "A typo"));
+        return this;
+    }
+
+    private VoteRecord notice(Instant at, Item... agenda) {
+        return MeetingRecords.notice(
+                        ID,
+                        ADA,
+                        "General meeting",
+                        "HALL",
+                        at,
+                        2,
+                        true,
+                        Stream.of(agenda)
+                                .map(item ->
+                                        new MeetingRecords.Item(
+                                                item.id(),
+                                                item.title(),
+                                                hashOf.apply(item),
+                                                item.choices(),
+                                                item.rules().hash()))
+                                .toList())
+                .with("startsAt", now)
+                .with("endsAt", now.plus(Duration.ofHours(4)))
+                .with("place", "The boathouse")
+                .with("howToJoinHash", null);
     }
 
     OperatedMeeting proxy(UUID giverId, UUID holderId, UUID confirmedBy) {

@@ -85,7 +85,9 @@ public class AuditAccess {
         }
         return floors.read(meetingId)
                 .filter(floor -> floor.meeting().spaceId().equals(scope.spaceId()))
-                .filter(floor -> floor.meeting().state() == MeetingState.FINISHED)
+                .filter(floor ->
+                        floor.meeting().state() == MeetingState.FINISHED
+                                && !floor.meeting().isRehearsal())
                 .filter(floor ->
                         isNamed
                                 || anyInPeriod(

@@ -41,7 +41,7 @@ class AuditContents {
     private static final String OVER =
             """
             SELECT proposal_id, title, ends_at, state, meeting FROM box
-            WHERE state IN ('CLOSED', 'CANCELED')\
+            WHERE state IN ('CLOSED', 'CANCELED') AND NOT rehearsal\
             """;
 
     private final AuditAccess access;

@@ -1,0 +1,40 @@
+package com.rechain.dao.tally.verify.meeting;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.rechain.dao.tally.verify.check.Fields;
+import com.rechain.dao.tally.verify.check.Findings;
+import java.util.stream.Stream;
+
+/** Checks the corrections of a notice. Each is a whole notice, which replaces the one before it. */
+final class Notices {
+
+    private Notices() {}
+
+    static boolean isCorrection(JsonNode record) {
+        return record.has("correctedBy");
+    }
+
+    static void check(JsonNode before, JsonNode correction, Findings findings) {
+        boolean keepsAgenda = agree(before, correction, "items", "paper", "proxyLimit");
+        boolean isPostal = JournalCheck.isPostal(before);
+        findings.require(
+                agree(before, correction, "spaceId")
+                        && isPostal == JournalCheck.isPostal(correction)
+                        && !Fields.instant(correction, "at").isBefore(Fields.instant(before, "at"))
+                        && (!isPostal
+                                || (keepsAgenda
+                                        && agree(before, correction, "startsAt", "endsAt"))),
+                "A correction is older than its notice, or changes what a notice fixes for good.");
+        findings.note(
+                "The notice was corrected by %s. Reason: %s",
+                Fields.id(correction, "correctedBy"), correction.path("reason").asText("none"));
+        findings.caveat("The notice was corrected.");
+        if (!keepsAgenda) {
+            findings.caveat("A correction has changed the items or their rules.");
+        }
+    }
+
+    private static boolean agree(JsonNode one, JsonNode other, String... fields) {
+        return Stream.of(fields).allMatch(field -> one.path(field).equals(other.path(field)));
+    }
+}

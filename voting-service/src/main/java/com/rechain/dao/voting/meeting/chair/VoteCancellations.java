@@ -1,0 +1,68 @@
+package com.rechain.dao.voting.meeting.chair;
+
+import com.rechain.dao.platform.cache.Invalidations;
+import com.rechain.dao.platform.problem.PlatformProblem;
+import com.rechain.dao.platform.problem.ProblemException;
+import com.rechain.dao.platform.storage.sql.Primary;
+import com.rechain.dao.tally.record.MeetingRecords;
+import com.rechain.dao.tally.record.VoteRecord;
+import com.rechain.dao.voting.box.BoxCancellation;
+import com.rechain.dao.voting.box.BoxRows;
+import com.rechain.dao.voting.box.BoxState;
+import com.rechain.dao.voting.box.BoxStatus;
+import com.rechain.dao.voting.box.VoteChanges;
+import com.rechain.dao.voting.box.meeting.FloorState;
+import com.rechain.dao.voting.box.meeting.Floors;
+import com.rechain.dao.voting.meeting.floor.OutcomeReports;
+import jakarta.enterprise.context.ApplicationScoped;
+import java.time.Duration;
+import java.util.List;
+import java.util.UUID;
+
+/**
+ * Cancels the votes of a meeting. The box decides first, so a vote has either a result or a
+ * cancellation. proposal-service learns of it as it does of a result.
+ */
+@ApplicationScoped
+class VoteCancellations {
+
+    private final Primary primary;
+    private final Invalidations invalidations;
+    private final OutcomeReports outcomes;
+
+    VoteCancellations(Primary primary, Invalidations invalidations, OutcomeReports outcomes) {
+        this.primary = primary;
+        this.invalidations = invalidations;
+        this.outcomes = outcomes;
+    }
+
+    /** Repeating it changes nothing, and completes what a failure has left undone. */
+    void cancel(FloorState floor, UUID proposalId, UUID by, String reason) {
+        if (floor.meeting().vote(proposalId).isEmpty()) {
+            throw new ProblemException(
+                    PlatformProblem.NOT_FOUND.with("The meeting has no vote " + proposalId + "."));
+        }
+        VoteRecord record = MeetingRecords.canceled(proposalId, by).with("reason", reason);
+        if (primary.transact(connection -> BoxCancellation.cancel(connection, record))) {
+            invalidations.now(List.of(VoteChanges.tag(proposalId), Floors.tag(floor.id())));
+        } else {
+            requireCanceled(proposalId);
+        }
+        outcomes.report(floor);
+    }
+
+    private void requireCanceled(UUID proposalId) {
+        BoxStatus status =
+                primary.call(connection -> BoxRows.status(connection, proposalId))
+                        .orElseThrow(() ->
+                                new ProblemException(
+                                        PlatformProblem.UNAVAILABLE
+                                                .with("The vote is still being opened. Try again.")
+                                                .retryAfter(Duration.ofSeconds(1))));
+        if (status.state() != BoxState.CANCELED) {
+            throw new ProblemException(
+                    PlatformProblem.STATE_CONFLICT.with(
+                            "The vote has been counted, and its result stays on record. The chair can repeat it."));
+        }
+    }
+}

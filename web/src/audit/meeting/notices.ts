@@ -1,0 +1,31 @@
+// Checks the corrections of a notice. Each is a whole notice, which replaces the one before it.
+import { canonicalJson } from "../../crypto/canonical-json";
+import type { Findings } from "../verify/findings";
+import { microsOf } from "../verify/records";
+import type { Fields } from "./logged";
+
+export interface Correction {
+  /** When the notice before it was sent. */
+  first: string;
+  at: string;
+  reason: string | null;
+  keepsAgenda: boolean;
+}
+
+export const isCorrection = (record: Fields) => "correctedBy" in record;
+
+export function checkCorrection(before: Fields, correction: Fields, findings: Findings): Correction {
+  const agree = (...names: string[]) =>
+    names.every((name) => canonicalJson(before[name] ?? null) === canonicalJson(correction[name] ?? null));
+  const [first, at] = [String(before.at), String(correction.at)];
+  const keepsAgenda = agree("items", "paper", "proxyLimit");
+  const isPostal = before.form === "POSTAL";
+  findings.require(
+    agree("spaceId") &&
+      isPostal === (correction.form === "POSTAL") &&
+      microsOf(at) >= microsOf(first) &&
+      (!isPostal || (keepsAgenda && agree("startsAt", "endsAt"))),
+    "notice",
+  );
+  return { first, at, reason: correction.reason === null ? null : String(correction.reason), keepsAgenda };
+}
