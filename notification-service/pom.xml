@@ -44,6 +44,11 @@
             <groupId>com.ibm.icu</groupId>
             <artifactId>icu4j</artifactId>
         </dependency>
+        <dependency>
+            <!-- Turns the wording of an item into the plain text of a notice. -->
+            <groupId>org.commonmark</groupId>
+            <artifactId>commonmark</artifactId>
+        </dependency>
 
         <dependency>
             <groupId>org.awaitility</groupId>

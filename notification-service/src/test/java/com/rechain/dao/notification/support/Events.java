@@ -195,6 +195,25 @@ public final class Events {
         send(PROPOSALS, type, meeting.id(), meeting.event());
     }
 
+    public void stepOfMeeting(String step, FakeMeeting meeting) {
+        send(
+                PROPOSALS,
+                "meeting.changed.v1",
+                meeting.id(),
+                "{\"step\":\"" + step + "\"," + meeting.event().substring(1));
+    }
+
+    public void proxyEntered(UUID meetingId, UUID spaceId, UUID giverId, UUID holderId) {
+        send(
+                PROPOSALS,
+                "meeting.proxy-announced.v1",
+                meetingId,
+"""
+{"meetingId":"%s","spaceId":"%s","giverId":"%s","holderId":"%s","holds":true,"byOfficer":true,"at":"%s"}\
+"""
+                        .formatted(meetingId, spaceId, giverId, holderId, now()));
+    }
+
     public void meetingLinkUsed(UUID meetingId, UUID spaceId, UUID userId, boolean byLetter) {
         send(
                 USERS,

@@ -16,7 +16,8 @@ import org.jspecify.annotations.Nullable;
  * @param calendar the meeting as an iCalendar object; null if these mails have none
  * @param results by proposal; empty but for the closing mail, like the next two
  * @param ballots by the member in whose name they were cast
- * @param holders the proxy holders whom the ballots name
+ * @param holders the proxy holders whom the ballots name, and the other sides of proxies
+ * @param wordings by item; empty unless these mails have the agenda
  */
 public record MeetingFacts(
         Meeting meeting,
@@ -25,4 +26,5 @@ public record MeetingFacts(
         @Nullable String calendar,
         Map<UUID, ResultResponse> results,
         Map<UUID, List<NamedBallot>> ballots,
-        Map<UUID, Contact> holders) {}
+        Map<UUID, Contact> holders,
+        Map<UUID, ItemWording> wordings) {}

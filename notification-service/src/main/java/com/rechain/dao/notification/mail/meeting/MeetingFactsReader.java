@@ -22,6 +22,7 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.eclipse.microprofile.config.inject.ConfigProperty;
 import org.eclipse.microprofile.rest.client.inject.RestClient;
 import org.jspecify.annotations.Nullable;
 
@@ -34,6 +35,7 @@ public class MeetingFactsReader {
     private final Contacts contacts;
     private final Spaces spaces;
     private final SpaceTimeZones clocks;
+    private final String publicUrl;
 
     MeetingFactsReader(
             @RestClient MeetingsApi meetings,
@@ -41,7 +43,9 @@ public class MeetingFactsReader {
             VoteResults results,
             Contacts contacts,
             Spaces spaces,
-            SpaceTimeZones clocks) {
+            SpaceTimeZones clocks,
+            @ConfigProperty(name = "dao.public-url") String publicUrl) {
+        this.publicUrl = publicUrl.replaceAll("/+$", "");
         this.meetings = meetings;
         this.ballots = ballots;
         this.results = results;
@@ -54,7 +58,8 @@ public class MeetingFactsReader {
         return meetings.meeting(id);
     }
 
-    public MeetingFacts read(Meeting meeting, MeetingMailKind kind, List<UUID> memberIds) {
+    public MeetingFacts read(
+            Meeting meeting, MeetingMailKind kind, List<UUID> memberIds, List<UUID> otherIds) {
         UUID spaceId = meeting.spaceId();
         SpaceName space = spaces.names(List.of(spaceId)).get(spaceId);
         boolean isClosing = kind == MeetingMailKind.RESULTS;
@@ -72,7 +77,12 @@ public class MeetingFactsReader {
                 isClosing ? results(meeting) : Map.of(),
                 cast.stream().collect(Collectors.groupingBy(NamedBallot::voterId)),
                 contacts.of(
-                        cast.stream().flatMap(one -> Stream.ofNullable(one.holderId())).toList()));
+                        Stream.concat(
+                                        otherIds.stream(),
+                                        cast.stream()
+                                                .flatMap(one -> Stream.ofNullable(one.holderId())))
+                                .toList()),
+                kind.hasAgenda() ? ItemWording.ofAll(meeting.items(), publicUrl) : Map.of());
     }
 
     private @Nullable String timeZone(Meeting meeting) {

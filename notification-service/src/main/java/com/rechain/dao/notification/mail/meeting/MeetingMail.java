@@ -1,19 +1,34 @@
 package com.rechain.dao.notification.mail.meeting;
 
 import java.time.Instant;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A queued mail about a meeting. Its address, link and text are looked up when it is sent.
  *
  * @param recipientId an account, or the invitation of an invitee
  * @param at when it was queued, or when the link or the code was used
+ * @param otherId the other side of a proxy
  */
 public record MeetingMail(
-        MeetingMailKind kind, UUID meetingId, UUID recipientId, boolean invited, Instant at) {
+        MeetingMailKind kind,
+        UUID meetingId,
+        UUID recipientId,
+        boolean invited,
+        Instant at,
+        @Nullable UUID otherId) {
+
+    public MeetingMail(
+            MeetingMailKind kind, UUID meetingId, UUID recipientId, boolean invited, Instant at) {
+        this(kind, meetingId, recipientId, invited, at, null);
+    }
+
     /** Reads what {@link #values} has written. */
     public static MeetingMail of(Map<String, String> values) {
         UnaryOperator<String> value = name -> Objects.requireNonNull(values.get(name), name);
@@ -22,20 +37,27 @@ public record MeetingMail(
                 UUID.fromString(value.apply("meetingId")),
                 UUID.fromString(value.apply("recipientId")),
                 Boolean.parseBoolean(value.apply("invited")),
-                Instant.parse(value.apply("at")));
+                Instant.parse(value.apply("at")),
+                Optional.ofNullable(values.get("otherId")).map(UUID::fromString).orElse(null));
     }
 
     public Map<String, String> values() {
-        return Map.of(
-                "kind",
-                kind.name(),
-                "meetingId",
-                meetingId.toString(),
-                "recipientId",
-                recipientId.toString(),
-                "invited",
-                Boolean.toString(invited),
-                "at",
-                at.toString());
+        Map<String, String> values =
+                new HashMap<>(
+                        Map.of(
+                                "kind",
+                                kind.name(),
+                                "meetingId",
+                                meetingId.toString(),
+                                "recipientId",
+                                recipientId.toString(),
+                                "invited",
+                                Boolean.toString(invited),
+                                "at",
+                                at.toString()));
+        if (otherId != null) {
+            values.put("otherId", otherId.toString());
+        }
+        return values;
     }
 }

@@ -23,6 +23,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.UUID;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Writes the mails about meetings, each with its reader's link to the whole meeting. */
@@ -97,7 +98,11 @@ class MeetingMailComposer {
                         .map(reader -> reader.contact().id())
                         .toList();
         return new Batch(
-                facts.read(meeting, topic.kind(), members),
+                facts.read(
+                        meeting,
+                        topic.kind(),
+                        members,
+                        mails.stream().flatMap(mail -> Stream.ofNullable(mail.otherId())).toList()),
                 readers,
                 buttons.offersPersonalLinks()
                         ? contacts.meetingLinks(meeting.spaceId(), meeting.id(), members)

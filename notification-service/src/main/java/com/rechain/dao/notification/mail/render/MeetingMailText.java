@@ -1,7 +1,5 @@
 package com.rechain.dao.notification.mail.render;
 
-import com.rechain.dao.notification.facts.client.MeetingBallotsApi.NamedBallot;
-import com.rechain.dao.notification.facts.client.VotingServiceApi.ResultResponse;
 import com.rechain.dao.notification.mail.check.MeetingReader;
 import com.rechain.dao.notification.mail.meeting.MeetingFacts;
 import com.rechain.dao.notification.mail.meeting.MeetingMail;
@@ -9,14 +7,15 @@ import com.rechain.dao.notification.mail.meeting.MeetingMailKind;
 import com.rechain.dao.notification.mail.phrase.Language;
 import com.rechain.dao.notification.mail.phrase.Phrases;
 import com.rechain.dao.notification.mail.render.MailContent.Item;
-import com.rechain.dao.notification.mail.voteresult.ResultText;
-import com.rechain.dao.platform.domain.meeting.MeetingAmendment;
+import com.rechain.dao.platform.domain.meeting.MeetingCorrection;
+import com.rechain.dao.platform.domain.meeting.MeetingCorrection.CorrectedPart;
 import com.rechain.dao.platform.domain.meeting.MeetingDetails;
 import com.rechain.dao.platform.domain.meeting.MeetingForm;
 import com.rechain.dao.platform.domain.meeting.MeetingItem;
 import com.rechain.dao.platform.domain.meeting.MeetingState;
+import com.rechain.dao.platform.domain.meeting.MeetingStep;
+import com.rechain.dao.platform.domain.meeting.MeetingStep.StepKind;
 import com.rechain.dao.platform.domain.meeting.MeetingText;
-import com.rechain.dao.platform.domain.meeting.MeetingVote;
 import com.rechain.dao.platform.domain.userservice.Contact;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -24,6 +23,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.UUID;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -41,7 +42,11 @@ record MeetingMailText(
      */
     MailContent content(MeetingMail mail, @Nullable String personalPath) {
         MeetingMailKind kind = mail.kind();
-        String title = text("meeting." + kind + ".title", "meeting", details().title());
+        String title =
+                text(
+                        "meeting." + (isPostponement(mail) ? "POSTPONED" : kind) + ".title",
+                        "meeting",
+                        details().title());
         boolean canVote =
                 personalPath != null
                         && (facts.meeting().state() == MeetingState.NOTICED
@@ -55,22 +60,64 @@ record MeetingMailText(
                         buttons.to(
                                 Objects.requireNonNullElse(personalPath, "/m/" + mail.meetingId()),
                                 language(),
-                                isPostal() && kind.asksToTakePart()
-                                        ? "button.vote"
-                                        : "button.meeting"),
-                        belowButton(kind),
+                                buttonKey(kind)),
+                        belowButton(mail),
                         List.of(),
                         canVote ? List.of(text("news.personal")) : List.of()));
-        if (kind == MeetingMailKind.NOTICE) {
-            items.add(Item.section(text("meeting.agenda"), List.of(), agenda(), List.of()));
+        if (kind.hasAgenda()) {
+            items.addAll(new MeetingAgendaText(this).sections());
         } else if (kind == MeetingMailKind.RESULTS) {
-            facts.meeting()
-                    .items()
-                    .forEach(
-                            item -> item.allVotes().forEach(vote -> items.add(result(item, vote))));
+            items.addAll(new MeetingResultsText(this).sections());
         }
         return new MailContent(reader.contact().displayName(), facts.space(), title, items, null)
                 .to(reader.contact());
+    }
+
+    private String buttonKey(MeetingMailKind kind) {
+        if (kind == MeetingMailKind.RESULTS || kind == MeetingMailKind.ADDENDUM) {
+            return "button.minutes";
+        }
+        return isPostal() && kind.asksToTakePart() ? "button.vote" : "button.meeting";
+    }
+
+    /** The latest step of a kind when the mail was queued. Clocks may differ, so else the first. */
+    private Optional<MeetingStep> step(StepKind kind, MeetingMail mail) {
+        return facts.meeting().steps().reversed().stream()
+                .filter(step -> step.kind() == kind && !step.at().isAfter(mail.at()))
+                .findFirst()
+                .or(() -> facts.meeting().step(kind));
+    }
+
+    private boolean isPostponement(MeetingMail mail) {
+        return mail.kind() == MeetingMailKind.CORRECTED
+                && step(StepKind.CORRECTED, mail)
+                        .map(MeetingStep::correction)
+                        .filter(correction -> correction.parts().contains(CorrectedPart.START))
+                        .isPresent();
+    }
+
+    private List<String> corrected(MeetingMail mail) {
+        List<String> lines = new ArrayList<>();
+        step(StepKind.CORRECTED, mail)
+                .ifPresent(step -> {
+                    MeetingCorrection correction = Objects.requireNonNull(step.correction());
+                    String parts =
+                            correction.parts().stream()
+                                    .map(part -> text("meeting.part." + part))
+                                    .distinct()
+                                    .collect(Collectors.joining(" · "));
+                    lines.add(text("meeting.CORRECTED.text", "parts", parts));
+                    if (isPostponement(mail)) {
+                        lines.add(
+                                text(
+                                        "meeting.POSTPONED.text",
+                                        "time",
+                                        time(correction.before().startsAt())));
+                    }
+                    lines.addAll(ifAny("news.reason", "reason", step.text()));
+                });
+        lines.addAll(invitation(mail.at()));
+        return lines;
     }
 
     private List<String> lead(MeetingMail mail) {
@@ -80,7 +127,10 @@ record MeetingMailText(
             case REMINDER ->
                     List.of(text("news.VOTE_ENDS_SOON.text", "end", time(details().endsAt())));
             case EXTENDED -> List.of(text(key, "end", time(details().endsAt())));
-            case CANCELED, RESULTS -> List.of(text(key));
+            case CORRECTED -> corrected(mail);
+            case CANCELED, RESULTS, ADDENDUM -> List.of(text(key));
+            case PROXY_GIVEN, PROXY_ENDED, PROXY_ENTERED ->
+                    List.of(text(key, "name", nameOf(mail.otherId())));
             case LINK_USED, CODE_USED -> List.of(text(key, "time", time(mail.at())));
         };
     }
@@ -94,16 +144,22 @@ record MeetingMailText(
             lines.add(text("news.VOTE_OPENED.text", "end", time(details().endsAt())));
         }
         lines.addAll(ifAny("meeting.place", "place", details().place()));
+        lines.addAll(ifAny("meeting.convener", "name", details().convener()));
         return lines;
     }
 
-    private List<String> belowButton(MeetingMailKind kind) {
-        return switch (kind) {
-            case NOTICE ->
-                    Stream.concat(
-                                    ifAny("meeting.joining", "how", details().joining()).stream(),
-                                    proxies().stream())
+    private List<String> belowButton(MeetingMail mail) {
+        return switch (mail.kind()) {
+            case NOTICE, CORRECTED ->
+                    Stream.of(
+                                    linesOf(details().message()),
+                                    ifAny("meeting.joining", "how", details().joining()),
+                                    proxies())
+                            .flatMap(List::stream)
                             .toList();
+            case ADDENDUM ->
+                    linesOf(step(StepKind.ADDENDUM, mail).map(MeetingStep::text).orElse(null));
+            case PROXY_ENTERED -> List.of(text("meeting.proxy.wrong"));
             case CANCELED -> ifAny("news.reason", "reason", facts.meeting().cancelReason());
             case LINK_USED, CODE_USED ->
                     List.of(
@@ -113,7 +169,7 @@ record MeetingMailText(
                                             : "ballot.not-you"));
             case RESULTS ->
                     reader.invitation() == null ? List.of(text("meeting.wrong")) : List.of();
-            case REMINDER, EXTENDED -> List.of();
+            case REMINDER, EXTENDED, PROXY_GIVEN, PROXY_ENDED -> List.of();
         };
     }
 
@@ -128,94 +184,34 @@ record MeetingMailText(
                         : text("meeting.proxies.limit", "limit", limit.toString()));
     }
 
-    /** The items as they were in the notice, also if the mail is late. */
-    private List<String> agenda() {
-        return facts.meeting().items().stream()
-                .filter(MeetingItem::inNotice)
-                .map(item -> numbered(item, item.firstText()))
-                .toList();
-    }
-
-    private Item result(MeetingItem item, MeetingVote vote) {
-        ResultResponse result = facts.results().get(vote.proposalId());
-        if (result == null) {
-            return Item.section(
-                    heading(item, vote),
-                    List.of(text("news.RESULT." + vote.outcome() + ".text")),
-                    List.of(),
-                    List.of());
-        }
-        ResultText words = new ResultText(result, phrases, language(), Map.of());
-        List<String> lead = new ArrayList<>(words.lead());
-        if (reader.invitation() == null) {
-            lead.addAll(ballots(vote));
-        }
-        return Item.section(heading(item, vote), lead, words.details(), words.scores());
-    }
-
-    private String heading(MeetingItem item, MeetingVote vote) {
-        Optional<MeetingAmendment> amendment =
-                item.amendments().stream().filter(one -> one.votes().contains(vote)).findFirst();
-        List<String> parts =
-                new ArrayList<>(
-                        List.of(
-                                numbered(
-                                        item,
-                                        amendment
-                                                .map(MeetingAmendment::text)
-                                                .orElse(item.text()))));
-        amendment.ifPresent(_ -> parts.add(text("meeting.amendment")));
-        if (vote.kind() != MeetingVote.VoteKind.FIRST) {
-            parts.add(text("meeting.vote." + vote.kind()));
-        }
-        if (!item.inNotice()) {
-            parts.add(text("meeting.not-in-notice"));
-        }
-        if (vote.heldAt() != null) {
-            parts.add(text("meeting.afterwards"));
-        }
-        return String.join(" · ", parts);
-    }
-
-    private List<String> ballots(MeetingVote vote) {
-        List<String> lines =
-                facts.ballots().getOrDefault(reader.contact().id(), List.of()).stream()
-                        .filter(one -> one.proposalId().equals(vote.proposalId()))
-                        .map(this::ballot)
-                        .toList();
-        return lines.isEmpty() ? List.of(text("meeting.ballot.none")) : lines;
-    }
-
-    private String ballot(NamedBallot ballot) {
-        String choice = Objects.requireNonNullElse(ballot.choice(), "");
-        String holder =
-                Optional.ofNullable(ballot.holderId())
-                        .map(facts.holders()::get)
-                        .map(Contact::displayName)
-                        .orElseGet(() -> text("someone"));
-        return phrases.text(
-                language(),
-                "meeting.ballot." + ballot.way(),
-                Map.of(
-                        "time",
-                        time(ballot.castAt()),
-                        "holder",
-                        holder,
-                        "choice",
-                        phrases.has("side." + choice) ? text("side." + choice) : choice));
-    }
-
-    private String numbered(MeetingItem item, MeetingText text) {
-        return (facts.meeting().items().indexOf(item) + 1)
-                + ". "
+    String numbered(MeetingItem item, MeetingText text) {
+        String number = facts.meeting().numberOf(item);
+        return number
+                + (number.matches(".*\\d") ? ". " : " ")
                 + Phrases.isolated(language(), text.title());
     }
 
-    private List<String> ifAny(String key, String name, @Nullable String value) {
+    String nameOf(@Nullable UUID id) {
+        return Optional.ofNullable(id)
+                .map(facts.holders()::get)
+                .map(Contact::displayName)
+                .orElseGet(() -> text("someone"));
+    }
+
+    private List<String> linesOf(@Nullable String written) {
+        return written == null
+                ? List.of()
+                : written.lines()
+                        .filter(line -> !line.isBlank())
+                        .map(line -> Phrases.isolated(language(), line))
+                        .toList();
+    }
+
+    List<String> ifAny(String key, String name, @Nullable String value) {
         return value == null || value.isBlank() ? List.of() : List.of(text(key, name, value));
     }
 
-    private String time(Instant instant) {
+    String time(Instant instant) {
         String own = reader.contact().timeZone();
         return times.withYear(instant, language(), own == null ? facts.timeZone() : own);
     }
@@ -228,15 +224,15 @@ record MeetingMailText(
         return facts.meeting().details();
     }
 
-    private Language language() {
+    Language language() {
         return Language.of(reader.contact().locale());
     }
 
-    private String text(String key) {
+    String text(String key) {
         return phrases.text(language(), key);
     }
 
-    private String text(String key, String name, String value) {
+    String text(String key, String name, String value) {
         return phrases.text(language(), key, Map.of(name, value));
     }
 }

@@ -77,17 +77,17 @@ record MimeMail(
         part(source, "text/html", rendered.html());
         line(source, "\r\n--" + BOUNDARY + "--");
         if (calendar != null) {
-            attach(source, calendar);
+            attach(source, CalendarMessage.of(calendar, from, to));
         }
         return source.toByteArray();
     }
 
-    private static void attach(ByteArrayOutputStream source, String calendar) {
+    private static void attach(ByteArrayOutputStream source, CalendarMessage calendar) {
         line(source, "\r\n--" + OUTER_BOUNDARY);
-        line(source, "Content-Type: text/calendar; charset=UTF-8");
+        line(source, "Content-Type: text/calendar; charset=UTF-8; method=" + calendar.method());
         line(source, "Content-Disposition: attachment; filename=\"meeting.ics\"");
         line(source, "Content-Transfer-Encoding: base64\r\n");
-        line(source, Base64.getMimeEncoder().encodeToString(calendar.getBytes(UTF_8)));
+        line(source, Base64.getMimeEncoder().encodeToString(calendar.text().getBytes(UTF_8)));
         line(source, "--" + OUTER_BOUNDARY + "--");
     }
 

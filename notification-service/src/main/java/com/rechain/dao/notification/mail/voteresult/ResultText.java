@@ -76,7 +76,7 @@ public final class ResultText {
             lines.add(text(key() + ".text", Map.of()));
         }
         String why = "result.why." + result.outcome() + "." + decidedBy;
-        if (phrases.has(why)) {
+        if (phrases.has(why) && !hasNoBallots()) {
             lines.add(text(why, Map.of()));
         }
         VoteResult.Election election = result.election();
@@ -153,7 +153,15 @@ public final class ResultText {
     }
 
     /** Options win or are not chosen; only motions are accepted or rejected. */
+    private boolean hasNoBallots() {
+        return result.cast().ballots().equals("0")
+                && Set.of("DEFEATED", "TIED").contains(result.outcome());
+    }
+
     private String key() {
+        if (hasNoBallots()) {
+            return "result.no-ballots";
+        }
         if (hasWinners()) {
             return "result.won";
         }

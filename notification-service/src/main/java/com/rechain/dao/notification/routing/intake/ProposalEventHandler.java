@@ -89,7 +89,13 @@ public class ProposalEventHandler implements EventHandler {
             @Nullable UUID vetoedBy,
             @Nullable String detail,
             @Nullable MeetingPart meeting,
-            @Nullable JsonNode rules) {}
+            @Nullable JsonNode rules,
+            @Nullable Boolean rehearsal) {
+
+        boolean isOfRehearsal() {
+            return Boolean.TRUE.equals(rehearsal) || (meeting != null && meeting.rehearsal());
+        }
+    }
 
     @Override
     public Set<String> types() {
@@ -113,6 +119,9 @@ public class ProposalEventHandler implements EventHandler {
             return false;
         }
         ProposalFacts facts = payloads.read(event, ProposalFacts.class);
+        if (facts.isOfRehearsal()) {
+            return true;
+        }
         if (webhooks.isWanted(event, required(facts.spaceId(), "spaceId"))) {
             return false;
         }
@@ -139,6 +148,9 @@ public class ProposalEventHandler implements EventHandler {
     @Override
     public void handle(Event event) {
         ProposalFacts facts = payloads.read(event, ProposalFacts.class);
+        if (facts.isOfRehearsal()) {
+            return;
+        }
         UUID id = required(facts.proposalId(), "proposalId");
         UUID spaceId = required(facts.spaceId(), "spaceId");
         if (event.type().equals(PUBLISHED)) {

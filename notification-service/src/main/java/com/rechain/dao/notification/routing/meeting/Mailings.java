@@ -65,13 +65,17 @@ class Mailings {
         return List.of(Sql.of(ANY_DUE).with(now));
     }
 
-    /** A meeting has one mailing of each kind, and one for each later end. */
+    /**
+     * A meeting has one mailing of each kind, and one for each later end, correction or addendum.
+     */
     void add(MeetingEvent meeting, MeetingMailKind kind, Instant dueAt) {
         UUID id =
                 id(
                         meeting.meetingId(),
                         kind,
-                        kind == MeetingMailKind.EXTENDED ? meeting.version() : 0);
+                        kind == MeetingMailKind.EXTENDED || meeting.step() != null
+                                ? meeting.version()
+                                : 0);
         primary.call(
                 Sql.of(ADD).with(id, meeting.meetingId(), meeting.spaceId(), kind, dueAt)::update);
     }

@@ -12,6 +12,7 @@ import java.time.Clock;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /** Starts the mailings of a meeting, and plans the reminder of a postal one. */
 @ApplicationScoped
@@ -30,9 +31,17 @@ public class MeetingEventHandler implements EventHandler {
     public Set<String> types() {
         return Set.of(
                 MeetingEvent.NOTICED,
+                MeetingEvent.CHANGED,
                 MeetingEvent.EXTENDED,
                 MeetingEvent.CANCELED,
                 MeetingEvent.FINISHED);
+    }
+
+    /** Most changes send nothing, and so need no transaction. */
+    @Override
+    public boolean handleAlone(Event event) {
+        return event.type().equals(MeetingEvent.CHANGED)
+                && payloads.read(event, MeetingEvent.class).step() == null;
     }
 
     @Override
@@ -50,6 +59,10 @@ public class MeetingEventHandler implements EventHandler {
                 reminderTime(meeting)
                         .ifPresent(at -> mailings.moveReminder(meeting.meetingId(), at));
             }
+            case MeetingEvent.CHANGED ->
+                    Stream.of(MeetingMailKind.CORRECTED, MeetingMailKind.ADDENDUM)
+                            .filter(kind -> kind.name().equals(meeting.step()))
+                            .forEach(kind -> mailings.add(meeting, kind, now));
             case MeetingEvent.CANCELED -> mailings.add(meeting, MeetingMailKind.CANCELED, now);
             case MeetingEvent.FINISHED -> mailings.add(meeting, MeetingMailKind.RESULTS, now);
             default -> throw new IllegalArgumentException("Unexpected event type " + event.type());

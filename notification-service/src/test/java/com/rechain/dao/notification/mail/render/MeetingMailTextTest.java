@@ -5,15 +5,20 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.rechain.dao.notification.facts.client.MeetingBallotsApi.NamedBallot;
 import com.rechain.dao.notification.facts.client.VotingServiceApi.ResultResponse;
+import com.rechain.dao.notification.mail.meeting.ItemWording;
 import com.rechain.dao.notification.mail.meeting.MeetingFacts;
 import com.rechain.dao.notification.mail.meeting.MeetingMailKind;
 import com.rechain.dao.notification.mail.phrase.Language;
 import com.rechain.dao.platform.domain.meeting.Meeting;
 import com.rechain.dao.platform.domain.meeting.MeetingAmendment;
+import com.rechain.dao.platform.domain.meeting.MeetingCorrection;
+import com.rechain.dao.platform.domain.meeting.MeetingCorrection.CorrectedPart;
 import com.rechain.dao.platform.domain.meeting.MeetingDetails;
 import com.rechain.dao.platform.domain.meeting.MeetingForm;
 import com.rechain.dao.platform.domain.meeting.MeetingItem;
+import com.rechain.dao.platform.domain.meeting.MeetingNotice;
 import com.rechain.dao.platform.domain.meeting.MeetingState;
+import com.rechain.dao.platform.domain.meeting.MeetingStep;
 import com.rechain.dao.platform.domain.meeting.MeetingText;
 import com.rechain.dao.platform.domain.meeting.MeetingVote;
 import com.rechain.dao.platform.domain.userservice.Contact;
@@ -34,6 +39,10 @@ class MeetingMailTextTest {
     private static final UUID ADA = SampleMails.ID;
     private static final UUID BEN = new UUID(2, 2);
     private static final Instant START = Instant.parse("2027-03-04T18:00:00Z");
+
+    private static final String WORDING =
+            "The fee is **60**.\n\n1. From May\n2. For <b>all</b> adults who row\n\n[Accounts](/files/%s.pdf)"
+                    .formatted("a".repeat(32));
 
     private final Map<UUID, ResultResponse> results = new HashMap<>();
     private final List<NamedBallot> ballots = new ArrayList<>();
@@ -101,6 +110,57 @@ class MeetingMailTextTest {
     }
 
     @Test
+    void theNoticeHasTheConvenerTheWordingAndTheDocuments() throws IOException {
+        RenderedMail mail = write(MeetingMailKind.NOTICE, MeetingForm.HALL, Language.EN, true);
+
+        assertThat(mail.text())
+                .containsSubsequence(
+                        "Called by: The board",
+                        "Please bring your card.",
+                        "The fee is 60.\n(1) From May\n(2) For <b>a…\nThe whole text",
+                        "Document: Accounts: https://dao.example/files/aaaa");
+        assertThat(mail.html()).contains("&lt;b&gt;");
+    }
+
+    @Test
+    void aPostponementNamesBothDatesAndRepeatsTheAgenda() throws IOException {
+        RenderedMail mail = write(MeetingMailKind.CORRECTED, MeetingForm.HALL, Language.EN, true);
+
+        assertThat(mail.subject()).isEqualTo("New date: Spring meeting");
+        assertThat(mail.text())
+                .containsSubsequence(
+                        "Changed: time\n",
+                        "no longer takes place on Wednesday, March 3",
+                        "Reason: Snow",
+                        "Start: Thursday, March 4",
+                        "1. Welcome");
+    }
+
+    private static MeetingStep postponement() {
+        Instant old = START.minusSeconds(86_400);
+        return new MeetingStep(
+                MeetingStep.StepKind.CORRECTED,
+                old,
+                ADA,
+                null,
+                null,
+                "Snow",
+                new MeetingCorrection(
+                        List.of(CorrectedPart.START, CorrectedPart.END),
+                        List.of(),
+                        new MeetingNotice(
+                                "",
+                                MeetingForm.HALL,
+                                old,
+                                old,
+                                null,
+                                null,
+                                null,
+                                true,
+                                List.of())));
+    }
+
+    @Test
     void theClosingMailHasEveryVoteAndEachBallotInTheReadersName() throws IOException {
         assertThat(write(MeetingMailKind.RESULTS, MeetingForm.HALL, Language.EN, true).text())
                 .containsSubsequence(
@@ -153,8 +213,8 @@ class MeetingMailTextTest {
                         2,
                         true,
                         null,
-                        null,
-                        null);
+                        "The board",
+                        "Please bring your card.");
         Meeting meeting =
                 new Meeting(
                         ADA,
@@ -163,7 +223,7 @@ class MeetingMailTextTest {
                         details,
                         null,
                         items,
-                        List.of(),
+                        List.of(postponement()),
                         "",
                         null,
                         null,
@@ -182,7 +242,10 @@ class MeetingMailTextTest {
                                 null,
                                 results,
                                 Map.of(ADA, ballots),
-                                Map.of(BEN, new Contact(BEN, null, null, null, "Ben", null))));
+                                Map.of(BEN, new Contact(BEN, null, null, null, "Ben", null)),
+                                Map.of(
+                                        items.get(1).id(),
+                                        ItemWording.of(WORDING, 40, "https://dao.example"))));
     }
 
     /** An accepted vote, in which Ada's weight was cast in this way, if any. */

@@ -86,10 +86,13 @@ class MailEncodingIT {
         assertThat(parts.getBodyPart(1).getContent()).isEqualTo("<p>" + words + "</p>");
     }
 
-    @Test
-    void aCalendarEntryIsAttachedByteForByte() throws Exception {
-        String entry =
-                "BEGIN:VCALENDAR\r\nSUMMARY:" + "جمعية ü ".repeat(20) + "\r\n--=_mixed--\r\n";
+    @ParameterizedTest
+    @CsvSource({"CONFIRMED, REQUEST", "CANCELLED, CANCEL"})
+    void aCalendarEntryIsAttachedAsMailProgramsTakeIt(String status, String method)
+            throws Exception {
+        String event =
+                "SUMMARY:" + "جمعية ü ".repeat(20) + "\r\nSTATUS:" + status + "\r\n--=_mixed--\r\n";
+        String entry = "BEGIN:VCALENDAR\r\nBEGIN:VEVENT\r\n" + event;
 
         sender.send(new RenderedMail(ADA, "", "Notice", "--=_mixed", "<p>ü</p>", null, entry));
 
@@ -99,8 +102,16 @@ class MailEncodingIT {
         assertThat(texts.getBodyPart(0).getContent()).isEqualTo("--=_mixed");
         assertThat(texts.getBodyPart(1).getContent()).isEqualTo("<p>ü</p>");
         assertThat(parts.getBodyPart(1).getFileName()).isEqualTo("meeting.ics");
-        assertThat(parts.getBodyPart(1).getInputStream())
-                .hasBinaryContent(entry.getBytes(StandardCharsets.UTF_8));
+        assertThat(parts.getBodyPart(1).getContentType()).endsWith("method=" + method);
+        assertThat(
+                        new String(
+                                parts.getBodyPart(1).getInputStream().readAllBytes(),
+                                StandardCharsets.UTF_8))
+                .startsWith(
+                        "BEGIN:VCALENDAR\r\nMETHOD:"
+                                + method
+                                + "\r\nBEGIN:VEVENT\r\nORGANIZER:mailto:")
+                .endsWith("\r\nATTENDEE;RSVP=FALSE:mailto:" + ADA + "\r\n" + event);
     }
 
     @Test

@@ -130,6 +130,26 @@ class MeetingMailIT {
     }
 
     @Test
+    void eachCorrectionIsMailedWithItsCalendarEntry() {
+        for (String title : List.of("Spring meeting", "Autumn meeting")) {
+            meeting.correct(title, Instant.now().plus(Duration.ofDays(30)));
+            events.stepOfMeeting("CORRECTED", meeting);
+
+            assertThat(mailTo(chair, "New date: " + title).getAttachments()).hasSize(1);
+        }
+    }
+
+    @Test
+    void bothSidesAreToldOfAProxyThatAnOfficerHasEntered() {
+        UUID ada = member("Ada", 1);
+
+        events.proxyEntered(meeting.id(), space.id(), ada, chair);
+
+        assertThat(mailTo(chair, "You hold a proxy").getText()).contains("You vote for Ada");
+        assertThat(mailTo(ada, "Your proxy was entered").getText()).contains("Cem votes for you.");
+    }
+
+    @Test
     void peopleWhoComeAfterTheNoticeNeedALetterIfTheyCanVote() {
         UUID ines = space.invitations().invite(1);
         events.ofMeeting(MeetingEvent.NOTICED, meeting);

@@ -1,0 +1,43 @@
+package com.rechain.dao.notification.mail.smtp;
+
+import java.util.regex.MatchResult;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+
+/**
+ * A calendar entry as mail programs take it (RFC 5546 and 6047). Without a method, Outlook cannot
+ * open it. Without an organizer and an attendee, a later mail neither moves nor removes it.
+ */
+record CalendarMessage(String method, String text) {
+    private static final String CALENDAR = "BEGIN:VCALENDAR\r\n";
+    private static final Pattern EVENT = Pattern.compile("(?m)^BEGIN:VEVENT\r\n");
+
+    /** No character has more than four bytes, and a line has at most 75. */
+    private static final Pattern PART_OF_A_LINE =
+            Pattern.compile("[\\x00-\\x7f]{1,72}|[^\\x00-\\x7f]{1,18}");
+
+    /**
+     * @param entry an iCalendar object with one event
+     */
+    static CalendarMessage of(String entry, MailAddress from, MailAddress to) {
+        String method = entry.contains("\r\nSTATUS:CANCELLED\r\n") ? "CANCEL" : "REQUEST";
+        // Nobody reads the replies, so none is asked for.
+        String people =
+                line("ORGANIZER:mailto:" + from.text())
+                        + line("ATTENDEE;RSVP=FALSE:mailto:" + to.text());
+        String withPeople =
+                EVENT.matcher(entry)
+                        .replaceFirst(event -> Matcher.quoteReplacement(event.group() + people));
+        return new CalendarMessage(
+                method, withPeople.replaceFirst(CALENDAR, CALENDAR + "METHOD:" + method + "\r\n"));
+    }
+
+    private static String line(String text) {
+        return PART_OF_A_LINE
+                .matcher(text)
+                .results()
+                .map(MatchResult::group)
+                .collect(Collectors.joining("\r\n ", "", "\r\n"));
+    }
+}
