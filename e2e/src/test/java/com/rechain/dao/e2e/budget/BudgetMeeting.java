@@ -53,8 +53,10 @@ final class BudgetMeeting {
         vote(items.get(0));
         countPaper();
         enterAfterwards(items.get(1));
+        cancel(items.get(3));
         finish();
         audit();
+        post(FLOOR + "/addenda", Map.of("text", "It snowed."));
     }
 
     void holdByPost() {
@@ -108,7 +110,9 @@ final class BudgetMeeting {
         requests.send(chair, "DELETE " + MEETING, null);
         requests.use("meetingId", post("/meetings", draft).path("id").asText());
         requests.send(chair, "PUT " + MEETING, draft);
-        JsonNode items = post(MEETING + "/notice", Map.of()).path("items");
+        post(MEETING + "/notice", Map.of());
+        post(MEETING + "/copies", Map.of());
+        JsonNode items = post(MEETING + "/corrections", Map.of("meeting", draft)).path("items");
         await(
                 MEETING + "/notice-delivery",
                 mails -> mails.path("complete").asBoolean() && mails.path("waiting").asInt() == 0);
@@ -235,9 +239,15 @@ final class BudgetMeeting {
         await(FLOOR, floor -> floor.at("/vote/outcome").isTextual());
     }
 
+    private void cancel(JsonNode item) {
+        open("", Map.of("subjectId", item.path("id"), "textHash", item.at("/text/hash")));
+        post(FLOOR + "/votes/{proposalId}/cancel", Map.of("reason", "A mistake"));
+    }
+
     private void finish() {
         requests.read(chair, FLOOR + "/record");
         post(FLOOR + "/end", Map.of());
+        requests.send(chair, "DELETE " + FLOOR + "/end", null);
         post(FLOOR + "/finish", Map.of());
         Waiting.until(() -> chair.get(requests.path(FLOOR + "/archive")), Reply::succeeded);
         requests.read(chair, FLOOR + "/archive");

@@ -27,7 +27,7 @@ public class CalendarReads {
     private static final String MEETINGS =
             """
             SELECT id, title, starts_at, ends_at, state = 'CANCELED', updated_at, version, place, form FROM meeting
-            WHERE space_id = ? AND state <> 'DRAFT' AND ends_at >= ? ORDER BY id DESC LIMIT ?\
+            WHERE space_id = ? AND state <> 'DRAFT' AND NOT rehearsal AND ends_at >= ? ORDER BY id DESC LIMIT ?\
             """;
 
     private final ReplicaReads reads;

@@ -64,12 +64,16 @@ public class MeetingCalls {
     }
 
     /**
-     * Refuses callers who may not see a meeting: its space decides, and only admins see a draft.
+     * Refuses callers who may not see a meeting: its space decides, only admins see a draft, and
+     * only members a rehearsal.
      */
     public void requireVisible(Meeting meeting) {
         if (!seesSpace(meeting.spaceId())
                 || (meeting.state() == MeetingState.DRAFT
-                        && !hasRole(meeting.spaceId(), SpaceRole.ADMIN))) {
+                        && !hasRole(meeting.spaceId(), SpaceRole.ADMIN))
+                || (meeting.isRehearsal()
+                        && (meeting.state() == MeetingState.CANCELED
+                                || !hasRole(meeting.spaceId(), SpaceRole.MEMBER)))) {
             throw Refusals.noMeeting(meeting.id());
         }
     }

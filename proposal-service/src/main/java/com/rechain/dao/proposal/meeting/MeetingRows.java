@@ -28,7 +28,7 @@ public class MeetingRows {
     private static final String INSERT =
             """
             INSERT INTO meeting (state, title, form, starts_at, ends_at, place, version, document, updated_at, id,
-                space_id, created_at) VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)\
+                space_id, created_at, rehearsal) VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)\
             """;
     private static final String UPDATE =
             """
@@ -39,7 +39,7 @@ public class MeetingRows {
     private static final String COUNT_SINCE =
             "SELECT COUNT(*) FROM meeting WHERE space_id = ? AND created_at > ?";
     private static final String UNFINISHED =
-            "SELECT id FROM meeting WHERE space_id = ? AND state IN ('NOTICED', 'ENDED')";
+            "SELECT id FROM meeting WHERE space_id = ? AND state IN ('NOTICED', 'ENDED') AND NOT rehearsal";
     private static final String ADD_PEOPLE =
             "INSERT IGNORE INTO meeting_person (meeting_id, user_id) VALUES ";
 
@@ -84,7 +84,7 @@ public class MeetingRows {
     }
 
     void insert(Meeting meeting, Instant now) {
-        write(INSERT, meeting, now, meeting.id(), meeting.spaceId(), now);
+        write(INSERT, meeting, now, meeting.id(), meeting.spaceId(), now, meeting.isRehearsal());
         addPeople(meeting, Set.of());
     }
 
@@ -93,7 +93,7 @@ public class MeetingRows {
         addPeople(after, people(before));
     }
 
-    void delete(UUID id) {
+    public void delete(UUID id) {
         primary.call(Sql.of(DELETE).with(id)::update);
     }
 

@@ -84,7 +84,23 @@ public class Proposal extends PreparedProposal {
     }
 
     /** The facts about a proposal that never change. */
-    public record Identity(UUID id, UUID spaceId, long number, UUID authorId) {}
+    public record Identity(UUID id, UUID spaceId, long number, UUID authorId) {
+
+        /**
+         * The author of the votes of a rehearsal. Every index of a list has the author, and so can
+         * skip them.
+         */
+        public static final UUID REHEARSAL = new UUID(0, 0);
+
+        /** Its number is far beyond those of the space, which so keep their order without a gap. */
+        public static Identity ofRehearsal(UUID id, UUID spaceId) {
+            return new Identity(
+                    id,
+                    spaceId,
+                    (1L << 52) | (id.getLeastSignificantBits() & ((1L << 52) - 1)),
+                    REHEARSAL);
+        }
+    }
 
     /** A new draft, at version 0. */
     public static Proposal draft(Identity identity, Wording wording, Instant now) {
@@ -274,6 +290,11 @@ public class Proposal extends PreparedProposal {
 
     public Withdrawals withdrawals() {
         return Withdrawals.parse(withdrawn);
+    }
+
+    /** Whether it is a vote of a rehearsal. */
+    public boolean isRehearsed() {
+        return authorId().equals(Identity.REHEARSAL);
     }
 
     public @Nullable MeetingPart meeting() {

@@ -96,6 +96,17 @@ public final class Club {
         return this;
     }
 
+    /** From now on, this is the rehearsal that the secretary has begun. */
+    Club rehearsed() {
+        id =
+                UUID.fromString(
+                        send(secretary, "POST", "/copies", Map.of("kind", "REHEARSAL"))
+                                .statusCode(201)
+                                .extract()
+                                .path("id"));
+        return this;
+    }
+
     ValidatableResponse notice() {
         return as(admin).post(path() + "/notice").then();
     }

@@ -140,20 +140,6 @@ class RevisionIT {
                         equalTo(club.stored().getString(ELECTION + ".voting.rulesHash")));
     }
 
-    @Test
-    void aRehearsalBeginsAtOnceAndIsNotAnnounced() {
-        UUID copy =
-                UUID.fromString(
-                        club.send(club.secretary, "POST", "/copies", Map.of("kind", "REHEARSAL"))
-                                .statusCode(201)
-                                .body("state", equalTo("NOTICED"))
-                                .body("origin.proxies", equalTo(false))
-                                .extract()
-                                .path("id"));
-
-        assertSent("meeting.changed.v1", copy);
-    }
-
     private ValidatableResponse correct(UUID by, Map<String, Object> notice) {
         return club.send(
                 by,

@@ -75,6 +75,11 @@ public class Discussions {
                 .orElseGet(() -> DiscussionView.open(proposalId));
     }
 
+    /** Closes the discussion of a new proposal, with no entry in the log of moderation. */
+    public void closeFromTheStart(UUID proposalId, UUID by, String reason) {
+        primary.call(Sql.of(CLOSE).with(proposalId, clock.instant(), by, reason)::update);
+    }
+
     /** Closes the discussion. Repeating it changes nothing. */
     @Transactional
     public void close(UUID spaceId, UUID proposalId, UUID moderatorId, String reason) {

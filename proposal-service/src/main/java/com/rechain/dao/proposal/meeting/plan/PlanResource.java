@@ -9,6 +9,7 @@ import com.rechain.dao.proposal.meeting.MeetingCalls;
 import com.rechain.dao.proposal.meeting.MeetingCalls.Call;
 import com.rechain.dao.proposal.meeting.MeetingLifecycle;
 import com.rechain.dao.proposal.meeting.Refusals;
+import com.rechain.dao.proposal.meeting.vote.MeetingVoteService;
 import com.rechain.dao.proposal.proposal.api.IfMatch;
 import io.quarkus.security.Authenticated;
 import io.smallrye.common.annotation.RunOnVirtualThread;
@@ -42,8 +43,14 @@ public class PlanResource {
     private final PlanService plans;
     private final MeetingLifecycle meetings;
     private final MeetingCalls calls;
+    private final MeetingVoteService votes;
 
-    PlanResource(PlanService plans, MeetingLifecycle meetings, MeetingCalls calls) {
+    PlanResource(
+            PlanService plans,
+            MeetingLifecycle meetings,
+            MeetingCalls calls,
+            MeetingVoteService votes) {
+        this.votes = votes;
         this.plans = plans;
         this.meetings = meetings;
         this.calls = calls;
@@ -105,13 +112,19 @@ public class PlanResource {
     @Path("/{id}")
     @Operation(
             operationId = "discardMeeting",
-            summary = "Deletes a draft meeting",
-            description = "For admins.")
-    @APIResponse(responseCode = "204", description = "The draft was deleted")
+            summary = "Deletes a draft meeting or a rehearsal",
+            description = "For admins. The chair and the secretary can delete a rehearsal too.")
+    @APIResponse(responseCode = "204", description = "It was deleted")
     @Problems("meeting-state: the notice is sent; call the meeting off instead")
     public Response discard(@PathParam("id") UUID id) {
-        calls.admit(id).by().requireAdmin();
-        meetings.discard(id);
+        Call call = calls.admit(id);
+        if (call.meeting().isRehearsal()) {
+            call.by().requireLeaderOrAdmin(call.meeting());
+            votes.endRehearsal(call.meeting(), call.by().id());
+        } else {
+            call.by().requireAdmin();
+            meetings.discard(id);
+        }
         return Response.noContent().build();
     }
 

@@ -11,7 +11,7 @@ import jakarta.ws.rs.core.Response;
 import java.nio.charset.StandardCharsets;
 import org.eclipse.microprofile.config.inject.ConfigProperty;
 
-/** Responds with the calendar entry of a meeting. A draft has none. */
+/** Responds with the calendar entry of a meeting. A draft or a rehearsal has none. */
 @ApplicationScoped
 public class MeetingCalendar {
 
@@ -24,7 +24,7 @@ public class MeetingCalendar {
     }
 
     public Response of(Meeting meeting) {
-        if (meeting.state() == MeetingState.DRAFT) {
+        if (meeting.state() == MeetingState.DRAFT || meeting.isRehearsal()) {
             throw Refusals.noMeeting(meeting.id());
         }
         return Response.ok(CalendarText.of(meeting, publicUrl).getBytes(StandardCharsets.UTF_8))

@@ -39,8 +39,12 @@ public class MeetingListReads {
     /** How long after its planned end a meeting is taken to be under way. */
     private static final Duration OVERRUN = Duration.ofDays(1);
 
+    static final Comparator<MeetingSummary> NEWEST_FIRST =
+            Comparator.comparing(
+                    meeting -> Ids.toBytes(meeting.id()), (a, b) -> Arrays.compareUnsigned(b, a));
+
     private static final String COLUMNS =
-            "SELECT id, space_id, state, title, form, starts_at, ends_at, place FROM meeting";
+            "SELECT id, space_id, state, title, form, starts_at, ends_at, place, rehearsal FROM meeting";
 
     private final TieredCache<UUID, Lists> cache;
     private final ReplicaReads reads;
@@ -80,7 +84,7 @@ public class MeetingListReads {
                                 .build());
     }
 
-    /** The meetings of a space with its drafts, and without them. */
+    /** The meetings of a space with its drafts and rehearsals, and without them. */
     record Lists(List<MeetingSummary> all, List<MeetingSummary> noticed) {}
 
     Lists ofSpace(UUID spaceId, UUID before) {
@@ -105,10 +109,7 @@ public class MeetingListReads {
                         .flatMap(List::stream)
                         .filter(meeting -> meeting.state() == MeetingState.NOTICED)
                         .filter(meeting -> meeting.endsAt().isAfter(endedAfter))
-                        .sorted(
-                                Comparator.comparing(
-                                        (MeetingSummary meeting) -> Ids.toBytes(meeting.id()),
-                                        (a, b) -> Arrays.compareUnsigned(b, a)))
+                        .sorted(NEWEST_FIRST)
                         .toList());
     }
 
@@ -125,7 +126,7 @@ public class MeetingListReads {
                                         "space_id IN " + Sql.marks(spaceIds.size()),
                                         spaceIds.toArray())
                                 .where(
-                                        "state = 'NOTICED' AND ends_at > ?",
+                                        "state = 'NOTICED' AND NOT rehearsal AND ends_at > ?",
                                         clock.instant().minus(OVERRUN)),
                         before));
     }
@@ -133,14 +134,26 @@ public class MeetingListReads {
     private static Lists lists(Connection connection, UUID spaceId, UUID before)
             throws SQLException {
         List<MeetingSummary> all =
-                page(connection, Sql.of(COLUMNS).where("space_id = ?", spaceId), before);
-        boolean hasDrafts = all.stream().anyMatch(meeting -> meeting.state() == MeetingState.DRAFT);
+                page(
+                        connection,
+                        Sql.of(COLUMNS)
+                                .where(
+                                        "space_id = ? AND NOT (rehearsal AND state = 'CANCELED')",
+                                        spaceId),
+                        before);
+        boolean hasDrafts =
+                all.stream()
+                        .anyMatch(meeting ->
+                                meeting.state() == MeetingState.DRAFT || meeting.rehearsal());
         return new Lists(
                 all,
                 hasDrafts
                         ? page(
                                 connection,
-                                Sql.of(COLUMNS).where("space_id = ? AND state <> 'DRAFT'", spaceId),
+                                Sql.of(COLUMNS)
+                                        .where(
+                                                "space_id = ? AND state <> 'DRAFT' AND NOT rehearsal",
+                                                spaceId),
                                 before)
                         : all);
     }

@@ -34,6 +34,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletionStage;
+import java.util.stream.Stream;
 import org.eclipse.microprofile.openapi.annotations.Operation;
 import org.eclipse.microprofile.openapi.annotations.enums.SchemaType;
 import org.eclipse.microprofile.openapi.annotations.media.Content;
@@ -90,7 +91,7 @@ public class MeetingReadResource {
             operationId = "listMeetings",
             summary = "Lists meetings, the newest first",
             description =
-                    "With spaceId, those of a space; admins also get its drafts. With mine=true, those of my spaces that lie ahead or are under way.")
+                    "With spaceId, those of a space; members also get its rehearsals, and admins its drafts. With mine=true, those of my spaces that lie ahead or are under way.")
     @APIResponseSchema(
             value = MeetingPage.class,
             responseCode = "200",
@@ -178,9 +179,17 @@ public class MeetingReadResource {
                 PlatformProblem.NOT_FOUND,
                 "There is no such space, or you may not see it.");
         MeetingListReads.Lists found = lists.ofSpace(spaceId, before);
-        return found.all().equals(found.noticed()) || calls.hasRole(spaceId, SpaceRole.ADMIN)
-                ? found.all()
-                : found.noticed();
+        if (found.all().equals(found.noticed()) || calls.hasRole(spaceId, SpaceRole.ADMIN)) {
+            return found.all();
+        }
+        if (!calls.hasRole(spaceId, SpaceRole.MEMBER)) {
+            return found.noticed();
+        }
+        return Stream.concat(
+                        found.all().stream().filter(MeetingSummary::rehearsal),
+                        found.noticed().stream())
+                .sorted(MeetingListReads.NEWEST_FIRST)
+                .toList();
     }
 
     private List<MeetingSummary> mine(@Nullable UUID onlySpaceId, UUID before) {

@@ -18,7 +18,8 @@ public record MeetingSummary(
         MeetingForm form,
         Instant startsAt,
         Instant endsAt,
-        @Nullable String place) {
+        @Nullable String place,
+        boolean rehearsal) {
 
     static MeetingSummary read(ResultSet row) throws SQLException {
         return new MeetingSummary(
@@ -29,6 +30,7 @@ public record MeetingSummary(
                 MeetingForm.valueOf(row.getString("form")),
                 Columns.instant(row, "starts_at"),
                 Columns.instant(row, "ends_at"),
-                row.getString("place"));
+                row.getString("place"),
+                row.getBoolean("rehearsal"));
     }
 }

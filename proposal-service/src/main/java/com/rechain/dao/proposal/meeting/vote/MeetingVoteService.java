@@ -7,6 +7,7 @@ import com.rechain.dao.platform.domain.proposalservice.MeetingsApi;
 import com.rechain.dao.platform.domain.proposalservice.MeetingsApi.Opening;
 import com.rechain.dao.platform.problem.ProblemException;
 import com.rechain.dao.proposal.ProposalProblem;
+import com.rechain.dao.proposal.comment.discussion.Discussions;
 import com.rechain.dao.proposal.meeting.MeetingChange;
 import com.rechain.dao.proposal.meeting.MeetingLifecycle;
 import com.rechain.dao.proposal.meeting.Participant;
@@ -35,12 +36,15 @@ public class MeetingVoteService {
     private final MeetingProposals proposals;
     private final SpacePermissions spaces;
     private final StopService stops;
+    private final Discussions discussions;
 
     MeetingVoteService(
             MeetingLifecycle meetings,
             MeetingProposals proposals,
             SpacePermissions spaces,
-            StopService stops) {
+            StopService stops,
+            Discussions discussions) {
+        this.discussions = discussions;
         this.stops = stops;
         this.meetings = meetings;
         this.proposals = proposals;
@@ -100,6 +104,16 @@ public class MeetingVoteService {
         return canceled;
     }
 
+    /** Cancels the votes of a rehearsal and hides it, whatever its state. */
+    @Transactional
+    public void endRehearsal(Meeting seen, UUID by) {
+        String reason = "The rehearsal is over.";
+        seen.votes().forEach(vote -> proposals.lock(vote.proposalId()));
+        meetings.change(seen.id(), change -> change.cancel(reason, by))
+                .votes()
+                .forEach(vote -> stops.cancelUndecided(vote.proposalId(), by, reason));
+    }
+
     private static void callOff(MeetingChange change, String reason, Participant by) {
         Meeting meeting = change.meeting();
         by.requireChairOrAdmin(meeting);
@@ -150,5 +164,11 @@ public class MeetingVoteService {
     private void publish(VoteOrder.NewVote vote, MeetingChange change) {
         proposals.publish(
                 vote.proposalId(), change.meeting(), vote.wording(), vote.part(), change.now());
+        if (vote.part().rehearsal()) {
+            discussions.closeFromTheStart(
+                    vote.proposalId(),
+                    change.meeting().officers().chairId(),
+                    "This is a rehearsal.");
+        }
     }
 }

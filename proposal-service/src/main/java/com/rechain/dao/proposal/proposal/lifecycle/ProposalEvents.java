@@ -1,5 +1,6 @@
 package com.rechain.dao.proposal.proposal.lifecycle;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import com.rechain.dao.platform.background.event.outbox.Outbox;
 import com.rechain.dao.platform.domain.space.SpaceRole;
 import com.rechain.dao.proposal.proposal.Proposal;
@@ -26,7 +27,12 @@ public class ProposalEvents {
 
     /** {@code proposal.canceled.v1}. */
     public record Canceled(
-            UUID proposalId, UUID spaceId, UUID canceledBy, String reason, Instant canceledAt) {}
+            UUID proposalId,
+            UUID spaceId,
+            UUID canceledBy,
+            String reason,
+            Instant canceledAt,
+            @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean rehearsal) {}
 
     /** {@code proposal.concluded.v1}. */
     public record Concluded(
@@ -85,7 +91,13 @@ public class ProposalEvents {
         append(
                 "proposal.canceled.v1",
                 proposal,
-                new Canceled(proposal.id(), proposal.spaceId(), by, reason, now));
+                new Canceled(
+                        proposal.id(),
+                        proposal.spaceId(),
+                        by,
+                        reason,
+                        now,
+                        proposal.isRehearsed()));
     }
 
     public void concluded(Proposal proposal, ProposalOutcome outcome, Instant concludedAt) {
@@ -160,7 +172,14 @@ public class ProposalEvents {
                 new Expired(proposal.id(), proposal.spaceId(), expiredAt));
     }
 
+    /**
+     * The vote of a rehearsal has only the events that voting-service needs, and they are marked.
+     */
     private void append(String type, Proposal proposal, Object payload) {
-        outbox.append(type, proposal.id(), payload);
+        if (!proposal.isRehearsed()
+                || payload instanceof Publication
+                || payload instanceof Canceled) {
+            outbox.append(type, proposal.id(), payload);
+        }
     }
 }

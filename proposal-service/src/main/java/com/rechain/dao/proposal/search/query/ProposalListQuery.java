@@ -2,6 +2,7 @@ package com.rechain.dao.proposal.search.query;
 
 import com.rechain.dao.platform.storage.sql.Columns;
 import com.rechain.dao.platform.storage.sql.Sql;
+import com.rechain.dao.proposal.proposal.Proposal;
 import com.rechain.dao.proposal.proposal.state.ProposalState;
 import com.rechain.dao.proposal.proposal.state.StatePredicate;
 import java.sql.Connection;
@@ -162,6 +163,8 @@ public final class ProposalListQuery {
         }
         if (filter.authorId() != null) {
             sql.where("p.author_id = ?", filter.authorId());
+        } else {
+            sql.where("p.author_id <> ?", Proposal.Identity.REHEARSAL);
         }
         if (!filter.own()) {
             sql.where("p.status <> ?", ProposalState.DRAFT.name());

@@ -62,11 +62,13 @@ public class MeetingProposals implements MeetingVotes {
         Rules rules = VotingSystems.rulesOf(wording);
         Proposal vote =
                 Proposal.ofMeeting(
-                        new Proposal.Identity(
-                                id,
-                                spaceId,
-                                proposals.nextNumber(spaceId),
-                                meeting.officers().chairId()),
+                        part.rehearsal()
+                                ? Proposal.Identity.ofRehearsal(id, spaceId)
+                                : new Proposal.Identity(
+                                        id,
+                                        spaceId,
+                                        proposals.nextNumber(spaceId),
+                                        meeting.officers().chairId()),
                         wording,
                         part,
                         now);

@@ -6,6 +6,8 @@ import com.rechain.dao.platform.background.event.EventHandler;
 import com.rechain.dao.platform.background.event.EventPayloads;
 import com.rechain.dao.platform.background.event.PoisonEventException;
 import com.rechain.dao.platform.background.event.outbox.Outbox;
+import com.rechain.dao.platform.domain.meeting.MeetingPart;
+import com.rechain.dao.proposal.proposal.ProposalRow;
 import com.rechain.dao.proposal.proposal.lifecycle.stopping.StopService;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.util.List;
@@ -28,8 +30,11 @@ public class SecretVoteEventHandler implements EventHandler {
     private final StopService stops;
     private final Outbox outbox;
     private final EventPayloads payloads;
+    private final MeetingProposals votes;
 
-    SecretVoteEventHandler(StopService stops, Outbox outbox, EventPayloads payloads) {
+    SecretVoteEventHandler(
+            StopService stops, Outbox outbox, EventPayloads payloads, MeetingProposals votes) {
+        this.votes = votes;
         this.stops = stops;
         this.outbox = outbox;
         this.payloads = payloads;
@@ -62,7 +67,15 @@ public class SecretVoteEventHandler implements EventHandler {
         if (key == null) {
             throw new PoisonEventException("it has no spaceId");
         }
-        outbox.append("trustees.asked.v1", key, needed);
+        boolean isRehearsed =
+                needed.proposalId() != null
+                        && votes.find(key)
+                                .map(ProposalRow::meeting)
+                                .filter(MeetingPart::rehearsal)
+                                .isPresent();
+        if (!isRehearsed) {
+            outbox.append("trustees.asked.v1", key, needed);
+        }
     }
 
     private void cancel(VoteFailed failed) {

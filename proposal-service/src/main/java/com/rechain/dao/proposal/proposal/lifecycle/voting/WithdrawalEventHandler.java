@@ -87,7 +87,9 @@ public class WithdrawalEventHandler implements EventHandler {
         }
         proposal.withdraw(choice, now);
         NamedWithdrawal named = named(proposal, choice, at);
-        outbox.append("proposal.candidate-withdrawn.v1", proposal.id(), named);
+        if (!proposal.isRehearsed()) {
+            outbox.append("proposal.candidate-withdrawn.v1", proposal.id(), named);
+        }
         MeetingPart part = proposal.meeting();
         if (part != null) {
             meetings.fire(new MeetingCandidateWithdrawn(part, named.candidate()));

@@ -1,0 +1,52 @@
+package com.rechain.dao.proposal.meeting.conduct;
+
+import com.rechain.dao.platform.background.event.Event;
+import com.rechain.dao.platform.background.event.EventHandler;
+import com.rechain.dao.platform.background.event.EventPayloads;
+import com.rechain.dao.platform.background.event.PoisonEventException;
+import com.rechain.dao.platform.background.event.outbox.Outbox;
+import jakarta.enterprise.context.ApplicationScoped;
+import java.time.Instant;
+import java.util.Set;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Passes a change of a proxy on to notification-service, which does not read the topic of ballots.
+ */
+@ApplicationScoped
+public class ProxyEventRelay implements EventHandler {
+
+    private final Outbox outbox;
+    private final EventPayloads payloads;
+
+    ProxyEventRelay(Outbox outbox, EventPayloads payloads) {
+        this.outbox = outbox;
+        this.payloads = payloads;
+    }
+
+    /** The payload of both events. */
+    record ProxyChanged(
+            @Nullable UUID meetingId,
+            UUID spaceId,
+            UUID giverId,
+            UUID holderId,
+            boolean holds,
+            boolean byOfficer,
+            Instant at) {}
+
+    @Override
+    public Set<String> types() {
+        return Set.of("meeting.proxy-changed.v1");
+    }
+
+    @Override
+    public void handle(Event event) {
+        ProxyChanged proxy = payloads.read(event, ProxyChanged.class);
+        UUID meetingId = proxy.meetingId();
+        if (meetingId == null) {
+            throw new PoisonEventException("it has no meetingId");
+        }
+        outbox.append("meeting.proxy-announced.v1", meetingId, proxy);
+    }
+}

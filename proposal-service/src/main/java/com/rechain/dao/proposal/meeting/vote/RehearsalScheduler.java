@@ -1,0 +1,67 @@
+package com.rechain.dao.proposal.meeting.vote;
+
+import com.rechain.dao.platform.domain.meeting.Meeting;
+import com.rechain.dao.platform.domain.meeting.MeetingState;
+import com.rechain.dao.platform.domain.meeting.MeetingVote;
+import com.rechain.dao.platform.storage.sql.Primary;
+import com.rechain.dao.platform.storage.sql.Sql;
+import com.rechain.dao.proposal.meeting.MeetingRows;
+import com.rechain.dao.proposal.proposal.Proposal;
+import io.quarkus.scheduler.Scheduled;
+import jakarta.enterprise.context.ApplicationScoped;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+
+/** Ends each rehearsal after a day, and deletes it once the events of its votes have arrived. */
+@ApplicationScoped
+public class RehearsalScheduler {
+    private static final Duration KEPT = Duration.ofDays(1);
+    private static final Duration FOR_LATE_EVENTS = Duration.ofHours(3);
+
+    private static final String OLD =
+            "SELECT document FROM meeting WHERE rehearsal = TRUE AND created_at < ? ORDER BY created_at LIMIT 100";
+    private static final List<String> DELETE_VOTE =
+            List.of(
+                    "DELETE FROM closed_discussion WHERE proposal_id = ?",
+                    "DELETE FROM proposal WHERE id = ?");
+
+    private final MeetingRows rows;
+    private final MeetingVoteService votes;
+    private final Primary primary;
+    private final Clock clock;
+
+    RehearsalScheduler(MeetingRows rows, MeetingVoteService votes, Primary primary, Clock clock) {
+        this.rows = rows;
+        this.votes = votes;
+        this.primary = primary;
+        this.clock = clock;
+    }
+
+    @Scheduled(
+            identity = "delete old rehearsals",
+            every = "1h",
+            delayed = "10m",
+            concurrentExecution = Scheduled.ConcurrentExecution.SKIP)
+    public void tick() {
+        Instant now = clock.instant();
+        for (Meeting old :
+                primary.call(connection ->
+                        Sql.of(OLD).with(now.minus(KEPT)).list(connection, rows::read))) {
+            if (old.state() != MeetingState.CANCELED) {
+                votes.endRehearsal(old, Proposal.Identity.REHEARSAL);
+            } else if (old.steps().getLast().at().isBefore(now.minus(FOR_LATE_EVENTS))) {
+                delete(old);
+            }
+        }
+    }
+
+    /** The meeting goes last, so that the next run completes a failed one. */
+    private void delete(Meeting rehearsal) {
+        for (MeetingVote vote : rehearsal.votes()) {
+            DELETE_VOTE.forEach(sql -> primary.call(Sql.of(sql).with(vote.proposalId())::update));
+        }
+        rows.delete(rehearsal.id());
+    }
+}
