@@ -9,6 +9,7 @@ import com.rechain.dao.platform.storage.sql.Sql;
 import com.rechain.dao.user.identity.account.AccountClosingStep;
 import com.rechain.dao.user.identity.link.MailLinks;
 import com.rechain.dao.user.spaces.limit.SpaceLimits;
+import com.rechain.dao.user.spaces.register.RegisterDetails;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.transaction.Transactional;
 import jakarta.transaction.Transactional.TxType;
@@ -36,6 +37,7 @@ public class Invitations implements AccountClosingStep {
     private final InvitationViews views;
     private final SpaceLimits limits;
     private final Clock clock;
+    private final RegisterDetails details;
 
     Invitations(
             Primary primary,
@@ -44,7 +46,9 @@ public class Invitations implements AccountClosingStep {
             MailLinks links,
             InvitationViews views,
             SpaceLimits limits,
-            Clock clock) {
+            Clock clock,
+            RegisterDetails details) {
+        this.details = details;
         this.primary = primary;
         this.outbox = outbox;
         this.mails = mails;
@@ -99,6 +103,9 @@ public class Invitations implements AccountClosingStep {
                         now.plus(validFor),
                         null);
         primary.call(c -> InvitationRows.insert(c, invitation));
+        if (waiting != null) {
+            details.pass(List.of(waiting.id()), invitation.id());
+        }
         announce(invitation);
         return invitation;
     }
@@ -149,8 +156,13 @@ public class Invitations implements AccountClosingStep {
     @Transactional(TxType.MANDATORY)
     public boolean close(Invitation invitation, InvitationState state, UUID by) {
         revokeLinks(invitation);
-        return primary.call(
-                c -> InvitationRows.close(c, invitation.id(), state, by, clock.instant()));
+        boolean wasOpen =
+                primary.call(
+                        c -> InvitationRows.close(c, invitation.id(), state, by, clock.instant()));
+        if (wasOpen && state == InvitationState.ACCEPTED) {
+            details.pass(List.of(invitation.id()), by);
+        }
+        return wasOpen;
     }
 
     /** Closes those of the invitations that are pending, and makes their mails useless. */
@@ -160,6 +172,10 @@ public class Invitations implements AccountClosingStep {
             List<UUID> batch = ids.subList(from, Math.min(ids.size(), from + BATCH));
             links.revokeAbout(batch);
             primary.call(c -> InvitationRows.end(c, batch, ending, clock.instant()));
+            UUID member = ending.answeredBy();
+            if (member != null && ending.state() == InvitationState.ACCEPTED) {
+                details.pass(batch, member);
+            }
         }
     }
 

@@ -3,6 +3,7 @@ package com.rechain.dao.user.spaces.meeting;
 import com.rechain.dao.platform.domain.meeting.Meeting;
 import com.rechain.dao.platform.domain.meeting.MeetingOfficers;
 import com.rechain.dao.platform.domain.meeting.MeetingState;
+import com.rechain.dao.platform.domain.space.SpaceRole;
 import com.rechain.dao.platform.http.auth.CurrentCaller;
 import com.rechain.dao.platform.problem.PlatformProblem;
 import com.rechain.dao.platform.problem.ProblemException;
@@ -54,11 +55,30 @@ public class MeetingGuard {
                 "owners, admins, the chair and the secretary");
     }
 
+    /** Whether {@link #forLeader} would let the caller pass. */
+    public boolean leads(Meeting meeting) {
+        UUID userId = caller.require().userId();
+        return meeting.officers().leads(userId)
+                || roster.role(meeting.spaceId(), userId)
+                        .filter(SpaceRole::isOwnerOrAdmin)
+                        .isPresent();
+    }
+
     /**
-     * Throws {@code state-conflict} before the notice, and once the meeting is finished or called
-     * off.
+     * Throws {@code state-conflict} before the notice, once the meeting is finished or called off,
+     * and in a rehearsal.
+     *
+     * @param refusal what a rehearsal cannot do, as the beginning of a sentence
      */
-    public static Meeting requireUnderWay(Meeting meeting) {
+    public static Meeting requireUnderWay(Meeting meeting, String refusal) {
+        if (meeting.isRehearsal()) {
+            throw new ProblemException(
+                    PlatformProblem.STATE_CONFLICT
+                            .with(
+                                    refusal
+                                            + " in a rehearsal, because a rehearsal changes nothing outside itself.")
+                            .because("meetingId", "rehearsal", "must not be a rehearsal"));
+        }
         if (meeting.state() != MeetingState.NOTICED && meeting.state() != MeetingState.ENDED) {
             throw new ProblemException(
                     PlatformProblem.STATE_CONFLICT.with(

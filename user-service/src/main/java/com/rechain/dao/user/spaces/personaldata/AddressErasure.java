@@ -7,6 +7,7 @@ import com.rechain.dao.user.identity.account.AccountClosingStep;
 import com.rechain.dao.user.identity.account.AccountService;
 import com.rechain.dao.user.identity.account.lookup.AccountView;
 import com.rechain.dao.user.shared.text.email.EmailAddress;
+import com.rechain.dao.user.spaces.register.RegisterDetails;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -36,8 +37,10 @@ class AddressErasure implements AccountClosingStep {
     private final AccountService accounts;
     private final Primary primary;
     private final Clock clock;
+    private final RegisterDetails details;
 
-    AddressErasure(AccountService accounts, Primary primary, Clock clock) {
+    AddressErasure(AccountService accounts, Primary primary, Clock clock, RegisterDetails details) {
+        this.details = details;
         this.accounts = accounts;
         this.primary = primary;
         this.clock = clock;
@@ -60,6 +63,7 @@ class AddressErasure implements AccountClosingStep {
         for (UUID invitation : invitations) {
             Sql.of(FORGET_LINKS).with(now).add("subject_id = ?", invitation).update(connection);
         }
+        details.forget(invitations);
         Sql.of(REVOKE).with(now, mailbox).update(connection);
         Sql.of(FORGET_INVITATIONS).with(mailbox).update(connection);
         // Links that were asked for before an account had the address. Those of other accounts

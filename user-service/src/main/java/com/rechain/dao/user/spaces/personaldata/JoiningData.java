@@ -8,7 +8,6 @@ import com.rechain.dao.platform.storage.sql.Columns;
 import com.rechain.dao.platform.storage.sql.Sql;
 import com.rechain.dao.user.identity.account.lookup.AccountReads;
 import com.rechain.dao.user.identity.account.lookup.AccountView;
-import com.rechain.dao.user.shared.text.email.EmailAddress;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.io.IOException;
 import java.math.BigDecimal;
@@ -87,13 +86,7 @@ class JoiningData implements PersonalData {
 
     @Override
     public void write(UUID personId, PersonalDataDocument document) throws IOException {
-        String mailbox =
-                accounts.own(personId)
-                        .filter(account -> account.emailVerifiedAt() != null)
-                        .map(AccountView::email)
-                        .flatMap(EmailAddress::parse)
-                        .map(EmailAddress::mailbox)
-                        .orElse(null);
+        String mailbox = accounts.own(personId).flatMap(AccountView::confirmedMailbox).orElse(null);
         document.list("invitations", invitations(personId, mailbox));
         document.list("joinRequests", requests(personId));
         document.list("removals", removals(personId));

@@ -3,6 +3,7 @@ package com.rechain.dao.user.spaces.personaldata;
 import com.rechain.dao.platform.background.schedule.DueWork;
 import com.rechain.dao.platform.storage.sql.Primary;
 import com.rechain.dao.platform.storage.sql.Sql;
+import com.rechain.dao.user.spaces.register.RegisterDetails;
 import io.quarkus.scheduler.Scheduled;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.time.Clock;
@@ -10,8 +11,8 @@ import java.time.Duration;
 import java.time.Instant;
 
 /**
- * Removes the addresses and names from old invitations. Many of them belong to people who never had
- * an account that they could close.
+ * Removes the addresses, names and numbers from old invitations. Many of them belong to people who
+ * never had an account that they could close.
  */
 @ApplicationScoped
 class OldInvitationErasure {
@@ -24,11 +25,19 @@ class OldInvitationErasure {
             WHERE expires_at > ? AND expires_at <= ? AND mailbox <> '' LIMIT 1000\
             """;
 
+    private static final String WITH_DETAILS =
+            """
+            SELECT i.id FROM invitation i JOIN register_entry r ON r.space_id = i.space_id AND r.person_id = i.id
+            WHERE i.expires_at > ? AND i.expires_at <= ? LIMIT 1000\
+            """;
+
     private final DueWork work;
     private final Primary primary;
     private final Clock clock;
+    private final RegisterDetails details;
 
-    OldInvitationErasure(Primary primary, Clock clock, DueWork work) {
+    OldInvitationErasure(Primary primary, Clock clock, DueWork work, RegisterDetails details) {
+        this.details = details;
         this.work = work;
         this.primary = primary;
         this.clock = clock;
@@ -39,11 +48,16 @@ class OldInvitationErasure {
     void forget() {
         Instant until = clock.instant().minus(KEPT);
         // In steps, so that locks are short.
-        work.drain(() -> forget(until) > 0);
+        work.drain(() -> forget(until) + forgetDetails(until) > 0);
     }
 
     private int forget(Instant until) {
         return primary.call(connection ->
                 Sql.of(FORGET).with(until.minus(LOOKED_AT), until).update(connection));
+    }
+
+    private int forgetDetails(Instant until) {
+        return details.forget(
+                primary.call(Sql.of(WITH_DETAILS).with(until.minus(LOOKED_AT), until)::ids));
     }
 }

@@ -199,6 +199,110 @@ class RegisterIT {
                 .body("expiresAt", containsString("2100-01-15"));
     }
 
+    @Test
+    void numberAndPostalAddressFollowAnInviteeAndOnlyThoseWhoPrintLettersSeeTheAddress() {
+        String mistyped = invite(Person.newHandle() + "@example.org");
+        details(
+                        owner,
+                        mistyped,
+                        Map.of(
+                                "number",
+                                " 0042 ",
+                                "postalAddress",
+                                "Lindenweg 4 \r\n\r\n12345 Neustadt"))
+                .statusCode(200);
+        Person jo = Person.create();
+        String corrected =
+                owner.sends(Map.of("email", jo.email()))
+                        .post(meeting.ofSpace("/invitations/" + mistyped + "/correct"))
+                        .path("id");
+
+        numbered(meeting.chair())
+                .body("id", contains(corrected))
+                .body("postalAddress", contains("Lindenweg 4\n12345 Neustadt"));
+        numbered(meeting.teller()).body("postalAddress", contains(nullValue()));
+
+        mailbox.confirms(jo);
+        jo.asks()
+                .post("/api/v1/users/me/invitations/{id}/accept", corrected)
+                .then()
+                .statusCode(201);
+        details(owner, jo.id(), Map.of("postalAddress", "Am Markt 1"))
+                .body("number", equalTo("0042"));
+        assertThat(
+                        FreshReads.fresh(owner.asks())
+                                .get(meeting.ofSpace("/members/export"))
+                                .asString())
+                .contains(",memberNumber,postalAddress\r\n", ",0042,Am Markt 1\r\n");
+        assertThat(FreshReads.fresh(jo.asks()).get(meeting.ofSpace("/members/export")).asString())
+                .doesNotContain("Am Markt");
+        assertThat(
+                        FreshReads.fresh(internal.request())
+                                .get("/internal/v1/people/{id}/data", jo.id())
+                                .asString())
+                .contains("Am Markt 1");
+
+        jo.asks().delete("/api/v1/users/me").then().statusCode(204);
+        assertThat(
+                        primary.call(
+                                Sql.of("SELECT person_id FROM register_entry WHERE space_id = ?")
+                                                .with(meeting.space())
+                                        ::ids))
+                .isEmpty();
+    }
+
+    @Test
+    void onlyAdminsChangeDetailsAndOnlyOfPeopleInTheRegister() {
+        UUID chair = meeting.chair().id();
+        details(meeting.chair(), chair, Map.of("number", "1")).statusCode(403);
+        details(owner, Person.create().id(), Map.of("number", "1")).statusCode(404);
+        details(owner, chair, Map.of("number", "1".repeat(41)))
+                .statusCode(400)
+                .body("errors[0].field", equalTo("number"));
+
+        details(owner, chair, Map.of("number", "7", "postalAddress", "a\nb\nc\nd\ne\nf"))
+                .body("postalAddress", equalTo("a\nb\nc\nd\ne, f"));
+        details(owner, chair, Map.of("number", "", "postalAddress", " "));
+        owner.asks()
+                .get(meeting.ofSpace("/register/" + chair))
+                .then()
+                .statusCode(200)
+                .body("number", nullValue())
+                .body("postalAddress", nullValue());
+    }
+
+    @Test
+    void aRehearsalAdmitsNoOneAndPrintsNoCode() {
+        String invitation = invite(Person.newHandle() + "@example.org");
+        UUID finn = owner.adds(meeting.space(), Map.of("name", "Finn"));
+        meeting.fake()
+                .json()
+                .putObject("origin")
+                .put("meetingId", Ids.next().toString())
+                .put("kind", "REHEARSAL")
+                .put("proxies", false);
+
+        admit(Map.of("invitationId", invitation, "name", "Jo"))
+                .statusCode(409)
+                .body("detail", containsString("rehearsal"));
+        owner.sends(Map.of("memberIds", List.of(finn)))
+                .post(meeting.path("/letter-codes"))
+                .then()
+                .statusCode(409)
+                .body("detail", containsString("rehearsal"));
+    }
+
+    private ValidatableResponse details(Person editor, Object id, Map<String, String> change) {
+        return editor.sends(change).patch(meeting.ofSpace("/register/" + id)).then();
+    }
+
+    private ValidatableResponse numbered(Person officer) {
+        return officer.asks()
+                .get(meeting.path("/register"))
+                .then()
+                .rootPath("items.findAll { it.number == '0042' }");
+    }
+
     private String invite(String address) {
         return owner.sends(Map.of("email", address, "weight", "7", "role", "ADMIN"))
                 .post(meeting.ofSpace("/invitations"))

@@ -3,6 +3,7 @@ package com.rechain.dao.user.identity.account.lookup;
 import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.rechain.dao.user.shared.picture.PictureKey;
+import com.rechain.dao.user.shared.text.email.EmailAddress;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.UUID;
@@ -38,5 +39,12 @@ public record AccountView(
     /** The confirmed address to which notices go. Never send a link there that gives access. */
     public Optional<String> noticeAddress() {
         return Optional.ofNullable(emailVerifiedAt == null ? notificationEmail : email);
+    }
+
+    /** The confirmed address in the form that all of its spellings have. */
+    public Optional<String> confirmedMailbox() {
+        return emailVerifiedAt == null
+                ? Optional.empty()
+                : EmailAddress.parse(email).map(EmailAddress::mailbox);
     }
 }

@@ -7,7 +7,6 @@ import com.rechain.dao.platform.storage.sql.Columns;
 import com.rechain.dao.platform.storage.sql.Sql;
 import com.rechain.dao.user.identity.account.lookup.AccountReads;
 import com.rechain.dao.user.identity.account.lookup.AccountView;
-import com.rechain.dao.user.shared.text.email.EmailAddress;
 import com.rechain.dao.user.spaces.invitation.Invitation;
 import com.rechain.dao.user.spaces.invitation.InvitationRows;
 import com.rechain.dao.user.spaces.invitation.OpenLinks;
@@ -58,7 +57,8 @@ public class OwnInvitationReads {
      */
     Page<OwnInvitationView> list(UUID accountId, int limit, @Nullable String cursor) {
         UUID before = cursor == null ? AFTER_ALL : Cursor.decode(cursor, 1).uuid(0);
-        String mailbox = confirmedMailbox(accountId).orElse(null);
+        String mailbox =
+                accounts.own(accountId).flatMap(AccountView::confirmedMailbox).orElse(null);
         List<OwnInvitationView> rows =
                 reads.read(c ->
                         Sql.of(WAITING)
@@ -77,14 +77,6 @@ public class OwnInvitationReads {
                                         .with(clock.instant())
                                         .add("i.kind = 'LINK' AND i.id = ?", id)
                                         .first(c, OwnInvitationReads::view)));
-    }
-
-    private Optional<String> confirmedMailbox(UUID accountId) {
-        return accounts.own(accountId)
-                .filter(account -> account.emailVerifiedAt() != null)
-                .map(AccountView::email)
-                .flatMap(EmailAddress::parse)
-                .map(EmailAddress::mailbox);
     }
 
     private static OwnInvitationView view(ResultSet row) throws SQLException {

@@ -74,12 +74,14 @@ public class LetterCodeResource {
                     "For owners, admins, the chair and the secretary. A code does what the link to the meeting does. Members who can sign in get none, and are left out. Each code is in the log of the space.")
     @APIResponseSchema(LetterCodesView.class)
     @Problems({"letter-code-exists", "space-closed"})
-    @Problems("state-conflict: the notice is not sent, or the meeting is over")
+    @Problems("state-conflict: the notice is not sent, the meeting is over, or it is a rehearsal")
     public Response issue(
             @PathParam("idOrSlug") String idOrSlug,
             @PathParam("meetingId") UUID meetingId,
             @NotNull @Valid LetterCodesRequest request) {
-        Meeting meeting = MeetingGuard.requireUnderWay(guard.forLeader(idOrSlug, meetingId));
+        Meeting meeting =
+                MeetingGuard.requireUnderWay(
+                        guard.forLeader(idOrSlug, meetingId), "Letters get no codes");
         return NoStoreResponses.ok(
                 codes.issue(
                         meeting,

@@ -11,6 +11,7 @@ import com.rechain.dao.platform.security.MeetingGrant;
 import com.rechain.dao.platform.storage.sql.Primary;
 import com.rechain.dao.user.identity.link.LinkTokens;
 import com.rechain.dao.user.identity.token.AccessTokens;
+import com.rechain.dao.user.shared.web.UserProblem;
 import com.rechain.dao.user.spaces.ballotlink.BallotLinkRows;
 import com.rechain.dao.user.spaces.ballotlink.ExchangeOutcome;
 import com.rechain.dao.user.spaces.ballotlink.LinkHolders;
@@ -61,14 +62,15 @@ class MeetingLinkExchange {
         static final String TYPE = "meeting.link-used.v1";
     }
 
-    private record Status(UUID id, UUID spaceId, Optional<Instant> overAt) {
+    private record Status(UUID id, UUID spaceId, Optional<Instant> overAt, boolean isRehearsal) {
         static Status of(Meeting meeting) {
             return new Status(
                     meeting.id(),
                     meeting.spaceId(),
                     meeting.step(MeetingStep.StepKind.FINISHED)
                             .or(() -> meeting.step(MeetingStep.StepKind.CANCELED))
-                            .map(MeetingStep::at));
+                            .map(MeetingStep::at),
+                    meeting.isRehearsal());
         }
     }
 
@@ -113,6 +115,11 @@ class MeetingLinkExchange {
     }
 
     private ExchangeOutcome grant(LinkHolders.Valid link, Status meeting) {
+        if (meeting.isRehearsal()) {
+            throw new ProblemException(
+                    UserProblem.FULL_SIGN_IN_REQUIRED.with(
+                            "A rehearsal has no personal links. Its officers sign in."));
+        }
         Instant now = clock.instant();
         Optional<Instant> over = meeting.overAt();
         if (over.filter(at -> at.plus(LinkHolders.RESULT_SHOWN).isBefore(now)).isPresent()) {

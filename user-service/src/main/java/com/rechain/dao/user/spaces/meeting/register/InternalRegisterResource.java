@@ -61,6 +61,8 @@ public class InternalRegisterResource {
     @Operation(hidden = true)
     public void keepInvitations(
             @PathParam("spaceId") UUID spaceId, @PathParam("meetingId") UUID meetingId) {
-        meetings.meeting(spaceId, meetingId).ifPresent(invitations::outlast);
+        meetings.meeting(spaceId, meetingId)
+                .filter(meeting -> !meeting.isRehearsal())
+                .ifPresent(invitations::outlast);
     }
 }

@@ -98,7 +98,9 @@ class Register {
                 row.getBoolean("by_mail"),
                 row.getString("locale"),
                 null,
-                false);
+                false,
+                null,
+                null);
     }
 
     /** Officers need not be admins, so they get no whole address. */
@@ -117,6 +119,8 @@ class Register {
                 person.linkId() != null,
                 null,
                 null,
-                false);
+                false,
+                null,
+                null);
     }
 }

@@ -1,5 +1,6 @@
 package com.rechain.dao.user.spaces.meeting.register;
 
+import com.rechain.dao.platform.domain.meeting.Meeting;
 import com.rechain.dao.platform.http.auth.CurrentCaller;
 import com.rechain.dao.platform.http.paging.Cursor;
 import com.rechain.dao.platform.openapi.Problems;
@@ -8,6 +9,8 @@ import com.rechain.dao.user.shared.text.PlainText;
 import com.rechain.dao.user.shared.web.NoStoreResponses;
 import com.rechain.dao.user.spaces.meeting.MeetingGuard;
 import com.rechain.dao.user.spaces.meeting.link.LetterCodes;
+import com.rechain.dao.user.spaces.register.MemberDetails;
+import com.rechain.dao.user.spaces.register.RegisterDetails;
 import com.rechain.dao.user.spaces.roster.MemberView;
 import io.quarkus.security.Authenticated;
 import io.smallrye.common.annotation.RunOnVirtualThread;
@@ -44,13 +47,16 @@ public class RegisterResource {
     private final LetterCodes codes;
     private final MeetingGuard guard;
     private final CurrentCaller caller;
+    private final RegisterDetails details;
 
     RegisterResource(
             Register register,
             DeskAdmissions admissions,
             LetterCodes codes,
             MeetingGuard guard,
-            CurrentCaller caller) {
+            CurrentCaller caller,
+            RegisterDetails details) {
+        this.details = details;
         this.register = register;
         this.admissions = admissions;
         this.codes = codes;
@@ -86,13 +92,23 @@ public class RegisterResource {
             @PathParam("idOrSlug") String idOrSlug,
             @PathParam("meetingId") UUID meetingId,
             @QueryParam("cursor") @Nullable String cursor) {
-        Register.Part part =
-                register.after(
-                        guard.forOfficer(idOrSlug, meetingId).spaceId(), Cursor.after(cursor));
+        Meeting meeting = guard.forOfficer(idOrSlug, meetingId);
+        Register.Part part = register.after(meeting.spaceId(), Cursor.after(cursor));
+        Map<UUID, MemberDetails> kept =
+                details.of(
+                        meeting.spaceId(),
+                        part.items().stream().map(RegisterView.Entry::id).toList());
+        boolean printsLetters = guard.leads(meeting);
         Map<UUID, LetterCodes.Issued> issued = codes.issued(meetingId);
         return NoStoreResponses.ok(
                 new RegisterView(
-                        part.items().stream().map(one -> one.with(issued.get(one.id()))).toList(),
+                        part.items().stream()
+                                .map(one ->
+                                        one.with(
+                                                issued.get(one.id()),
+                                                kept.getOrDefault(one.id(), MemberDetails.NONE),
+                                                printsLetters))
+                                .toList(),
                         part.next() == null ? null : Cursor.encode(part.next()),
                         part.weightDecimals(),
                         part.weightUnit()));
@@ -107,13 +123,16 @@ public class RegisterResource {
                     "The member gets the weight of the invitation and its place in running votes, with the role MEMBER. An invited account joins as itself. If the invitation was accepted before, the answer has that member.")
     @APIResponseSchema(MemberView.class)
     @Problems({"invitation-closed", "space-closed", "space-limit-reached"})
-    @Problems("state-conflict: the notice is not sent, or the meeting is over")
+    @Problems("state-conflict: the notice is not sent, the meeting is over, or it is a rehearsal")
     public Response admit(
             @PathParam("idOrSlug") String idOrSlug,
             @PathParam("meetingId") UUID meetingId,
             @NotNull @Valid DeskAdmissionRequest request) {
         UUID spaceId =
-                MeetingGuard.requireUnderWay(guard.forOfficer(idOrSlug, meetingId)).spaceId();
+                MeetingGuard.requireUnderWay(
+                                guard.forOfficer(idOrSlug, meetingId),
+                                "An invited person cannot be checked in")
+                        .spaceId();
         return Response.ok(
                         admissions.admit(
                                 spaceId,

@@ -1,6 +1,7 @@
 package com.rechain.dao.user.spaces.meeting.register;
 
 import com.rechain.dao.user.spaces.meeting.link.LetterCodes;
+import com.rechain.dao.user.spaces.register.MemberDetails;
 import com.rechain.dao.user.spaces.weight.Weight;
 import java.time.Instant;
 import java.util.List;
@@ -37,22 +38,28 @@ public record RegisterView(
             @Nullable String locale,
             @Schema(description = "When the newest code for this meeting was printed")
                     @Nullable Instant codeIssuedAt,
-            boolean codeUsed) {
+            boolean codeUsed,
+            @Schema(examples = "0042", description = "The member number") @Nullable String number,
+            @Schema(
+                            examples = "Lindenweg 4\n12345 Neustadt",
+                            description = "Only for those who may print letters")
+                    @Nullable String postalAddress) {
 
-        Entry with(LetterCodes.@Nullable Issued codes) {
-            return codes == null
-                    ? this
-                    : new Entry(
-                            id,
-                            name,
-                            handle,
-                            weight,
-                            invited,
-                            signsIn,
-                            byMail,
-                            locale,
-                            codes.issuedAt(),
-                            codes.isUsed());
+        Entry with(
+                LetterCodes.@Nullable Issued codes, MemberDetails details, boolean printsLetters) {
+            return new Entry(
+                    id,
+                    name,
+                    handle,
+                    weight,
+                    invited,
+                    signsIn,
+                    byMail,
+                    locale,
+                    codes == null ? null : codes.issuedAt(),
+                    codes != null && codes.isUsed(),
+                    details.number(),
+                    printsLetters ? details.postalAddress() : null);
         }
     }
 }

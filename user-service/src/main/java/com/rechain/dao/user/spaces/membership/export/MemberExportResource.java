@@ -65,7 +65,8 @@ public class MemberExportResource {
             summary = "All members of a space as a table, for spreadsheets",
             description =
                     "With roles, weights as amounts such as 12.5, and since when they are members, sorted by id. Owners and"
-                            + " admins also get the addresses that members have confirmed. The CSV can"
+                            + " admins also get the addresses that members have confirmed, and their numbers"
+                            + " and postal addresses if the space keeps any. The CSV can"
                             + " be changed and sent to /spaces/{idOrSlug}/weights. The SHA-256 of the"
                             + " file follows it in the trailer Repr-Digest. In CSV, an apostrophe is"
                             + " put before text that a spreadsheet would calculate.")

@@ -7,6 +7,7 @@ import com.rechain.dao.platform.id.Ids;
 import com.rechain.dao.platform.storage.replica.ReplicaReads;
 import com.rechain.dao.platform.storage.sql.Columns;
 import com.rechain.dao.platform.storage.sql.Sql;
+import com.rechain.dao.user.spaces.register.MemberDetails;
 import com.rechain.dao.user.spaces.weight.WeightLedger;
 import com.rechain.dao.user.spaces.weight.WeightScaleRows;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -34,11 +35,14 @@ class MemberTables {
     private static final List<String> COLUMNS =
             List.of("userId", "weight", "role", "displayName", "memberHandle", "joinedAt");
     private static final String ADDRESS = "confirmedEmail";
+    private static final String ANY_DETAILS =
+            "SELECT space_id FROM register_entry WHERE space_id = ? LIMIT 1";
     private static final String READ =
             """
             SELECT m.account_id, %s AS weight, m.role, a.display_name, a.handle, m.joined_at, s.weight_decimals, s.weight_unit,
-                IF(a.email_verified_at IS NULL, NULL, a.email) AS address
+                IF(a.email_verified_at IS NULL, NULL, a.email) AS address, r.member_number, r.postal_address
             FROM membership m JOIN account a ON a.id = m.account_id JOIN space s ON s.id = m.space_id
+            LEFT JOIN register_entry r ON r.space_id = m.space_id AND r.person_id = m.account_id
             WHERE m.space_id = ? AND m.state = 'ACTIVE' AND m.account_id > ?
             ORDER BY m.account_id LIMIT ?\
             """
@@ -58,12 +62,14 @@ class MemberTables {
             String handle,
             Instant joinedAt,
             @Nullable String address,
-            @Nullable String unit) {}
+            @Nullable String unit,
+            MemberDetails details) {}
 
     /**
      * The members of a space as they are when their page is read.
      *
-     * @param withAddresses whether the table has the addresses that members have confirmed
+     * @param withAddresses whether the table has the addresses that members have confirmed, and
+     *     their numbers and postal addresses if the space keeps any
      */
     TableContent of(UUID spaceId, boolean withAddresses) {
         return table -> write(spaceId, withAddresses, table);
@@ -78,20 +84,25 @@ class MemberTables {
         if (withUnit) {
             names.add("unit");
         }
+        boolean withDetails =
+                withAddresses && !reads.read(Sql.of(ANY_DETAILS).with(spaceId)::ids).isEmpty();
+        if (withDetails) {
+            names.addAll(List.of("memberNumber", "postalAddress"));
+        }
         table.row(names.toArray());
         UUID last = Ids.BEFORE_ALL;
         List<Member> page;
         do {
             page = page(spaceId, last);
             for (Member member : page) {
-                table.row(cells(member, withAddresses, withUnit));
+                table.row(cells(member, withAddresses, withUnit, withDetails));
                 last = member.userId();
             }
         } while (page.size() == PAGE);
     }
 
     private static @Nullable Object[] cells(
-            Member member, boolean withAddresses, boolean withUnit) {
+            Member member, boolean withAddresses, boolean withUnit, boolean withDetails) {
         List<@Nullable Object> cells = new ArrayList<>();
         cells.add(member.userId());
         cells.add(member.weight());
@@ -104,6 +115,10 @@ class MemberTables {
         }
         if (withUnit) {
             cells.add(member.unit());
+        }
+        if (withDetails) {
+            cells.add(member.details().number());
+            cells.add(member.details().postalAddress());
         }
         return cells.toArray();
     }
@@ -123,7 +138,8 @@ class MemberTables {
                 row.getString("handle"),
                 Columns.instant(row, "joined_at"),
                 row.getString("address"),
-                scale.unit());
+                scale.unit(),
+                MemberDetails.read(row));
     }
 
     /**
