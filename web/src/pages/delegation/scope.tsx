@@ -19,7 +19,8 @@ function ProposalName({ id }: { id: string }) {
   if (data === null) {
     return <>{problem ? text("for.proposal") : "\u00a0"}</>;
   }
-  return <>{text.with("for.this", { title: <a href={`/p/${id}`}>{data.title}</a> })}</>;
+  const title = <a href={`/p/${id}`}>{data.title}</a>;
+  return <>{text.with(data.runoffProposalId ? "for.rounds" : "for.this", { title })}</>;
 }
 
 export function isSameScope(one: DelegationScope, other: DelegationScope): boolean {

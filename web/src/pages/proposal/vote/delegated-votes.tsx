@@ -13,10 +13,10 @@ const MAX_DELEGATES = 5;
 
 /** Shows how the top delegates of a vote voted, and whose weight they cast. */
 export default function DelegatedVotes({ proposal }: { proposal: Schemas["Proposal"] }) {
-  const { id, spaceId } = proposal;
+  const { id, spaceId, runoffOf } = proposal;
   const delegates = useGet("/api/v1/spaces/{idOrSlug}/delegates", {
     path: { idOrSlug: spaceId },
-    query: { proposalId: id, limit: MAX_DELEGATES, topic: undefined },
+    query: { proposalId: runoffOf ?? id, limit: MAX_DELEGATES, topic: undefined },
   });
   const ballots = useGet("/api/v1/proposals/{id}/ballots", { path: { id }, query: { limit: 100, cursor: undefined } });
   return (

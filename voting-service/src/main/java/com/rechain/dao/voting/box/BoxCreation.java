@@ -12,6 +12,7 @@ import com.rechain.dao.voting.log.store.LogRecordRows;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.List;
+import java.util.UUID;
 
 /**
  * Creates the box of a published proposal. Both the event and a request to proposal-service lead
@@ -84,6 +85,10 @@ public final class BoxCreation {
         String title = published.title();
         if (isNew) {
             BoxRows.insert(connection, box, title);
+            UUID firstId = published.runoffOf();
+            if (firstId != null) {
+                BoxRows.setRunoffOf(connection, box.proposalId(), firstId);
+            }
             LogRecordRows.append(connection, logRecord(box, published));
             MeetingPart part = box.meeting();
             for (int choice : part == null ? List.<Integer>of() : part.withdrawn()) {

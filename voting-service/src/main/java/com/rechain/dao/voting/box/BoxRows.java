@@ -52,6 +52,10 @@ public final class BoxRows {
             """;
     private static final String ADD_TITLE =
             "UPDATE box SET title = ? WHERE proposal_id = ? AND title IS NULL";
+    private static final String SET_RUNOFF_OF =
+            "UPDATE box SET runoff_of = ? WHERE proposal_id = ?";
+    private static final String RUNOFF_OF =
+            "SELECT runoff_of FROM box WHERE proposal_id = ? AND runoff_of IS NOT NULL";
     private static final String ENDED =
             """
             SELECT proposal_id FROM box
@@ -84,6 +88,18 @@ public final class BoxRows {
     public static void addTitle(Connection connection, UUID proposalId, String title)
             throws SQLException {
         Sql.of(ADD_TITLE).with(title, proposalId).update(connection);
+    }
+
+    /** Marks a box as the runoff of an earlier vote. */
+    static void setRunoffOf(Connection connection, UUID proposalId, UUID firstId)
+            throws SQLException {
+        Sql.of(SET_RUNOFF_OF).with(firstId, proposalId).update(connection);
+    }
+
+    /** The vote whose runoff this is; empty if it is none. */
+    public static Optional<UUID> runoffOf(Connection connection, UUID proposalId)
+            throws SQLException {
+        return Sql.of(RUNOFF_OF).with(proposalId).first(connection, row -> Columns.id(row, 1));
     }
 
     public static Optional<Box> find(Connection connection, UUID proposalId) throws SQLException {

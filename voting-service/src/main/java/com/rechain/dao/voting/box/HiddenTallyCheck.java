@@ -4,6 +4,7 @@ import com.rechain.dao.platform.problem.Problem;
 import com.rechain.dao.voting.VotingProblem;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.time.Clock;
+import java.time.Instant;
 import java.util.Optional;
 
 /** Checks whether the choices and scores of a vote are hidden at the moment. */
@@ -19,35 +20,27 @@ public class HiddenTallyCheck {
 
     /** Why {@code what}, such as "tally", is hidden; empty if it may be shown. */
     public Optional<Problem> refusal(Box box, String what) {
+        return box.hidesUntilClose()
+                ? refusal(box, boxes.status(box.proposalId()), clock.instant(), what)
+                : Optional.empty();
+    }
+
+    /** The same for a known status, which is empty if the box is not stored yet. */
+    public static Optional<Problem> refusal(
+            Box box, Optional<BoxStatus> row, Instant now, String what) {
         if (!box.hidesUntilClose()) {
             return Optional.empty();
         }
-        Optional<BoxStatus> row = boxes.status(box.proposalId());
         if (box.rules().isSecret()
                 && row.filter(found -> found.state() == BoxState.CANCELED).isPresent()) {
             return Optional.of(
                     VotingProblem.RESULT_SEALED.with(
                             "This secret vote was canceled, so its ballots are never decrypted."));
         }
-        if (box.rules().isSecret()
-                && row.filter(found -> found.state() == BoxState.DECRYPTING).isPresent()) {
-            return Optional.of(
-                    VotingProblem.RESULT_SEALED.with(
-                            "Voting has closed. The %s will be shown once the totals are decrypted."
-                                    .formatted(what)));
-        }
-        if (row.filter(found -> found.state() == BoxState.AWAITING_PAPER).isPresent()) {
-            return Optional.of(
-                    VotingProblem.RESULT_SEALED.with(
-                            "Voting has closed. The %s will be shown once the paper ballots are entered."
-                                    .formatted(what)));
-        }
         return row.filter(BoxStatus::isUnsealed).isPresent()
                 ? Optional.empty()
                 : Optional.of(
-                        VotingProblem.RESULT_SEALED.with(
-                                reason(row.map(found -> found.phaseAt(clock.instant())))
-                                        .formatted(what)));
+                        VotingProblem.RESULT_SEALED.with(reason(box, row, now).formatted(what)));
     }
 
     /**
@@ -58,14 +51,32 @@ public class HiddenTallyCheck {
         return box.rules().isSecret() ? Optional.empty() : refusal(box, "list of ballots");
     }
 
-    private static String reason(Optional<Phase> phase) {
-        return switch (phase.orElse(Phase.PENDING)) {
-            case TALLYING ->
-                    "Voting has closed. The %s will be shown in a few seconds, once the result is certified.";
+    private static String reason(Box box, Optional<BoxStatus> row, Instant now) {
+        String when = whenCounted(box, row.map(BoxStatus::state).orElse(BoxState.WAITING));
+        return switch (row.map(found -> found.phaseAt(now)).orElse(Phase.PENDING)) {
+            case TALLYING -> "Voting has closed. The %s will be shown " + when + ".";
             case HELD ->
                     "Voting has closed. The %s stays hidden while the result is being checked.";
             case PENDING, ACTIVE, CLOSED, CANCELED ->
-                    "This proposal hides its %s until voting closes.";
+                    "This proposal hides its %s until voting closes. It will then be shown "
+                            + when
+                            + ".";
         };
+    }
+
+    /** Tellers and trustees can take days, so only a vote that needs neither promises seconds. */
+    private static String whenCounted(Box box, BoxState state) {
+        boolean mayAwaitPaper =
+                box.rules().allowsPaper()
+                        && state != BoxState.TALLYING
+                        && state != BoxState.DECRYPTING;
+        if (box.rules().isSecret()) {
+            return mayAwaitPaper
+                    ? "once the paper ballots are entered and the totals are decrypted"
+                    : "once the totals are decrypted";
+        }
+        return mayAwaitPaper
+                ? "once the paper ballots are entered"
+                : "in a few seconds, once the result is certified";
     }
 }

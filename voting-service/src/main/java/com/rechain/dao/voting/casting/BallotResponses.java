@@ -59,6 +59,10 @@ public class BallotResponses {
             case SubmitOutcome.Invalid(Fault broken) -> invalid(broken);
             case SubmitOutcome.Busy _ -> busy();
             case SubmitOutcome.NotPresent _ -> notPresent();
+            case SubmitOutcome.Excluded _ ->
+                    problem(
+                            notEligible(
+                                    "You are excluded from this vote, and the proxies that you hold do not count in it."));
             case SubmitOutcome.NotSignedIn _ -> signInRequired();
             case SubmitOutcome.Unsigned _ -> problem(SignatureProblems.required());
             case SubmitOutcome.FalseSignature _ -> refusedSignature(SignatureProblems.invalid());
@@ -89,7 +93,10 @@ public class BallotResponses {
                     problem(
                             PlatformProblem.IDEMPOTENCY_KEY_REUSED.with(
                                     "This key was already used for another ballot. Use a new key for each ballot."));
-            case NotEligible _ -> problem(notEligible());
+            case NotEligible _ ->
+                    problem(
+                            notEligible(
+                                    "You had no weight in this space when the electorate was frozen."));
             case NoWeightLeft _ ->
                     problem(
                             VotingProblem.NO_WEIGHT_LEFT.with(
@@ -146,7 +153,7 @@ public class BallotResponses {
     private Response notPresent() {
         return problem(
                 VotingProblem.NOT_PRESENT.with(
-                        "Only members who attend the meeting can vote. Join it, or ask the desk to check you in."));
+                        "Only members who attend the meeting can vote. Ask the desk to check you in; an online or hybrid meeting you can also join yourself."));
     }
 
     Response signInRequired() {
@@ -160,12 +167,12 @@ public class BallotResponses {
     Response notWithdrawable() {
         return problem(
                 VotingProblem.WITHDRAWAL_NOT_ALLOWED.with(
-                        "Ballots cannot be withdrawn. If the rules allow changes, send another ballot to replace yours."));
+                        "Ballots cannot be withdrawn. While the vote is open and its rules allow changes, send another ballot to replace yours."));
     }
 
-    private static Problem notEligible() {
+    private static Problem notEligible(String detail) {
         return VotingProblem.NOT_ELIGIBLE
-                .with("You had no weight in this space when the electorate was frozen.")
+                .with(detail)
                 .and("sources", List.of(Map.of("kind", "own", "weight", "0")));
     }
 

@@ -16,6 +16,9 @@ public sealed interface SubmitOutcome {
     /** The voter is not checked in at the meeting. */
     record NotPresent() implements SubmitOutcome {}
 
+    /** The voter is barred from this vote of a meeting. */
+    record Excluded() implements SubmitOutcome {}
+
     /** A guest has sent a ballot for an ordinary vote. */
     record NotSignedIn() implements SubmitOutcome {}
 

@@ -8,6 +8,7 @@ import static org.hamcrest.Matchers.nullValue;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.rechain.dao.devstack.backing.BackingServices;
+import com.rechain.dao.platform.id.Ids;
 import com.rechain.dao.tally.json.CanonicalJson;
 import com.rechain.dao.tally.json.StrictJson;
 import com.rechain.dao.tally.log.MerkleTree;
@@ -75,6 +76,34 @@ class DelegatedVoteIT {
         assertThat(ledger.reweightings(proposal.id())).isEqualTo(2);
         assertThat(ledger.counters(proposal.id()).total().ballots()).isEqualTo(2);
         certified(proposal).then().body("outcome", equalTo("DEFEATED"));
+    }
+
+    @Test
+    void aRunoffHasTheProxiesForItsFirstVoteBeforeThoseForItsTopic() {
+        UUID firstId = Ids.next();
+        VoterClient holder = VoterClient.of(space.aMember(1));
+        UUID byTopic = space.aMember(20);
+        space.delegate(owner.userId(), holder.userId(), "PROPOSAL:" + firstId, 10_000);
+        space.delegate(owner.userId(), five.userId(), "TOPIC:board", 10_000);
+        space.delegate(byTopic, holder.userId(), "TOPIC:board", 10_000);
+        space.delegate(space.aMember(3_000), holder.userId(), "PROPOSAL:" + Ids.next(), 10_000);
+        Proposal runoff = Proposal.running(space.id()).about("board");
+        String published = runoff.published(runoff.rules().hash());
+
+        votes.dispatch(
+                "proposal.published.v1",
+                runoff.id(),
+                "{\"runoffOf\":\"" + firstId + "\"," + published.substring(1));
+        votes.awaitElectorate(runoff.id());
+        Proposal unrelated = votes.open(Proposal.running(space.id()).about("board"));
+
+        holder.cast(runoff, 1).then().body("weight", equalTo("121"));
+        owner.get("/ballot/status", runoff)
+                .then()
+                .body(
+                        "voter.given.path.delegateId.flatten()",
+                        equalTo(List.of(holder.userId().toString())));
+        holder.cast(unrelated, 1).then().body("weight", equalTo("21"));
     }
 
     @Test

@@ -92,7 +92,7 @@ public class WithdrawalResource {
             case WithdrawalOutcome.NoElection _ ->
                     ProblemResponses.of(
                             PlatformProblem.STATE_CONFLICT.with(
-                                    "This vote fills no seats, so it has no candidates. To change its options, cancel it and publish a copy."));
+                                    "This vote fills no seats, so it has no candidates. The options of a published vote cannot be changed; other options need a new vote."));
             case WithdrawalOutcome.TooLate(String state) ->
                     ProblemResponses.of(
                             PlatformProblem.STATE_CONFLICT

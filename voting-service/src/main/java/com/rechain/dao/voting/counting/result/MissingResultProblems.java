@@ -9,33 +9,42 @@ import com.rechain.dao.voting.box.BoxState;
 import com.rechain.dao.voting.box.BoxStatus;
 import com.rechain.dao.voting.box.HiddenTallyCheck;
 import jakarta.enterprise.context.ApplicationScoped;
+import java.time.Clock;
+import java.time.Instant;
 import java.util.Optional;
 
 /** Says why a vote has no certified result. */
 @ApplicationScoped
 public class MissingResultProblems {
     private final PrimaryFirstReads reads;
-    private final HiddenTallyCheck sealCheck;
+    private final Clock clock;
 
-    MissingResultProblems(PrimaryFirstReads reads, HiddenTallyCheck sealCheck) {
+    MissingResultProblems(PrimaryFirstReads reads, Clock clock) {
         this.reads = reads;
-        this.sealCheck = sealCheck;
+        this.clock = clock;
     }
 
     public Problem why(Box box) {
-        Optional<BoxStatus> row =
-                reads.read(connection -> BoxRows.status(connection, box.proposalId()));
-        if (row.filter(found -> found.state() == BoxState.CANCELED).isPresent()) {
+        return why(box, status(box), clock.instant());
+    }
+
+    /** Says why a secret vote has no file of ballots, and what there is in its place. */
+    Problem secret(Box box) {
+        return secret(status(box));
+    }
+
+    static Problem why(Box box, Optional<BoxStatus> row, Instant now) {
+        if (is(row, BoxState.CANCELED)) {
             return VotingProblem.NO_RESULT.with(
-                    "The vote was canceled. Its tally and ballots show how it stood at that time.");
+                    box.rules().isSecret()
+                            ? "The vote was canceled, so its secret ballots are never decrypted. The list of ballots shows who had voted."
+                            : "The vote was canceled. Its tally and ballots show how it stood at that time.");
         }
-        boolean held = row.filter(found -> found.state() == BoxState.HELD).isPresent();
         String why =
-                held
+                is(row, BoxState.HELD)
                         ? "Voting has closed. The result is being checked before it is certified."
                         : "The result is certified a few seconds after voting ends.";
-        return sealCheck
-                .refusal(box, "result")
+        return HiddenTallyCheck.refusal(box, row, now, "result")
                 .orElseGet(() ->
                         VotingProblem.RESULT_NOT_READY
                                 .with(why)
@@ -44,5 +53,23 @@ public class MissingResultProblems {
                                         row.map(BoxStatus::endsAt)
                                                 .orElse(box.scheduledEnd())
                                                 .toString()));
+    }
+
+    static Problem secret(Optional<BoxStatus> row) {
+        String instead =
+                is(row, BoxState.CANCELED)
+                        ? "This one was canceled, so it has no result either."
+                        : is(row, BoxState.CLOSED)
+                                ? "Its archive proves the result."
+                                : "Once it has a result, its archive will prove that.";
+        return VotingProblem.SECRET_VOTE.with("No ballot of a secret vote can be read. " + instead);
+    }
+
+    private Optional<BoxStatus> status(Box box) {
+        return reads.read(connection -> BoxRows.status(connection, box.proposalId()));
+    }
+
+    private static boolean is(Optional<BoxStatus> row, BoxState state) {
+        return row.filter(found -> found.state() == state).isPresent();
     }
 }

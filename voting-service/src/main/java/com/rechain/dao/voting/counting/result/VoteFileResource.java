@@ -9,7 +9,6 @@ import com.rechain.dao.platform.http.problem.ProblemResponses;
 import com.rechain.dao.platform.openapi.Problems;
 import com.rechain.dao.platform.storage.replica.PrimaryFirstReads;
 import com.rechain.dao.platform.storage.replica.Versioned;
-import com.rechain.dao.voting.VotingProblem;
 import com.rechain.dao.voting.box.Box;
 import com.rechain.dao.voting.box.TitleLookup;
 import com.rechain.dao.voting.box.access.BoxAccess;
@@ -86,9 +85,7 @@ public class VoteFileResource {
             return CacheableResponses.noProposal();
         }
         if (box.get().rules().isSecret()) {
-            return ProblemResponses.of(
-                    VotingProblem.SECRET_VOTE.with(
-                            "No ballot of a secret vote can be read. Its archive proves the totals."));
+            return ProblemResponses.of(missing.secret(box.get()));
         }
         Versioned<Optional<StoredResult>> result =
                 reads.read(0, connection -> ResultRows.find(connection, proposalId));

@@ -24,4 +24,5 @@ public record ProposalPublished(
         @Nullable Integer weightDecimals,
         @Nullable String bodyHash,
         @Nullable String actionsHash,
-        @Nullable MeetingPart meeting) {}
+        @Nullable MeetingPart meeting,
+        @Nullable UUID runoffOf) {}

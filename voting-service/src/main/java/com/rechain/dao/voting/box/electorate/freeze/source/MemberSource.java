@@ -20,8 +20,10 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.UUID;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -33,19 +35,26 @@ final class MemberSource implements ElectorateSource {
     private final Lease lease;
     private final Box box;
     private final @Nullable MeetingTerms meeting;
+    private final Supplier<Occasion> occasion;
     private final int pageSize;
     private final ElectoratePage first;
     private final VoteScale scale;
     private final List<FrozenInvitee> invitees;
     private BigInteger excludedWeight = BigInteger.ZERO;
 
-    /** Reads the first page, which tells the scale, and the invitees. */
+    /**
+     * Reads the first page, which tells the scale, and the invitees.
+     *
+     * @param occasion selects the standing delegations; asked only if the space has any
+     */
     MemberSource(
             ElectorateApi users,
             Lease lease,
             Box box,
             @Nullable MeetingTerms meeting,
+            Supplier<Occasion> occasion,
             int pageSize) {
+        this.occasion = occasion;
         this.users = users;
         this.lease = lease;
         this.box = box;
@@ -99,8 +108,8 @@ final class MemberSource implements ElectorateSource {
         Map<UUID, List<Delegation>> inForce = new HashMap<>();
         if ((meeting == null || meeting.takesStandingDelegations())
                 && !Boolean.FALSE.equals(first.hasDelegations())) {
-            inForce.putAll(
-                    new Occasion(box.proposalId(), box.labels()).inForce(delegations(keepLease)));
+            Occasion vote = occasion.get();
+            inForce.putAll(vote.inForce(delegations(vote, keepLease)));
         }
         if (meeting != null) {
             inForce.putAll(meeting.proxies());
@@ -137,7 +146,7 @@ final class MemberSource implements ElectorateSource {
         return new FrozenFlows(Flows.of(own, inForce, Policy.of(box.rules().delegation(), total)));
     }
 
-    private List<Delegation> delegations(Runnable keepLease) {
+    private List<Delegation> delegations(Occasion vote, Runnable keepLease) {
         List<Delegation> all = new ArrayList<>();
         UUID after = null;
         do {
@@ -146,8 +155,8 @@ final class MemberSource implements ElectorateSource {
                     users.delegations(
                             lease.spaceId(),
                             lease.takenAt().toString(),
-                            box.proposalId(),
-                            box.labels(),
+                            Objects.requireNonNull(vote.proposalId()),
+                            vote.labels(),
                             after,
                             pageSize);
             page.delegations().forEach(edge -> all.add(delegation(edge)));
