@@ -34,7 +34,7 @@ export default function AddItem({
       .post("/api/v1/meetings/{id}/items", { path: { id }, body, key: keyOf(body) })
       .catch(rethrowAt(itemField));
     clear();
-    toast(text("add-item.done", { number: data.items.length }));
+    toast(text("add-item.done", { number: data.items.at(-1)?.number ?? data.items.length }));
     onAdded(data);
   };
   return (

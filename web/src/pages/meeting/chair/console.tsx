@@ -8,10 +8,9 @@ import { Disclosure } from "../../../components/page/disclosure";
 import { Notice } from "../../../components/page/notice";
 import { Badge } from "../../../components/text/badge";
 import { messages } from "../../../i18n/messages";
-import { formatNumber } from "../../../i18n/numbers";
 import { AttendanceBar } from "../core/attendance-bar";
 import { NotInNotice, OutcomeBadge } from "../core/item-marks";
-import { subjectOf } from "../core/subjects";
+import { numberOf, subjectOf } from "../core/subjects";
 import type { Floor, Meeting } from "../core/types";
 import type { LiveMeeting } from "../core/use-meeting";
 import { type OfficerProps, WithRegister } from "../register/with-register";
@@ -77,13 +76,13 @@ function Controls({ live, register, floor }: OfficerProps & { floor: Floor }) {
       {subject && <CalledSubject key={subject.item.id} {...{ live, register, floor, subject, call }} />}
       <h2>{meetingText("tab.member")}</h2>
       <ol class="roll">
-        {meeting.items.map((item, i) => {
+        {meeting.items.map((item) => {
           const vote = lastVoteOn(item.id, floor);
           const isCurrent = item.id === subject?.item.id;
           return (
             <li key={item.id} aria-current={isCurrent ? "step" : undefined}>
               <div>
-                {formatNumber(i + 1)}. <bdi>{item.text.title}</bdi> {!item.inNotice && <NotInNotice />}{" "}
+                {numberOf(meeting, item)}. <bdi>{item.text.title}</bdi> {!item.inNotice && <NotInNotice />}{" "}
                 {item.amendments.some(isUndecided) && <Badge tone="info">{meetingText("amendment")}</Badge>}
                 {vote && <OutcomeBadge vote={vote} system={item.voting?.system} />}
               </div>
@@ -104,7 +103,7 @@ function Controls({ live, register, floor }: OfficerProps & { floor: Floor }) {
         (item) =>
           item.id !== subject?.item.id &&
           item.amendments.some(isUndecided) && (
-            <Disclosure key={item.id} title={meetingText("amendment.of", { number: meeting.items.indexOf(item) + 1 })}>
+            <Disclosure key={item.id} title={meetingText("amendment.of", { number: numberOf(meeting, item) })}>
               {() => <AmendmentList {...{ live, register, item }} />}
             </Disclosure>
           ),

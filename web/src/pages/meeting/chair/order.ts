@@ -38,7 +38,7 @@ export function votesToOpen({ id, item, amendment, voting, votes }: Subject, flo
 
 /** The item that follows: after an amendment, its own item. */
 export function nextItem({ items }: Meeting, current: Subject | null): Item | undefined {
-  return current?.amendment ? current.item : items[current?.number ?? 0];
+  return current?.amendment ? current.item : items[current?.position ?? 0];
 }
 
 /** An exclusion is from a whole item, so it carries over from its latest vote, also from an amendment's. */

@@ -1,26 +1,33 @@
-// The frame of a meeting's pages: it loads the meeting, and has its title and the officers' tabs.
+// The frame of a meeting's pages: it loads the meeting, and has its title, its date and the officers' tabs.
 import type { ComponentChildren } from "preact";
 import { account, linkAccess } from "../../../api/account/session";
 import { Await } from "../../../components/loading/await";
+import { lazy } from "../../../components/loading/lazy";
 import { Skeleton } from "../../../components/loading/skeleton";
 import { Notice } from "../../../components/page/notice";
 import { Page } from "../../../components/page/page";
 import { SignInPrompt } from "../../../components/page/sign-in-prompt";
-import { Tabs } from "../../../components/page/tabs";
+import { Time } from "../../../components/text/time";
 import { SpaceFilesProvider } from "../../../files/space-files-provider";
 import { type DisplayError, useDescribeError } from "../../../i18n/errors";
 import { messages } from "../../../i18n/messages";
 import { useStore } from "../../../store";
+import type { Meeting } from "./types";
 import { type LiveMeeting, useMeeting } from "./use-meeting";
+import { type MeetingPage, workOrder } from "./work-order";
 
 const text = messages<typeof import("../../../i18n/meeting.en.json")>("meeting");
 
-type MeetingPage = "member" | "desk" | "chair" | "sheet" | "screen" | "letters" | "list" | "minutes" | "edit";
+const OfficerTabs = lazy(() => import("./officer-tabs"), ["meeting-officers"], null, "at-once");
+const RehearsalBanner = lazy(() => import("./rehearsal-banner"), ["meeting-officers"], null, "at-once");
 
 interface Props {
   id: string;
   page: MeetingPage;
+  /** Whether to limit the width for reading. Beside the tabs, only the agenda and the form keep that limit. */
   narrow?: boolean;
+  /** For the holder of a link, who cannot load the space. */
+  spaceName?: string | undefined;
   children(live: LiveMeeting): ComponentChildren;
 }
 
@@ -29,40 +36,55 @@ export function MeetingFrame(props: Props) {
   return <FrameOfUser key={linkAccess.value?.voterId ?? userId} {...props} />;
 }
 
-function FrameOfUser({ id, page, narrow = false, children }: Props) {
+function FrameOfUser({ id, page, narrow = false, spaceName, children }: Props) {
   const isForAll = page === "member" || page === "screen";
   const loaded = useMeeting(id, isForAll ? "texts" : "all");
   const { meeting, space, offices } = loaded.data ?? {};
   const hasOffice = offices?.isOfficer || offices?.isAdmin;
   const isGuest = account.value === null && linkAccess.value === null;
-  const toSpace = space && (
+  const stages = loaded.data && hasOffice && page !== "screen" ? workOrder(loaded.data, page) : [];
+  const hasTabs = stages.flatMap(({ tabs }) => tabs).length > 1;
+  const toSpace = space ? (
     <a href={`/s/${space.slug}/meetings`} dir="auto">
       {space.name}
     </a>
+  ) : (
+    spaceName && <bdi>{spaceName}</bdi>
   );
   const toAgenda = (
     <a class="button small" href={`/m/${id}`}>
       {text("tab.member")}
     </a>
   );
+  const content = (live: LiveMeeting) => (
+    <SpaceFilesProvider space={live.space}>
+      <ConnectionStatus problem={loaded.problem} />
+      {isForAll || hasOffice || (page === "minutes" && !isGuest && live.meeting.state === "FINISHED") ? (
+        children(live)
+      ) : isGuest ? (
+        <SignInPrompt />
+      ) : (
+        <Notice icon="lock" remedy={toAgenda}>
+          {text("officers-only")}
+        </Notice>
+      )}
+    </SpaceFilesProvider>
+  );
   return (
     <div class="meeting" data-page={page}>
-      <Page title={meeting?.details.title ?? text("title")} above={page !== "screen" && toSpace} narrow={narrow}>
+      <Page
+        title={meeting?.details.title ?? text("title")}
+        top={meeting?.origin?.kind === "REHEARSAL" && <RehearsalBanner realId={meeting.origin.meetingId} />}
+        above={toSpace}
+        lead={meeting && page !== "member" && <WhenAndWhere details={meeting.details} />}
+        narrow={narrow && !hasTabs}
+      >
         <Await of={loaded} fallback={<Skeleton rows={3} lines={3} />}>
           {(live) => (
-            <SpaceFilesProvider space={live.space}>
-              {hasOffice && page !== "screen" && <OfficerTabs live={live} page={page} />}
-              <ConnectionStatus problem={loaded.problem} />
-              {isForAll || hasOffice || (page === "minutes" && !isGuest && live.meeting.state === "FINISHED") ? (
-                children(live)
-              ) : isGuest ? (
-                <SignInPrompt />
-              ) : (
-                <Notice icon="lock" remedy={toAgenda}>
-                  {text("officers-only")}
-                </Notice>
-              )}
-            </SpaceFilesProvider>
+            <div class={hasTabs ? "meeting-body with-tabs" : "meeting-body"}>
+              {hasTabs && <OfficerTabs id={id} stages={stages} current={page} />}
+              <div class="meeting-content">{content(live)}</div>
+            </div>
           )}
         </Await>
         {isGuest && page === "member" && meeting === undefined && loaded.problem && (
@@ -72,6 +94,17 @@ function FrameOfUser({ id, page, narrow = false, children }: Props) {
         )}
       </Page>
     </div>
+  );
+}
+
+/** The member's page has these facts itself. */
+function WhenAndWhere({ details: { form, startsAt, endsAt, place } }: Pick<Meeting, "details">) {
+  return (
+    <>
+      {form === "POSTAL" ? text.with("until", { time: <Time at={endsAt} /> }) : <Time at={startsAt} />}
+      {place && " · "}
+      {place && <bdi>{place}</bdi>}
+    </>
   );
 }
 
@@ -85,30 +118,4 @@ function ConnectionStatus({ problem }: { problem: DisplayError | null }) {
       {problem && <p class="offline">{problem.code === "no-answer" ? text("reconnecting") : describeError(problem)}</p>}
     </div>
   );
-}
-
-function OfficerTabs({ live: { meeting, offices }, page }: { live: LiveMeeting; page: MeetingPage }) {
-  const { state, details } = meeting;
-  const takesEntries = state === "NOTICED" || state === "ENDED";
-  const isLive = details.form !== "POSTAL";
-  const leads = offices.isChair || offices.isSecretary;
-  const shown: Record<MeetingPage, boolean> = {
-    member: state !== "DRAFT",
-    desk: takesEntries,
-    chair: takesEntries && isLive && leads,
-    sheet: takesEntries && details.paper && offices.isOfficer,
-    screen: state === "NOTICED" && isLive,
-    letters: state === "NOTICED" && (leads || offices.isAdmin),
-    list: takesEntries,
-    minutes: takesEntries || state === "FINISHED",
-    edit: takesEntries && (offices.isChair || offices.isAdmin),
-  };
-  const tabs = (Object.keys(shown) as MeetingPage[])
-    .filter((one) => shown[one] || one === page)
-    .map((one) => ({
-      href: one === "member" ? `/m/${meeting.id}` : `/m/${meeting.id}/${one}`,
-      label: text(`tab.${one}`),
-      isCurrent: one === page,
-    }));
-  return tabs.length > 1 ? <Tabs label={text("title")} tabs={tabs} /> : null;
 }

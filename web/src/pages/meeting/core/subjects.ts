@@ -1,23 +1,56 @@
 // Finds the texts and rules to which the ids and hashes of the floor refer.
 
 import type { Schemas } from "../../../api/types";
+import { formatNumber } from "../../../i18n/numbers";
 import type { BallotProposal } from "../../proposal/vote/ballot-spec";
 import type { Amendment, Floor, FloorVote, Item, Meeting, VoteState } from "./types";
 
 /** An item, or one of its amendments. */
 export interface Subject extends Pick<Item, "id" | "text" | "voting" | "votes"> {
   item: Item;
+  /** The item's number as the agenda shows it. */
+  number: string;
   /** The item's position on the agenda, from 1. */
-  number: number;
+  position: number;
   amendment: Amendment | null;
 }
 
-export function subjectOf({ items }: Meeting, id: string | null | undefined): Subject | null {
-  for (const [i, item] of items.entries()) {
+/** The number that the notice gives an item, such as "2a", or else its position. */
+export function numberOf({ items }: Pick<Meeting, "items">, item: Pick<Item, "id" | "number">): string {
+  return item.number ?? formatNumber(items.findIndex(({ id }) => id === item.id) + 1);
+}
+
+/** A vote of the agenda or of the floor. */
+interface VoteEnding {
+  outcome: string | null;
+  phase?: VoteState["phase"];
+  noBallots?: boolean;
+}
+
+/** Whether a vote was canceled or has ended without a ballot. It is then no rejection, and its item is as before. */
+export function countsForNothing({ outcome, phase, noBallots = false }: VoteEnding): boolean {
+  return noBallots || outcome === "CANCELED" || phase === "CANCELED";
+}
+
+/** The vote that speaks for a subject: its last one, unless that counts for nothing and an earlier one counts. */
+export function standingVoteOn(subjectId: string, { votes }: Pick<Floor, "votes">): VoteState | undefined {
+  const own = votes.filter(({ itemId, amendmentId }) => (amendmentId ?? itemId) === subjectId);
+  return own.findLast((vote) => !countsForNothing(vote)) ?? own.at(-1);
+}
+
+/** The winners of an item's last election, with those of its second round. */
+export function winnersOf({ votes }: Pick<Item, "votes">): string[] {
+  const decided = votes.filter((vote) => vote.outcome !== null && !countsForNothing(vote));
+  const first = decided.findLast(({ kind }) => kind !== "SECOND_ROUND");
+  return [...new Set([first, decided.at(-1)].flatMap((vote) => vote?.winners ?? []))];
+}
+
+export function subjectOf(meeting: Meeting, id: string | null | undefined): Subject | null {
+  for (const [i, item] of meeting.items.entries()) {
     const amendment = item.amendments.find((one) => one.id === id) ?? null;
     if (item.id === id || amendment) {
       const { id: found, text, voting, votes } = amendment ?? item;
-      return { id: found, text, voting, votes, item, number: i + 1, amendment };
+      return { id: found, text, voting, votes, item, number: numberOf(meeting, item), position: i + 1, amendment };
     }
   }
   return null;
@@ -51,7 +84,7 @@ export function proposalOf(meeting: Meeting, vote: VoteState | FloorVote): Ballo
   return (
     motion && {
       id: vote.proposalId,
-      number: subject.number,
+      number: subject.position,
       title: motion.text.title,
       body: motion.text.body,
       choices: subject.amendment ? SIDES : motion.text.choices,

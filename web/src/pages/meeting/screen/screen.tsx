@@ -1,13 +1,12 @@
 import { useEffect } from "preact/hooks";
 import { messages } from "../../../i18n/messages";
-import { formatNumber } from "../../../i18n/numbers";
 import type { PageProps } from "../../../shell/router";
 import { AttendanceBar } from "../core/attendance-bar";
 import { NotInNotice, OutcomeBadge } from "../core/item-marks";
 import { MeetingFrame } from "../core/meeting-frame";
 import { preloadCode } from "../core/preload";
 import { SubjectHeading, SubjectText } from "../core/subject-view";
-import { proposalOf, subjectOf } from "../core/subjects";
+import { numberOf, proposalOf, subjectOf } from "../core/subjects";
 import type { LiveMeeting } from "../core/use-meeting";
 import { VoteProgress } from "../core/vote-progress";
 import { VoteResult } from "../core/vote-result";
@@ -54,11 +53,11 @@ function ScreenAgenda({ live: { meeting, floor } }: { live: LiveMeeting }) {
     <>
       <h2>{text(state === "NOTICED" ? "tab.member" : state === "CANCELED" ? "called-off" : "over")}</h2>
       <ol class={meeting.items.length > 10 ? "screen-agenda long" : "screen-agenda"}>
-        {meeting.items.map((item, i) => {
+        {meeting.items.map((item) => {
           const last = floor?.votes.findLast(({ itemId, amendmentId }) => itemId === item.id && amendmentId === null);
           return (
             <li key={item.id}>
-              {formatNumber(i + 1)}. <bdi>{item.text.title}</bdi> {!item.inNotice && <NotInNotice />}{" "}
+              {numberOf(meeting, item)}. <bdi>{item.text.title}</bdi> {!item.inNotice && <NotInNotice />}{" "}
               {last && <OutcomeBadge vote={last} system={item.voting?.system} />}
             </li>
           );

@@ -47,7 +47,7 @@ export function LateVoteButton({ live, register, floor }: OfficerProps & { floor
     const mover =
       amendment &&
       `${meetingText("amendment")} ${formatNumber(item.amendments.indexOf(amendment) + 1)}, ${register.byId.get(amendment.moverId)?.name ?? "…"}`;
-    return [`${formatNumber(number)}. ${item.text.title}`, mover, kind !== "FIRST" && meetingText(`kind.${kind}`)]
+    return [`${number}. ${item.text.title}`, mover, kind !== "FIRST" && meetingText(`kind.${kind}`)]
       .filter(Boolean)
       .join(" · ");
   };

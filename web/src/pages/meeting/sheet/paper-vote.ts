@@ -1,6 +1,5 @@
 import { BALLOT_KINDS, type BallotSpec } from "../../../ballots/kinds";
 import { choiceName } from "../../../i18n/choice-name";
-import { formatNumber } from "../../../i18n/numbers";
 import type { WeightScale } from "../../../i18n/weights";
 import { proposalOf, subjectOf } from "../core/subjects";
 import type { VoteState } from "../core/types";
@@ -17,21 +16,19 @@ export interface PaperVote extends BallotSpec {
 export function paperVoteOf(
   { meeting, scale }: LiveMeeting,
   vote: VoteState,
-  amendment: (number: number) => string,
+  amendment: (number: string) => string,
 ): PaperVote | null {
-  const opened = subjectOf(meeting, vote.amendmentId ?? vote.itemId)?.votes.find(
-    ({ proposalId }) => proposalId === vote.proposalId,
-  );
+  const subject = subjectOf(meeting, vote.amendmentId ?? vote.itemId);
+  const opened = subject?.votes.find(({ proposalId }) => proposalId === vote.proposalId);
   // The floor's list does not say which vote is a second round, with fewer candidates.
   const proposal = opened ? proposalOf(meeting, { ...vote, kind: opened.kind, textHash: opened.textHash }) : null;
-  if (proposal === null) {
+  if (subject === null || proposal === null) {
     return null;
   }
   const { id, title, system, rules, choices } = proposal;
-  const number = meeting.items.findIndex((item) => item.id === vote.itemId) + 1;
   return {
     id,
-    label: vote.amendmentId ? amendment(number) : `${formatNumber(number)}. ${title}`,
+    label: vote.amendmentId ? amendment(subject.number) : `${subject.number}. ${title}`,
     system: system as BallotSpec["system"],
     rules: rules ?? {},
     choices: choices.map(choiceName),

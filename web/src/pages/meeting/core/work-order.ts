@@ -1,0 +1,46 @@
+// The pages of a meeting in the order of the officers' work, and who is offered which.
+import type { LiveMeeting } from "./use-meeting";
+
+const STAGES = [
+  ["before", ["edit", "letters", "list"]],
+  ["during", ["desk", "chair", "member", "sheet", "screen"]],
+  ["after", ["minutes"]],
+] as const;
+
+export type MeetingPage = (typeof STAGES)[number][1][number];
+
+export interface WorkStage {
+  name: (typeof STAGES)[number][0];
+  /** `waiting` counts the entries or sheets that wait for an officer on that page. */
+  tabs: { page: MeetingPage; waiting: number }[];
+}
+
+/** The pages that this officer can use now, and the current one. A stage without a page is left out. */
+export function workOrder(
+  { meeting: { state, details }, floor, offices }: Pick<LiveMeeting, "meeting" | "floor" | "offices">,
+  current: MeetingPage,
+): WorkStage[] {
+  const takesEntries = state === "NOTICED" || state === "ENDED";
+  const isLive = details.form !== "POSTAL";
+  const leads = offices.isChair || offices.isSecretary;
+  const shown: Record<MeetingPage, boolean> = {
+    edit: takesEntries && (offices.isChair || offices.isAdmin),
+    letters: state === "NOTICED" && (leads || offices.isAdmin),
+    list: takesEntries,
+    desk: takesEntries,
+    chair: takesEntries && isLive && leads,
+    member: state !== "DRAFT",
+    sheet: takesEntries && details.paper && offices.isOfficer,
+    screen: state === "NOTICED" && isLive,
+    minutes: takesEntries || state === "FINISHED",
+  };
+  const waiting: Partial<Record<MeetingPage, number | undefined>> = {
+    sheet: floor?.votes.filter(({ phase }) => phase === "PAPER").length,
+  };
+  return STAGES.map(([name, pages]) => ({
+    name,
+    tabs: pages
+      .filter((page) => shown[page] || page === current)
+      .map((page) => ({ page, waiting: waiting[page] ?? 0 })),
+  })).filter(({ tabs }) => tabs.length > 0);
+}
