@@ -1687,6 +1687,7 @@ components:
       - attendance
       - journal
       - marks
+      - waiting
       properties:
         meetingId:
           $ref: "#/components/schemas/UUID"
@@ -1753,6 +1754,10 @@ components:
             format: int32
           description: "For each group of members, the value of journal at its last\
             \ change. /me names the caller's group"
+        waiting:
+          type: integer
+          format: int32
+          description: The entries at the desk that wait for a second officer
     FloorAttendance:
       type: object
       required:
@@ -1765,6 +1770,7 @@ components:
       - weightDecimals
       - weightUnit
       - quorumReached
+      - quorum
       properties:
         people:
           type: integer
@@ -1797,6 +1803,12 @@ components:
           - "null"
           description: Whether they are enough for the meeting's quorum; null if it
             has none
+        quorum:
+          description: What the meeting's quorum needs; null if it has none
+          anyOf:
+          - $ref: "#/components/schemas/QuorumNeed"
+            type: object
+          - type: "null"
     FloorJournal:
       type: object
       required:
@@ -1871,6 +1883,8 @@ components:
       - voted
       - of
       - tooFewOnline
+      - noBallots
+      - leftOut
       properties:
         proposalId:
           $ref: "#/components/schemas/UUID"
@@ -1934,6 +1948,12 @@ components:
         tooFewOnline:
           type: boolean
           description: "Whether it has secret online ballots, but too few to decrypt"
+        noBallots:
+          type: boolean
+          description: "Whether it has ended without a ballot, and so has decided\
+            \ nothing"
+        leftOut:
+          $ref: "#/components/schemas/LeftOut"
     FloorVoteState:
       type: object
       required:
@@ -1942,6 +1962,7 @@ components:
       - amendmentId
       - phase
       - outcome
+      - noBallots
       properties:
         proposalId:
           $ref: "#/components/schemas/UUID"
@@ -1957,6 +1978,10 @@ components:
           anyOf:
           - $ref: "#/components/schemas/Outcome"
           - type: "null"
+        noBallots:
+          type: boolean
+          description: "Whether it has ended without a ballot, and so has decided\
+            \ nothing"
     Flow:
       type: object
       required:
@@ -2138,6 +2163,20 @@ components:
           $ref: "#/components/schemas/UUID"
         hasOpened:
           type: boolean
+    LeftOut:
+      type: object
+      required:
+      - excluded
+      - represented
+      properties:
+        excluded:
+          type: integer
+          format: int64
+          description: They are excluded themselves
+        represented:
+          type: integer
+          format: int64
+          description: Their proxy holder is excluded
     LetterChoice:
       type: object
       required:
@@ -2167,6 +2206,11 @@ components:
           $ref: "#/components/schemas/UUID"
         choice:
           $ref: "#/components/schemas/Choice"
+        replaces:
+          $ref: "#/components/schemas/SeenChoice"
+          type: object
+          description: "The row as it was read. If it has changed since, the letter\
+            \ is refused"
     ListedAuditorLink:
       type: object
       required:
@@ -2838,6 +2882,24 @@ components:
           description: The number of entries when it was published
         since:
           $ref: "#/components/schemas/Instant"
+    QuorumMeasure:
+      type: string
+      enum:
+      - PEOPLE
+      - IN_PERSON
+      - WEIGHT
+    QuorumNeed:
+      type: object
+      required:
+      - measure
+      - least
+      properties:
+        measure:
+          $ref: "#/components/schemas/QuorumMeasure"
+          type: string
+          description: The field of the attendance that must reach it
+        least:
+          $ref: "#/components/schemas/WholeNumber"
     Receipt:
       type: object
       required:
@@ -2986,6 +3048,11 @@ components:
           $ref: "#/components/schemas/Instant"
           type: string
           description: The vote is canceled if its result is not opened by then
+    SeenChoice:
+      type: object
+      properties:
+        choice:
+          $ref: "#/components/schemas/Choice"
     Sheet:
       type: object
       required:

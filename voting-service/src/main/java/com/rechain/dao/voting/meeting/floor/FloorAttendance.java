@@ -16,4 +16,6 @@ public record FloorAttendance(
         @Schema(
                         description =
                                 "Whether they are enough for the meeting's quorum; null if it has none")
-                @Nullable Boolean quorumReached) {}
+                @Nullable Boolean quorumReached,
+        @Schema(description = "What the meeting's quorum needs; null if it has none")
+                @Nullable QuorumNeed quorum) {}

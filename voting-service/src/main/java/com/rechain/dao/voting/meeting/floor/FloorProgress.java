@@ -1,5 +1,8 @@
 package com.rechain.dao.voting.meeting.floor;
 
+import com.rechain.dao.platform.domain.meeting.MeetingAmendment;
+import com.rechain.dao.platform.domain.meeting.MeetingText;
+import com.rechain.dao.platform.domain.meeting.MeetingVote;
 import com.rechain.dao.voting.box.BoxState;
 import com.rechain.dao.voting.box.BoxStatus;
 import com.rechain.dao.voting.box.meeting.FloorState;
@@ -39,13 +42,24 @@ public record FloorProgress(FloorState floor, Map<UUID, BoxStatus> statuses, Ins
         return floor.isPostal() || open.isEmpty() ? floor.subjectId() : open.getLast().subjectId();
     }
 
-    /** The last vote on the subject, once it has a box. */
+    /** The last vote on the subject, once it has a box, unless the text has changed since. */
     public Optional<PlacedVote> current() {
         UUID subjectId = subjectId();
         return votes().reversed().stream()
                 .filter(vote ->
                         vote.subjectId().equals(subjectId) && statuses.containsKey(vote.id()))
-                .findFirst();
+                .findFirst()
+                .filter(vote -> !isOnAnOlderText(vote));
+    }
+
+    /** An item can be amended or corrected after a vote that counts for nothing. */
+    private static boolean isOnAnOlderText(PlacedVote placed) {
+        MeetingVote vote = placed.vote();
+        MeetingAmendment amendment = placed.amendment();
+        MeetingText text = amendment == null ? placed.item().text() : amendment.text();
+        return vote.countsForNothing()
+                && vote.kind() != MeetingVote.VoteKind.SECOND_ROUND
+                && !vote.textHash().equals(text.hash());
     }
 
     BoxStatus status(PlacedVote vote) {
@@ -62,7 +76,10 @@ public record FloorProgress(FloorState floor, Map<UUID, BoxStatus> statuses, Ins
                 : FloorPhase.valueOf(status.phaseAt(now).name());
     }
 
-    List<FloorVoteState> states() {
+    /**
+     * @param current its count is known before the meeting has its result
+     */
+    List<FloorVoteState> states(@Nullable FloorVote current) {
         return votes().stream()
                 .map(vote ->
                         new FloorVoteState(
@@ -70,7 +87,10 @@ public record FloorProgress(FloorState floor, Map<UUID, BoxStatus> statuses, Ins
                                 vote.item().id(),
                                 vote.amendmentId(),
                                 phase(vote),
-                                statuses.containsKey(vote.id()) ? status(vote).outcome() : null))
+                                statuses.containsKey(vote.id()) ? status(vote).outcome() : null,
+                                current != null && current.proposalId().equals(vote.id())
+                                        ? current.noBallots()
+                                        : vote.vote().noBallots()))
                 .toList();
     }
 
@@ -87,6 +107,6 @@ public record FloorProgress(FloorState floor, Map<UUID, BoxStatus> statuses, Ins
         return floor.meeting().version() != earlier.floor.meeting().version()
                 || !Objects.equals(subjectId(), earlier.subjectId())
                 || !statuses.equals(earlier.statuses)
-                || !states().equals(earlier.states());
+                || !states(null).equals(earlier.states(null));
     }
 }

@@ -14,6 +14,7 @@ import com.rechain.dao.voting.box.BoxStatus;
 import com.rechain.dao.voting.box.Boxes;
 import com.rechain.dao.voting.box.WithdrawalRows;
 import com.rechain.dao.voting.box.attendance.VoteRoll;
+import com.rechain.dao.voting.box.meeting.DeskState;
 import com.rechain.dao.voting.box.meeting.FloorState;
 import com.rechain.dao.voting.box.meeting.Floors;
 import com.rechain.dao.voting.box.meeting.PlacedVote;
@@ -71,6 +72,7 @@ public class FloorReads {
         FloorState floor = progress.floor();
         Meeting meeting = floor.meeting();
         UUID subjectId = progress.subjectId();
+        FloorVote current = progress.current().map(vote -> vote(progress, vote)).orElse(null);
         return new FloorView(
                 meeting.id(),
                 progress.now(),
@@ -83,11 +85,12 @@ public class FloorReads {
                         .map(MeetingItem::id)
                         .orElse(null),
                 subjectId,
-                progress.current().map(vote -> vote(progress, vote)).orElse(null),
-                progress.states(),
+                current,
+                progress.states(current),
                 registers.attendance(floor),
                 floor.desk().size(),
-                floor.desk().marks());
+                floor.desk().marks(),
+                floor.desk().waiting().size() + floor.desk().corrections().size());
     }
 
     /** The voters who are in, and have no ballot in the current vote. */
@@ -107,6 +110,7 @@ public class FloorReads {
         FloorPhase phase = progress.phase(placed);
         MeetingVote vote = placed.vote();
         VoteRoll roll = roll(placed);
+        DeskState desk = progress.floor().desk();
         Present present =
                 logged(status)
                         .orElseGet(() ->
@@ -130,7 +134,11 @@ public class FloorReads {
                 primary.call(connection -> WithdrawalRows.find(connection, roll.box())),
                 roll.turnout(),
                 present.voters(),
-                primary.call(connection -> UrnCount.hasTooFewOnline(connection, roll.box())));
+                primary.call(connection -> UrnCount.hasTooFewOnline(connection, roll.box())),
+                phase == FloorPhase.CLOSED
+                        && roll.voted().isEmpty()
+                        && !"SUCCEEDED".equals(status.outcome()),
+                LeftOut.of(vote.excluded(), desk.present(), desk.holders()));
     }
 
     /** The attendance in a result. Lines that are entered afterwards do not change it. */

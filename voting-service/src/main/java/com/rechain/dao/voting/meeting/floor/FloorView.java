@@ -30,7 +30,9 @@ public record FloorView(
         @Schema(
                         description =
                                 "For each group of members, the value of journal at its last change. /me names the caller's group")
-                List<Integer> marks) {
+                List<Integer> marks,
+        @Schema(description = "The entries at the desk that wait for a second officer")
+                int waiting) {
 
     /** The same state, sent at another time. */
     public FloorView at(Instant time) {
@@ -47,6 +49,7 @@ public record FloorView(
                 votes,
                 attendance,
                 journal,
-                marks);
+                marks,
+                waiting);
     }
 }

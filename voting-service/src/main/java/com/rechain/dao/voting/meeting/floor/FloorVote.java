@@ -28,4 +28,7 @@ public record FloorVote(
         @Schema(description = "The members who have voted, in person or by proxy") long voted,
         @Schema(description = "The members who are present or represented in this vote") long of,
         @Schema(description = "Whether it has secret online ballots, but too few to decrypt")
-                boolean tooFewOnline) {}
+                boolean tooFewOnline,
+        @Schema(description = "Whether it has ended without a ballot, and so has decided nothing")
+                boolean noBallots,
+        LeftOut leftOut) {}

@@ -10,4 +10,6 @@ public record FloorVoteState(
         UUID itemId,
         @Nullable UUID amendmentId,
         FloorPhase phase,
-        @Schema(ref = "Outcome") @Nullable String outcome) {}
+        @Schema(ref = "Outcome") @Nullable String outcome,
+        @Schema(description = "Whether it has ended without a ballot, and so has decided nothing")
+                boolean noBallots) {}

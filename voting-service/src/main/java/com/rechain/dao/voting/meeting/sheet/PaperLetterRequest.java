@@ -15,5 +15,13 @@ public record PaperLetterRequest(
 
     /** Without a choice, the member's row is removed. */
     public record LetterChoiceRequest(
-            @NotNull UUID proposalId, @Schema(ref = "Choice") @Nullable JsonNode choice) {}
+            @NotNull UUID proposalId,
+            @Schema(ref = "Choice") @Nullable JsonNode choice,
+            @Schema(
+                            description =
+                                    "The row as it was read. If it has changed since, the letter is refused")
+                    @Nullable SeenChoice replaces) {}
+
+    /** Without a choice, the member had no row. */
+    public record SeenChoice(@Schema(ref = "Choice") @Nullable JsonNode choice) {}
 }

@@ -27,6 +27,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /** Enters a member's letter on the sheets of all votes of a postal meeting. */
 @ApplicationScoped
@@ -40,6 +41,15 @@ class PaperLetters {
         this.primary = primary;
         this.boxes = boxes;
         this.sheets = sheets;
+    }
+
+    /** A row to store, and the one that the officer has read, if the request names it. */
+    private record Change(Sheet.Line line, Sheet.@Nullable Line read) {
+        boolean overwrites(@Nullable String stored) {
+            return read != null
+                    && !Objects.equals(stored, read.choice())
+                    && !Objects.equals(stored, line.choice());
+        }
     }
 
     PaperLetter read(Meeting meeting, UUID memberId) {
@@ -56,7 +66,7 @@ class PaperLetters {
             Meeting meeting, UUID memberId, UUID officer, PaperLetterRequest letter) {
         Map<UUID, Box> votes =
                 votes(meeting).stream().collect(Collectors.toMap(Box::proposalId, box -> box));
-        Map<UUID, Sheet.Line> changed = new LinkedHashMap<>();
+        Map<UUID, Change> changed = new LinkedHashMap<>();
         Set<UUID> seen = new HashSet<>();
         List<FieldError> errors = new ArrayList<>();
         for (int i = 0; i < letter.choices().size(); i++) {
@@ -77,8 +87,20 @@ class PaperLetters {
                                 "The letter names this vote twice."));
             } else {
                 Sheet.Line line = SheetCheck.line(box, memberId, wanted.choice(), place, errors);
-                if (isChange(box, line, place + ".proposalId", errors)) {
-                    changed.put(box.proposalId(), line);
+                PaperLetterRequest.SeenChoice read = wanted.replaces();
+                Change change =
+                        new Change(
+                                line,
+                                read == null
+                                        ? null
+                                        : SheetCheck.line(
+                                                box,
+                                                memberId,
+                                                read.choice(),
+                                                place + ".replaces",
+                                                errors));
+                if (isChange(box, change, place + ".proposalId", errors)) {
+                    changed.put(box.proposalId(), change);
                 }
             }
         }
@@ -86,7 +108,8 @@ class PaperLetters {
     }
 
     /** A row that stays the same is no edit, so it voids no hand-over. */
-    private boolean isChange(Box box, Sheet.Line line, String field, List<FieldError> errors) {
+    private boolean isChange(Box box, Change change, String field, List<FieldError> errors) {
+        Sheet.Line line = change.line();
         Optional<PaperLetter.LetterChoice> stored = choice(box, line.voterId());
         if (Objects.equals(
                 line.choice(), stored.map(PaperLetter.LetterChoice::choice).orElse(null))) {
@@ -96,21 +119,24 @@ class PaperLetters {
             errors.add(SheetCheck.notInElectorate(field));
         } else if (!stored.get().editable()) {
             errors.add(closed(field));
+        } else if (change.overwrites(stored.get().choice())) {
+            errors.add(overwritten(field));
         }
         return true;
     }
 
-    private Optional<Problem> storeAll(Map<UUID, Sheet.Line> changed, UUID officer) {
+    private Optional<Problem> storeAll(Map<UUID, Change> changed, UUID officer) {
         List<FieldError> errors = new ArrayList<>();
-        changed.forEach((proposalId, line) ->
-                primary.transact(connection -> store(connection, proposalId, line, officer))
+        changed.forEach((proposalId, change) ->
+                primary.transact(connection -> store(connection, proposalId, change, officer))
                         .ifPresent(errors::add));
         return SheetRefusals.of(errors);
     }
 
     private static Optional<FieldError> store(
-            Connection connection, UUID proposalId, Sheet.Line line, UUID officer)
+            Connection connection, UUID proposalId, Change change, UUID officer)
             throws SQLException {
+        Sheet.Line line = change.line();
         BoxStatus status = BoxRows.lock(connection, proposalId).orElseThrow();
         Sheet sheet = SheetRows.find(connection, proposalId);
         if (!isEditable(status, sheet)) {
@@ -118,6 +144,9 @@ class PaperLetters {
         }
         List<Sheet.Line> stored =
                 SheetRows.lineOf(connection, proposalId, line.voterId()).stream().toList();
+        if (change.overwrites(stored.isEmpty() ? null : stored.getFirst().choice())) {
+            return Optional.of(overwritten("choices"));
+        }
         List<Sheet.Line> wanted = line.choice() == null ? List.of() : List.of(line);
         if (wanted.size() > stored.size()
                 && SheetRows.size(connection, proposalId) >= Sheet.MAX_ROWS) {
@@ -177,6 +206,13 @@ class PaperLetters {
 
     private static boolean isEditable(BoxStatus status, Sheet sheet) {
         return !SheetRefusals.isFinal(status) && sheet.urn() == null;
+    }
+
+    private static FieldError overwritten(String field) {
+        return new FieldError(
+                field,
+                "letter-changed",
+                "Another officer has entered another choice for this member meanwhile. Read the letter again.");
     }
 
     private static FieldError closed(String field) {

@@ -99,6 +99,16 @@ class PaperLetterIT {
     }
 
     @Test
+    void aLetterReplacesOnlyTheRowThatItsTellerHasRead() {
+        open();
+        letter(ada, 1, List.of(1)).statusCode(200);
+
+        assertInvalid(correct(2, Map.of()), "choices[0].proposalId", "letter-changed");
+        correct(1, Map.of()).statusCode(200);
+        correct(2, Map.of("choice", 1)).body("choices.choice", contains(2, List.of(1)));
+    }
+
+    @Test
     void anInviteeWhoIsAdmittedAfterTheEndHasALetterToo() {
         UUID invitation = hall.space.invitations().invite(7);
         open();
@@ -113,6 +123,12 @@ class PaperLetterIT {
             tellers.result(hall, vote).body("paper.weight", equalTo("7"));
         }
         Tellers.verified(hall);
+    }
+
+    private ValidatableResponse correct(int option, Map<String, ?> read) {
+        Map<String, ?> choice =
+                Map.of("proposalId", motion.id(), "choice", option, "replaces", read);
+        return hall.put(hall.chair, "/letters/" + ada.userId(), Map.of("choices", List.of(choice)));
     }
 
     private void open() {

@@ -9,6 +9,7 @@ import static com.rechain.dao.voting.meeting.sheet.Tellers.urn;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.hamcrest.Matchers.contains;
+import static org.hamcrest.Matchers.endsWith;
 import static org.hamcrest.Matchers.equalTo;
 import static org.hamcrest.Matchers.nullValue;
 
@@ -132,7 +133,11 @@ class UrnIT {
                 "rows[1].voterId",
                 "own-ballot");
         assertInvalid(
-                hall.put(hall.chair, sheet(vote), urn("2 4 0", "1", ben, cem)),
+                hall.put(hall.chair, sheet(vote), urn("2 4 0", "1", ben, cem))
+                        .body(
+                                "detail",
+                                endsWith(
+                                        "add up to 6. Without the blanks, those who took part give 5.")),
                 "urn.totals",
                 "urn-sum");
 

@@ -1,0 +1,33 @@
+package com.rechain.dao.voting.meeting.floor;
+
+import java.util.Collection;
+import java.util.Map;
+import java.util.Set;
+import java.util.UUID;
+import org.eclipse.microprofile.openapi.annotations.media.Schema;
+
+/** The members who are present or represented now, and whom a vote's exclusions keep out of it. */
+public record LeftOut(
+        @Schema(description = "They are excluded themselves") long excluded,
+        @Schema(description = "Their proxy holder is excluded") long represented) {
+
+    /**
+     * @param holders from each giver of a proxy to its holder
+     */
+    static LeftOut of(Collection<UUID> excluded, Set<UUID> present, Map<UUID, UUID> holders) {
+        Set<UUID> barred = Set.copyOf(excluded);
+        return new LeftOut(
+                barred.stream()
+                        .filter(id ->
+                                present.contains(id)
+                                        || present.contains(holders.getOrDefault(id, id)))
+                        .count(),
+                holders.entrySet().stream()
+                        .filter(proxy ->
+                                barred.contains(proxy.getValue())
+                                        && present.contains(proxy.getValue())
+                                        && !barred.contains(proxy.getKey())
+                                        && !present.contains(proxy.getKey()))
+                        .count());
+    }
+}
