@@ -110,7 +110,7 @@ export function exampleFloor() {
   const { items, state, version, textVersion } = exampleMeeting();
   const { id: itemId, votes } = items[1];
   const { proposalId, kind, textHash } = votes[0];
-  const open = { proposalId, itemId, amendmentId: null, phase: "ACTIVE", outcome: null };
+  const open = { proposalId, itemId, amendmentId: null, phase: "ACTIVE", outcome: null, noBallots: false };
   const times = { startsAt: START, endsAt: END, heldAt: null, closing: false };
   return {
     meetingId: MEETING_ID,
@@ -132,6 +132,7 @@ export function exampleFloor() {
       voted: 1,
       of: 3,
       tooFewOnline: false,
+      leftOut: { excluded: 0, represented: 0 },
     },
     votes: [open],
     attendance: {
@@ -143,9 +144,11 @@ export function exampleFloor() {
       totalWeight: "12",
       ...SCALE,
       quorumReached: true,
+      quorum: { measure: "PEOPLE", least: "3" },
     },
     journal: 3,
     marks: Array(64).fill(0),
+    waiting: 0,
   };
 }
 

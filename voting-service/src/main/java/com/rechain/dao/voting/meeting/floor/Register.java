@@ -9,11 +9,9 @@ import com.rechain.dao.platform.domain.weight.WeightScale;
 import com.rechain.dao.tally.json.Parsed;
 import com.rechain.dao.tally.meeting.Attendance;
 import com.rechain.dao.tally.outcome.Eligible;
-import com.rechain.dao.tally.rules.Fraction;
 import com.rechain.dao.tally.rules.QuorumRule;
 import com.rechain.dao.tally.rules.Rules;
 import com.rechain.dao.tally.rules.SystemName;
-import com.rechain.dao.tally.rules.Threshold;
 import com.rechain.dao.voting.box.meeting.FloorState;
 import java.math.BigInteger;
 import java.util.HashMap;
@@ -22,7 +20,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
-import org.jspecify.annotations.Nullable;
 
 /** The members and invitees of a space, by their ids. */
 record Register(Map<UUID, ElectorateApi.RegisterEntry> people, WeightScale scale) {
@@ -40,6 +37,9 @@ record Register(Map<UUID, ElectorateApi.RegisterEntry> people, WeightScale scale
                         own.values().stream().reduce(BigInteger.ZERO, BigInteger::add),
                         own.values().stream().filter(weight -> weight.signum() > 0).count());
         Attendance there = Attendance.of(own, floor.desk().holders(), floor.desk().present());
+        int shift = floor.meeting().weightDecimals() - shown.decimals();
+        Optional<QuorumNeed> need =
+                quorum(floor.meeting()).flatMap(rule -> QuorumNeed.of(rule, all, shift));
         return new FloorAttendance(
                 there.present().voters(),
                 inPerson(there),
@@ -49,57 +49,13 @@ record Register(Map<UUID, ElectorateApi.RegisterEntry> people, WeightScale scale
                 all.weight().toString(),
                 shown.decimals(),
                 shown.unit(),
-                quorum(floor.meeting())
-                        .map(rule ->
-                                reaches(
-                                        rule,
-                                        there,
-                                        all,
-                                        floor.meeting().weightDecimals() - shown.decimals()))
-                        .orElse(null));
-    }
-
-    /**
-     * Whether the quorum is reached if all who are there vote. Null if none is needed.
-     *
-     * @param shift how many more decimals the rule's amount has than the weights
-     */
-    private static @Nullable Boolean reaches(
-            QuorumRule rule, Attendance there, Eligible all, int shift) {
-        return switch (rule.base()) {
-            case AGAINST -> null;
-            case TURNOUT ->
-                    holds(
-                            rule,
-                            BigInteger.valueOf(inPerson(there)),
-                            BigInteger.valueOf(all.voters()),
-                            0);
-            case PRESENT, PRESENT_OR_REPRESENTED ->
-                    holds(
-                            rule,
-                            BigInteger.valueOf(there.present().voters()),
-                            BigInteger.valueOf(all.voters()),
-                            0);
-            case CAST, FOR, FOR_ABSTAIN, PRESENT_WEIGHT ->
-                    holds(rule, there.present().weight(), all.weight(), shift);
-        };
-    }
-
-    private static @Nullable Boolean holds(
-            QuorumRule rule, BigInteger measured, BigInteger whole, int shift) {
-        return switch (rule.threshold()) {
-            case Threshold.Amount(BigInteger amount) when amount.signum() == 0 -> null;
-            case Threshold.Amount(BigInteger amount) ->
-                    rule.comparison()
-                            .holds(
-                                    measured.multiply(BigInteger.TEN.pow(Math.max(0, shift))),
-                                    amount.multiply(BigInteger.TEN.pow(Math.max(0, -shift))));
-            case Threshold.OfEligible(Fraction share) ->
-                    rule.comparison()
-                            .holds(
-                                    measured.multiply(share.denominator()),
-                                    whole.multiply(share.numerator()));
-        };
+                need.map(one ->
+                                one.isReached(
+                                        there.present().voters(),
+                                        inPerson(there),
+                                        there.present().weight()))
+                        .orElse(null),
+                need.orElse(null));
     }
 
     private static long inPerson(Attendance there) {
