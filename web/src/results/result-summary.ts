@@ -5,7 +5,7 @@ import { noneOption, type ResultDocument } from "../count/model";
 import { Ratio } from "../count/ratio";
 import { messages } from "../i18n/messages";
 import { formatList } from "../i18n/numbers";
-import { formatRatioShare, formatScore } from "./format";
+import { formatMajority, formatRatioShare, formatScore, formatScoreWithUnit, formatVotes } from "./format";
 import { formatOptionShare } from "./shares";
 import { formatRequired } from "./threshold-list";
 import type { TallyViewModel } from "./view-model";
@@ -20,11 +20,17 @@ export interface ResultSummary {
 /** More winners are summarized as a count. */
 const MAX_NAMES = 6;
 
+/** A vote without a ballot is no rejection. An optimistic one passes so. */
+export const decidesNothing = ({ outcome, cast }: ResultDocument) => cast.ballots === "0" && outcome !== "SUCCEEDED";
+
 export function summarizeResult(
   result: ResultDocument,
   decidedBy: Schemas["DecidedBy"],
   model: TallyViewModel,
 ): ResultSummary {
+  if (decidesNothing(result)) {
+    return { headline: text("no-ballots"), why: text("why.NO_BALLOTS") };
+  }
   const why =
     result.sealed === "FEW_BALLOTS"
       ? text(model.rules.paper ? "why.FEW_ONLINE" : "why.FEW_BALLOTS", { least: Number(model.rules.leastBallots) })
@@ -75,20 +81,25 @@ function headlineOf(result: ResultDocument, decidedBy: Schemas["DecidedBy"]): st
 
 function whyOf(result: ResultDocument, decidedBy: Schemas["DecidedBy"], model: TallyViewModel): string {
   const threshold = (name: string) => model.thresholds.find((one) => one.name === name);
-  const bar = (name: string) => {
+  const bar = (name: string, format = formatVotes) => {
     const found = threshold(name);
     return {
-      measured: formatScore(found?.measured ?? Ratio.ZERO, found?.scale ?? {}),
+      measured: format(found?.measured ?? Ratio.ZERO, found?.scale ?? {}),
       least: found ? formatRequired(found) : "",
     };
   };
-  const scoreOf = (option: number) => formatScore(model.scores[option - 1]?.value ?? Ratio.ZERO, model.scoreScale);
+  const scoreOf = (option: number) => model.scores[option - 1]?.value ?? Ratio.ZERO;
+  const majority = formatMajority(model.rules);
+  const withMajority = (why: string) => (majority ? `${why} ${majority}.` : why);
   if (result.election && ["SEATS", "APPROVAL", "TIE", "NO_SUPPORT", "DEFAULT_OPTION"].includes(decidedBy)) {
     return seatsOf(result, model);
   }
   switch (decidedBy) {
     case "QUORUM":
-      return text.find(`why.${result.quorum.base}`, bar("quorum")) ?? text("why.QUORUM", bar("quorum"));
+      return (
+        text.find(`why.${result.quorum.base}`, bar("quorum", formatScore)) ??
+        text("why.QUORUM", bar("quorum", formatScore))
+      );
     case "OBJECTION":
     case "NO_OBJECTION":
       return text(`why.${decidedBy}`, bar("quorum"));
@@ -97,9 +108,14 @@ function whyOf(result: ResultDocument, decidedBy: Schemas["DecidedBy"], model: T
     case "MINIMUM_APPROVAL":
       return text("why.MINIMUM_APPROVAL", bar("minimumApproval"));
     case "APPROVAL":
-      return result.outcome === "SUCCEEDED"
-        ? text("why.APPROVAL", { votes: scoreOf(1), against: scoreOf(2) })
-        : text("why.APPROVAL.missed", bar("approval"));
+      return withMajority(
+        result.outcome === "SUCCEEDED"
+          ? text("why.APPROVAL", {
+              votes: formatVotes(scoreOf(1), model.scale),
+              against: formatScore(scoreOf(2), model.scale),
+            })
+          : text("why.APPROVAL.missed", bar("approval")),
+      );
     case "DRAW":
       return text("why.DRAW", { name: namesOf(result, [result.drawn ?? 1]) });
     case "DEFAULT_OPTION":
@@ -169,14 +185,14 @@ function leadOf(result: ResultDocument, model: TallyViewModel): string {
       return text("lead.schulze");
     case "approval":
       return text("lead.approval", {
-        votes: formatScore(value, model.scoreScale),
+        votes: formatScoreWithUnit(value, model.scoreScale),
         share: formatOptionShare(model, winner) ?? "",
       });
     case "quadratic":
       return text("lead.quadratic", { share: formatRatioShare(value, cast) });
     default:
       return text("lead", {
-        votes: formatScore(value, model.scoreScale),
+        votes: formatScoreWithUnit(value, model.scoreScale),
         share: formatOptionShare(model, winner) ?? "",
       });
   }

@@ -2,7 +2,7 @@
 import { ProgressBar } from "../../components/picture/progress-bar";
 import { Ratio } from "../../count/ratio";
 import { messages } from "../../i18n/messages";
-import { formatScoreWithUnit } from "../format";
+import { formatMajority, formatScoreWithUnit } from "../format";
 import { describeShareBase, formatOptionShare } from "../shares";
 import { type Side, SideIcon } from "../side-icon";
 import { fractionOf, type TallyViewModel, type ThresholdStatus } from "../view-model";
@@ -44,7 +44,12 @@ export function ForAgainstChart({ model }: { model: TallyViewModel }) {
           );
         })}
         {marks.map((mark) => (
-          <ThresholdMark key={mark.name} mark={mark} at={fractionOf(mark.boundary, whole)} top={top} />
+          <ThresholdMark
+            key={mark.name}
+            label={isObjection ? text("mark.objection") : (formatMajority(model.rules) ?? text("mark.approval"))}
+            at={fractionOf(mark.boundary, whole)}
+            top={top}
+          />
         ))}
       </svg>
       <ul class="legend">
@@ -75,12 +80,12 @@ function isFromZero({ name }: ThresholdStatus, isObjection: boolean): boolean {
 }
 
 /** A line with its name above the bar. */
-function ThresholdMark({ mark, at, top }: { mark: ThresholdStatus; at: number; top: number }) {
+function ThresholdMark({ label, at, top }: { label: string; at: number; top: number }) {
   return (
     <g class="mark">
       <line x1={xPercent(at)} x2={xPercent(at)} y1={top - 6} y2={top + HEIGHT} />
       <text x={xPercent(at)} y={top - 10} text-anchor={at > 0.5 ? "end" : "start"}>
-        {text(mark.name === "quorum" ? "mark.objection" : "mark.approval")}
+        {label}
       </text>
     </g>
   );

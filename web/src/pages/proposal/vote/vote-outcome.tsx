@@ -15,6 +15,7 @@ import { Section } from "../../../components/page/page";
 import { Icon } from "../../../components/picture/icon";
 import { messages } from "../../../i18n/messages";
 import { ResultView } from "../../../results/result-view";
+import { hallOf } from "../../../results/turnout";
 import { useStore } from "../../../store";
 import { signedBallots } from "./cast/send-ballot";
 import { CandidateProfiles, SealedOptions } from "./option-list";
@@ -51,7 +52,7 @@ export default function VoteOutcome({ proposal }: { proposal: Schemas["Proposal"
       <Section title={text("result")} more={<a href={`/p/${id}/check`}>{text("check")}</a>}>
         <div class="card">
           {data ? (
-            <ResultView {...data} rules={rules ?? {}} scale={proposal} />
+            <ResultView {...data} rules={rules ?? {}} scale={proposal} hall={hallOf(proposal)} />
           ) : isCounting && rules?.secret ? (
             <div class="stack">
               <SecretOpening proposal={proposal} />

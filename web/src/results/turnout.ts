@@ -1,0 +1,73 @@
+// Says how many have voted: out of all voters, or in a hall out of those who were present or represented.
+import type { Schemas } from "../api/types";
+import type { ResultDocument } from "../count/model";
+import { messages } from "../i18n/messages";
+import { formatAmount, formatWeight, unitWeight } from "../i18n/weights";
+import type { TallyViewModel } from "./view-model";
+
+const text = messages<typeof import("../i18n/result.en.json")>("result");
+
+export interface Turnout {
+  sentence: string;
+  /** What a hall need not read. */
+  details: string;
+}
+
+/** Marks the vote of a live meeting. By post, only those who have voted count as present. */
+export interface InHall {
+  /** The members who have voted in person or by proxy, which a result does not always tell. */
+  voted?: number | undefined;
+}
+
+export function describeTurnout(
+  result: ResultDocument,
+  model: TallyViewModel,
+  paper?: Schemas["PaperCount"] | null,
+  hall?: InHall,
+): Turnout {
+  const { voters, weight: all, present, represented = "0" } = result.eligible;
+  const weighed = (people: number | string, weight: string) => ({
+    people: BigInt(people),
+    weight: formatWeight(weight, model.scale),
+  });
+  const isInHall = hall !== undefined && present !== undefined;
+  const numbers = [
+    isInHall ? text("entitled", weighed(voters, all)) : ofAllVoters(result, model),
+    present && text("present", weighed(present.voters, present.weight)),
+    paper && text(`paper.${paper.way}`, weighed(paper.ballots, paper.weight)),
+    !present && represented !== "0" && text("represented", { number: BigInt(represented) }),
+  ]
+    .filter(Boolean)
+    .join(" ");
+  return isInHall
+    ? { sentence: ofThosePresent(result, model, hall.voted), details: numbers }
+    : { sentence: numbers, details: "" };
+}
+
+function ofAllVoters({ cast, eligible }: ResultDocument, { scale }: TallyViewModel): string {
+  const unit = unitWeight(scale);
+  const isOneEach =
+    BigInt(cast.weight) === BigInt(cast.ballots) * unit &&
+    BigInt(eligible.weight) === BigInt(eligible.voters) * unit &&
+    !eligible.proxyBallots;
+  return text(isOneEach ? "turnout.plain" : scale.weightUnit ? "turnout.unit" : "turnout", {
+    count: Number(cast.ballots) - Number(eligible.proxyBallots ?? 0),
+    voters: BigInt(eligible.voters),
+    votes: formatAmount(cast.weight, scale),
+    all: formatWeight(eligible.weight, scale),
+  });
+}
+
+/** A member who is represented counts as having voted. If their number is unknown, it gives the weight instead. */
+function ofThosePresent({ cast, eligible }: ResultDocument, { scale, rules }: TallyViewModel, known?: number): string {
+  const { voters = "0", weight = "0" } = eligible.present ?? {};
+  const isOneEach = rules.oneMemberOneVote || (!scale.weightDecimals && weight === voters);
+  const voted = cast.weight === weight ? voters : isOneEach ? BigInt(cast.weight) / unitWeight(scale) : known;
+  return voted === undefined
+    ? text("turnout.hall.weight", { votes: formatAmount(cast.weight, scale), all: formatWeight(weight, scale) })
+    : text("turnout.hall", { voted: BigInt(voted), of: BigInt(voters) });
+}
+
+export function hallOf({ meeting }: Pick<Schemas["Proposal"], "meeting">): InHall | undefined {
+  return meeting && meeting.form !== "POSTAL" ? {} : undefined;
+}
