@@ -23,7 +23,12 @@ export function ProposalNotices({ proposal, canPropose }: { proposal: Schemas["P
     );
   }
   if (cancellation) {
-    return <StoppedNotice kind={cancellation.by === authorId ? "withdrawn" : "canceled"} stop={cancellation} />;
+    return (
+      <StoppedNotice
+        kind={cancellation.by === authorId && !proposal.meeting ? "withdrawn" : "canceled"}
+        stop={cancellation}
+      />
+    );
   }
   if (veto) {
     return <StoppedNotice kind="vetoed" stop={veto} />;

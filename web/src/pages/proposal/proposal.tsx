@@ -28,7 +28,7 @@ const text = messages<typeof import("../../i18n/proposal.en.json")>("proposal");
 
 const ActionsSection = lazy(() => import("./actions/actions-section"), ["actions", "roles"], <ReservedSpace />);
 const SignaturesSection = lazy(() => import("./signatures"), ["roles"], <ReservedSpace />);
-const MeetingLine = lazy(() => import("./chaired/meeting-line"), ["meeting"], null, "at-once");
+const MeetingLine = lazy(() => import("./chaired/meeting-line"), ["meeting", "meeting-officers"], null, "at-once");
 const EndButtons = lazy(() => import("./chaired/end-buttons"), ["meeting"], null, "at-once");
 const TurnoutLink = lazy(() => import("./turnout/turnout-link"), ["turnout"], null);
 const VersionHistory = lazy(
@@ -110,7 +110,7 @@ function ProposalContent({ proposal: loaded, overview, reload, moveEnd }: Conten
 
       <ProposalGrid>
         <div class="proposal-main">
-          {proposal.meeting && <MeetingLine part={proposal.meeting} />}
+          {proposal.meeting && <MeetingLine {...{ proposal, context }} part={proposal.meeting} onChange={reload} />}
           <ProposalNotices proposal={proposal} canPropose={context.canPropose} />
           {isVotingOver(proposal) && vote}
           <ProposalText proposal={proposal} />

@@ -1,6 +1,6 @@
 // Tests the logic of the desk, the chair's console and the tellers' sheets.
 import { describe, expect, it } from "vitest";
-import { lastExcluded, nextItem, votesToOpen } from "../../../src/pages/meeting/chair/order";
+import { nextExcluded, nextItem, votesToOpen } from "../../../src/pages/meeting/chair/order";
 import { subjectOf } from "../../../src/pages/meeting/core/subjects";
 import { confirmableBy, newerDesk, standingsOf } from "../../../src/pages/meeting/desk/standings";
 import { searchIn, withDistinctNames } from "../../../src/pages/meeting/register/people-search";
@@ -88,6 +88,16 @@ describe("the chair", () => {
     ["a motion while another is open", "fee", {}, [vote("board", "ACTIVE")], []],
     ["a motion while the tellers count another", "fee", {}, [vote("board", "PAPER")], ["FIRST"]],
     ["a motion that waits for paper", "fee", {}, [vote("fee", "PAPER")], []],
+    ["a motion whose vote was canceled", "fee", {}, [vote("fee", "CANCELED")], ["FIRST"]],
+    ["a motion on which no one voted", "fee", {}, [{ ...vote("fee", "CLOSED"), noBallots: true }], ["FIRST"]],
+    ["a motion whose repeat was canceled", "fee", {}, [vote("fee", "CLOSED"), vote("fee", "CANCELED")], ["AGAIN"]],
+    [
+      "an amendment after its item's vote was canceled",
+      "50",
+      amended("ADMITTED"),
+      [vote("fee", "CANCELED")],
+      ["FIRST"],
+    ],
     ["a decided motion", "fee", {}, [vote("fee", "CLOSED")], ["AGAIN"]],
     [
       "a tie",
@@ -121,7 +131,16 @@ describe("the chair", () => {
     const amendments = [{ votes: [{ openedAt: "2027-01-01T19:00:00Z", excluded: ["ben"] }] }];
     const votes = [{ openedAt: "2027-01-01T19:10:00Z", excluded: ["ada"] }];
 
-    expect([lastExcluded({ amendments, votes: [] }), lastExcluded({ amendments, votes })]).toEqual([["ben"], ["ada"]]);
+    expect([nextExcluded({ amendments, votes: [] }), nextExcluded({ amendments, votes })]).toEqual([["ben"], ["ada"]]);
+  });
+
+  it.each([
+    [[], ["cem"]],
+    [[{ outcome: "CANCELED", excluded: [] }], ["cem"]],
+    [[{ outcome: "CANCELED", excluded: ["ada"] }], ["ada"]],
+    [[{ outcome: "DEFEATED", excluded: [] }], []],
+  ])("after the votes %j, excludes %j of a notice that bars cem", (votes, expected) => {
+    expect(nextExcluded({ amendments: [], votes, excluded: ["cem"] })).toEqual(expected);
   });
 });
 

@@ -3,6 +3,8 @@ import { describe, expect, it } from "vitest";
 import {
   countsForNothing,
   numberOf,
+  proposalOf,
+  repeatOf,
   standingVoteOn,
   subjectOf,
   winnersOf,
@@ -35,12 +37,37 @@ it("keeps a result whose repeat was canceled", () => {
   expect(standingVoteOn("fee", { votes: [onAmendment, canceled] })).toBe(canceled);
 });
 
+it.each([
+  ["FIRST AGAIN", "1"],
+  ["FIRST AGAIN AGAIN:CANCELED", "1"],
+  ["FIRST AGAIN:CANCELED", undefined],
+  ["FIRST SECOND_ROUND", undefined],
+  ["SECOND_ROUND SECOND_ROUND", "1"],
+])("finds the repeat of the first among %s", (all, expected) => {
+  const votes = all.split(" ").map((one, i) => {
+    const [kind, outcome = "DEFEATED"] = one.split(":");
+    return { proposalId: `${i}`, kind, outcome };
+  });
+
+  expect(repeatOf("0", { votes })?.proposalId).toBe(expected);
+});
+
 it("names the winners of both rounds, and not those of a vote that was repeated", () => {
   const won = (kind, ...winners) => ({ kind, outcome: "SUCCEEDED", winners });
   const rounds = [won("FIRST", "X"), won("SECOND_ROUND", "Y"), won("SECOND_ROUND", "Z")];
 
   expect(winnersOf({ votes: [...rounds, { kind: "AGAIN", outcome: "CANCELED", winners: [] }] })).toEqual(["X", "Z"]);
   expect(winnersOf({ votes: [...rounds, won("AGAIN", "Y")] })).toEqual(["Y"]);
+});
+
+it("gives a vote by heads no unit, and its item's withdrawals", () => {
+  const voting = { system: "approval", rules: { oneMemberOneVote: true } };
+  const board = { id: "board", text: { choices: ["X", "Y"] }, voting, withdrawn: ["Y"], amendments: [], votes: [] };
+
+  expect(proposalOf({ details: {}, weightUnit: "shares", items: [board] }, { itemId: "board" })).toMatchObject({
+    weightUnit: null,
+    withdrawn: [2],
+  });
 });
 
 describe("the officers' tabs", () => {
@@ -51,9 +78,9 @@ describe("the officers' tabs", () => {
   const chair = { isChair: true, isOfficer: true };
 
   it("follow the order of the work, and count what waits", () => {
-    expect(stagesOf("NOTICED", chair, { votes: [{ phase: "PAPER" }, { phase: "CLOSED" }] })).toEqual([
+    expect(stagesOf("NOTICED", chair, { waiting: 2, votes: [{ phase: "PAPER" }, { phase: "CLOSED" }] })).toEqual([
       "before: edit letters list",
-      "during: desk chair member sheet1 screen",
+      "during: desk2 chair member sheet1 screen",
       "after: minutes",
     ]);
   });

@@ -69,8 +69,17 @@ function Decisions({ live, item, amendment, call }: Props & { amendment: Amendme
     await call?.(amendment.id);
   };
   const changes = <MarkedChanges before={baseTextOf(item, amendment)} after={amendment.text} />;
+  const others = item.amendments.filter((one) => one !== amendment && isUndecided(one)).length;
+  const adoption = (
+    <>
+      {changes}
+      <p>
+        {text("adopt.hint")} {others > 0 && text("adopt.others", { number: others })}
+      </p>
+    </>
+  );
   const adopt = async () =>
-    (await confirm({ title: text("adopt"), body: changes, action: text("adopt") })) && decide("ADOPT");
+    (await confirm({ title: text("adopt"), body: adoption, action: text("adopt") })) && decide("ADOPT");
   const withdraw = async () => {
     if (
       await confirm({
@@ -99,6 +108,8 @@ function Decisions({ live, item, amendment, call }: Props & { amendment: Amendme
           draft={`refusal/${amendment.id}`}
           onSubmit={({ reason }) => decide("REFUSE", reason)}
         >
+          {changes}
+          <p>{text("refuse.hint")}</p>
           <TextArea name="reason" label={text("refuse.reason")} required />
         </FormButton>
       )}

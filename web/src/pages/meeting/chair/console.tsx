@@ -9,7 +9,7 @@ import { Notice } from "../../../components/page/notice";
 import { Badge } from "../../../components/text/badge";
 import { messages } from "../../../i18n/messages";
 import { AttendanceBar } from "../core/attendance-bar";
-import { NotInNotice, OutcomeBadge } from "../core/item-marks";
+import { ItemOutcome, NotInNotice } from "../core/item-marks";
 import { numberOf, subjectOf } from "../core/subjects";
 import type { Floor, Meeting } from "../core/types";
 import type { LiveMeeting } from "../core/use-meeting";
@@ -50,9 +50,22 @@ function Controls({ live, register, floor }: OfficerProps & { floor: Floor }) {
     live.apply(changed);
     setAdding(false);
   };
+  const resume = async () =>
+    live.applyFloor((await api.delete("/api/v1/meetings/{id}/floor/end", { path: { id } })).data);
   const kind = subject?.voting && !floor.vote ? "" : "primary";
   return (
     <>
+      {floor.state === "ENDED" && (
+        <Notice
+          remedy={
+            <ActionButton kind="small" onPress={resume}>
+              {text("resume")}
+            </ActionButton>
+          }
+        >
+          {meetingText("over")}
+        </Notice>
+      )}
       <AttendanceBar live={live} />
       {/* The row keeps its place, so that a second tap on "Next item" never lands on "Open". */}
       <div class="row">
@@ -73,43 +86,48 @@ function Controls({ live, register, floor }: OfficerProps & { floor: Floor }) {
           {text("add-item")}
         </button>
       </div>
-      {subject && <CalledSubject key={subject.item.id} {...{ live, register, floor, subject, call }} />}
-      <h2>{meetingText("tab.member")}</h2>
-      <ol class="roll">
-        {meeting.items.map((item) => {
-          const vote = lastVoteOn(item.id, floor);
-          const isCurrent = item.id === subject?.item.id;
-          return (
-            <li key={item.id} aria-current={isCurrent ? "step" : undefined}>
-              <div>
-                {numberOf(meeting, item)}. <bdi>{item.text.title}</bdi> {!item.inNotice && <NotInNotice />}{" "}
-                {item.amendments.some(isUndecided) && <Badge tone="info">{meetingText("amendment")}</Badge>}
-                {vote && <OutcomeBadge vote={vote} system={item.voting?.system} />}
-              </div>
-              {!isCurrent && (!isVoting || floor.votes.some((one) => isRunning(one) && one === vote)) && (
-                <ActionButton
-                  kind="small"
-                  ariaLabel={text("for-person", { action: text("call"), name: item.text.title })}
-                  onPress={() => call(item.id)}
-                >
-                  {text("call")}
-                </ActionButton>
-              )}
-            </li>
-          );
-        })}
-      </ol>
-      {meeting.items.map(
-        (item) =>
-          item.id !== subject?.item.id &&
-          item.amendments.some(isUndecided) && (
-            <Disclosure key={item.id} title={meetingText("amendment.of", { number: numberOf(meeting, item) })}>
-              {() => <AmendmentList {...{ live, register, item }} />}
-            </Disclosure>
-          ),
-      )}
+      <div class="console">
+        {subject && <CalledSubject key={subject.item.id} {...{ live, register, floor, subject, call }} />}
+        <section class="stack tight">
+          <h2>{meetingText("tab.member")}</h2>
+          <ol class="roll">
+            {meeting.items.map((item) => {
+              const vote = lastVoteOn(item.id, floor);
+              const isCurrent = item.id === subject?.item.id;
+              return (
+                <li key={item.id} aria-current={isCurrent ? "step" : undefined}>
+                  <div>
+                    {numberOf(meeting, item)}. <bdi>{item.text.title}</bdi> {!item.inNotice && <NotInNotice />}{" "}
+                    {item.amendments.some(isUndecided) && <Badge tone="info">{meetingText("amendment")}</Badge>}
+                    <ItemOutcome item={item} floor={floor} />
+                  </div>
+                  {!isCurrent && (!isVoting || floor.votes.some((one) => isRunning(one) && one === vote)) && (
+                    <ActionButton
+                      kind="small"
+                      ariaLabel={text("for-person", { action: text("call"), name: item.text.title })}
+                      onPress={() => call(item.id)}
+                    >
+                      {text("call")}
+                    </ActionButton>
+                  )}
+                </li>
+              );
+            })}
+          </ol>
+          {meeting.items.map(
+            (item) =>
+              item.id !== subject?.item.id &&
+              item.amendments.some(isUndecided) && (
+                <Disclosure key={item.id} title={meetingText("amendment.of", { number: numberOf(meeting, item) })}>
+                  {() => <AmendmentList {...{ live, register, item }} />}
+                </Disclosure>
+              ),
+          )}
+        </section>
+      </div>
       {isAdding && (
         <Dialog title={text("add-item")} onClose={() => setAdding(false)}>
+          <p>{text("add-item.hint")}</p>
           <AddItem meeting={meeting} onAdded={added} />
         </Dialog>
       )}

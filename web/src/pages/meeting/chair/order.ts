@@ -1,6 +1,6 @@
 // The order of business: what can be put to the vote, and what comes next.
 
-import type { Subject } from "../core/subjects";
+import { countsForNothing, type Subject, standingVoteOn } from "../core/subjects";
 import type { Amendment, Floor, FloorVote, Item, Meeting, VoteState } from "../core/types";
 
 export type VoteKind = FloorVote["kind"];
@@ -8,6 +8,16 @@ export type VoteKind = FloorVote["kind"];
 export const isUndecided = ({ state }: Amendment) => ["PROPOSED", "ADMITTED", "VOTING", "OUTDATED"].includes(state);
 
 export const isRunning = ({ phase }: VoteState | FloorVote) => phase === "ACTIVE" || phase === "PENDING";
+
+/** Whether it has no result yet, and so can be canceled. A count that waits for no one takes only a moment. */
+export const isCancelable = (phase: string, mayWait: boolean) =>
+  ["ACTIVE", "PAPER", "HELD"].includes(phase) || (phase === "TALLYING" && mayWait);
+
+/** Whether the text of a subject is fixed. A vote that counts for nothing leaves it open to amendments. */
+export function isVotedOn(subjectId: string, floor: Floor): boolean {
+  const vote = standingVoteOn(subjectId, floor);
+  return vote !== undefined && !countsForNothing(vote);
+}
 
 export function lastVoteOn(subjectId: string, { votes }: Floor): VoteState | undefined {
   return votes.filter(({ itemId, amendmentId }) => (amendmentId ?? itemId) === subjectId).at(-1);
@@ -23,12 +33,12 @@ export function votesToOpen({ id, item, amendment, voting, votes }: Subject, flo
   const isReady = amendment
     ? ["ADMITTED", "REJECTED"].includes(amendment.state) &&
       amendment.baseHash === item.text.hash &&
-      !lastVoteOn(item.id, floor)
+      !isVotedOn(item.id, floor)
     : !item.amendments.some(isUndecided);
   if (!isReady) {
     return [];
   }
-  if (last === undefined) {
+  if (last === undefined || !isVotedOn(id, floor)) {
     return ["FIRST"];
   }
   return votes.find(({ proposalId }) => proposalId === last.proposalId)?.secondRound
@@ -41,8 +51,13 @@ export function nextItem({ items }: Meeting, current: Subject | null): Item | un
   return current?.amendment ? current.item : items[current?.position ?? 0];
 }
 
-/** An exclusion is from a whole item, so it carries over from its latest vote, also from an amendment's. */
-export function lastExcluded({ votes, amendments }: Item): string[] {
-  const all = [...votes, ...amendments.flatMap((one) => one.votes)];
-  return all.sort((a, b) => Date.parse(b.openedAt) - Date.parse(a.openedAt))[0]?.excluded ?? [];
+/**
+ * The members who are barred from an item's next vote, unless the chair names others: those of its latest vote, also
+ * of an amendment's, or else those of the notice. A vote that was taken back does not lift an exclusion.
+ */
+export function nextExcluded({ votes, amendments, excluded }: Item): string[] {
+  const all = [...votes, ...amendments.flatMap((one) => one.votes)].filter(
+    (vote) => !countsForNothing(vote) || vote.excluded.length > 0,
+  );
+  return all.sort((a, b) => Date.parse(b.openedAt) - Date.parse(a.openedAt))[0]?.excluded ?? excluded;
 }

@@ -1,38 +1,50 @@
+import { useState } from "preact/hooks";
 import { api } from "../../../api/client";
 import { useGet } from "../../../api/queries";
 import { ActionButton } from "../../../components/form/action-button";
 import { Await } from "../../../components/loading/await";
 import { Skeleton } from "../../../components/loading/skeleton";
+import { Dialog } from "../../../components/overlay/dialog";
 import { Disclosure } from "../../../components/page/disclosure";
+import type { Rules } from "../../../count/model";
 import { messages } from "../../../i18n/messages";
+import { CancelVoteButton } from "../core/cancel-vote-button";
 import { useSecondsLeft } from "../core/clock";
 import type { FloorVote } from "../core/types";
 import { inRegisterOrder } from "../register/register-order";
 import { ShortList } from "../register/short-list";
 import { useReloadOnChange } from "../register/use-reload-on-change";
 import { MemberName, type OfficerProps } from "../register/with-register";
+import { closingDoubts } from "./doubts";
 
 const text = messages<typeof import("../../../i18n/meeting-officers.en.json")>("meeting-officers");
+const meetingText = messages<typeof import("../../../i18n/meeting.en.json")>("meeting");
 
 const LAST_CALL_SECONDS = 30;
 
-type Props = OfficerProps & { vote: FloorVote };
+type Props = OfficerProps & { vote: FloorVote; rules: Rules };
 
 /** The buttons that end an open vote or keep it open, and the members who have not voted. */
-export function RunningVote({ live, register, vote }: Props) {
+export function RunningVote(props: Props) {
+  const { live, vote, rules } = props;
+  const [asked, ask] = useState<{ paper: boolean } | null>(null);
   const path = { id: vote.proposalId };
   const hasPaper = live.meeting.details.paper;
-  const close = (body: { paper: boolean; seconds?: number }) =>
-    api.post("/api/v1/proposals/{id}/close", { path, body });
+  const close = async (body: { paper: boolean; seconds?: number }) => {
+    await api.post("/api/v1/proposals/{id}/close", { path, body });
+    ask(null);
+  };
+  const closeOrAsk = async (paper: boolean) =>
+    closingDoubts(vote, rules, paper).length > 0 ? ask({ paper }) : close({ paper });
   const isNearEnd = useSecondsLeft(vote.endsAt) < 600;
   return (
     <>
       {live.offices.isChair && (
         <div class="row">
-          <ActionButton kind="primary" onPress={() => close({ paper: false })}>
+          <ActionButton kind="primary" onPress={() => closeOrAsk(false)}>
             {text("close")}
           </ActionButton>
-          {hasPaper && <ActionButton onPress={() => close({ paper: true })}>{text("close.paper")}</ActionButton>}
+          {hasPaper && <ActionButton onPress={() => closeOrAsk(true)}>{text("close.paper")}</ActionButton>}
           {/* A countdown waives nothing: the chair can still do without the sheet afterwards. */}
           <ActionButton onPress={() => close({ paper: vote.paper, seconds: LAST_CALL_SECONDS })}>
             {text("close.soon")}
@@ -45,10 +57,56 @@ export function RunningVote({ live, register, vote }: Props) {
         </div>
       )}
       {vote.closing && hasPaper && <p class="quiet">{text(vote.paper ? "close.with-paper" : "close.without-paper")}</p>}
-      {vote.voted < vote.of && (
-        <Disclosure title={text("missing")}>{() => <MissingVoters {...{ live, register, vote }} />}</Disclosure>
-      )}
+      {vote.voted < vote.of && <Disclosure title={text("missing")}>{() => <MissingVoters {...props} />}</Disclosure>}
+      {asked && <ClosingQuestion {...props} {...asked} close={close} onClose={() => ask(null)} />}
     </>
+  );
+}
+
+interface QuestionProps extends Props {
+  /** Whether the chair has asked for the tellers. */
+  paper: boolean;
+  close(body: { paper: boolean }): Promise<unknown>;
+  onClose(): void;
+}
+
+/** Says what a close would leave out. It follows the ballots that arrive meanwhile. */
+function ClosingQuestion({ live, vote, rules, paper, close, onClose }: QuestionProps) {
+  const doubts = closingDoubts(vote, rules, paper);
+  const offersPaper = live.meeting.details.paper && !paper && vote.voted < vote.of;
+  const sentences = {
+    "no-ballots": text("doubt.no-ballots"),
+    missing: text("doubt.missing", { count: vote.of - vote.voted }),
+    "few-online": text("few-online", { least: Number(rules.leastBallots) }),
+  };
+  return (
+    <Dialog title={text("close.question")} onClose={onClose}>
+      <p>
+        {doubts.map((one) => sentences[one]).join(" ") || meetingText("turnout", { voted: vote.voted, of: vote.of })}
+        {offersPaper && ` ${text("doubt.paper")}`}
+      </p>
+      <div class="row end">
+        <button type="button" class="button" onClick={onClose}>
+          {text("close.wait")}
+        </button>
+        {doubts.includes("no-ballots") && (
+          <CancelVoteButton
+            kind=""
+            meetingId={live.meeting.id}
+            proposalId={vote.proposalId}
+            onCanceled={live.applyFloor}
+          />
+        )}
+        <ActionButton kind={doubts.length > 0 ? "" : "primary"} onPress={() => close({ paper })}>
+          {text(doubts.length > 0 ? "close.anyway" : "close")}
+        </ActionButton>
+        {offersPaper && (
+          <ActionButton kind="primary" onPress={() => close({ paper: true })}>
+            {text("close.count")}
+          </ActionButton>
+        )}
+      </div>
+    </Dialog>
   );
 }
 

@@ -1,5 +1,5 @@
 import type { ComponentChildren } from "preact";
-import { useEffect, useRef } from "preact/hooks";
+import { useEffect, useRef, useState } from "preact/hooks";
 import { api } from "../../../api/client";
 import type { Problem } from "../../../api/problem";
 import { useIdempotencyKey } from "../../../api/use-idempotency-key";
@@ -8,6 +8,7 @@ import type { FormValues } from "../../../components/form/form";
 import { FormButton } from "../../../components/form/form-button";
 import { toast } from "../../../components/overlay/toast";
 import { messages } from "../../../i18n/messages";
+import { MarkedChanges } from "./marked-changes";
 import { hasOwnOptions } from "./subjects";
 import type { Amendment, Item } from "./types";
 import type { LiveMeeting } from "./use-meeting";
@@ -33,12 +34,13 @@ export function AmendmentButton({
   children,
 }: Props) {
   const keyOf = useIdempotencyKey();
-  /** The hash of the text that the author has seen. */
-  const seen = useRef(item.text.hash);
+  const current = { baseHash: item.text.hash, ...(amendment && { replacesHash: amendment.text.hash }) };
+  /** The texts that the author has seen when the form opened. Null once a refusal has told of newer ones. */
+  const seen = useRef<typeof current | null>(null);
   const { id } = live.meeting;
   const send = async ({ title = "", body = "", choices, moverId }: FormValues) => {
     const options = choices?.split("\n").flatMap((line) => line.trim() || []);
-    const wording = { baseHash: seen.current, title, body, ...(options && { choices: options }) };
+    const wording = { ...(seen.current ?? current), title, body, ...(options && { choices: options }) };
     const moved = { ...wording, itemId: item.id, ...(moverId && { moverId }) };
     try {
       const { data } = await (amendment
@@ -55,7 +57,7 @@ export function AmendmentButton({
       toast(text("amend.done"));
     } catch (cause) {
       if ((cause as Problem).code === "text-changed") {
-        seen.current = item.text.hash;
+        seen.current = null;
         live.reload();
       }
       throw cause;
@@ -70,7 +72,13 @@ export function AmendmentButton({
       draft={`amendment/${amendment?.id ?? item.id}`}
       onSubmit={send}
     >
-      <WordingFields item={item} start={start} seen={seen} />
+      <WordingFields
+        item={item}
+        start={start}
+        onOpen={() => {
+          seen.current = current;
+        }}
+      />
       {children}
     </FormButton>
   );
@@ -79,13 +87,25 @@ export function AmendmentButton({
 /** The same words after a withdrawal are a new amendment, and no retry. */
 const withdrawals = ({ amendments }: Item) => amendments.filter(({ state }) => state === "WITHDRAWN").length;
 
-function WordingFields({ item, start, seen }: { item: Item; start: Item["text"]; seen: { current: string } }) {
+interface FieldsProps {
+  item: Item;
+  start: Item["text"];
+  onOpen(): void;
+}
+
+/** Above the fields, it marks what another person has changed since the form opened. */
+function WordingFields({ item, start: latest, onOpen }: FieldsProps) {
+  const [start] = useState(latest);
   // biome-ignore lint/correctness/useExhaustiveDependencies: only when the form opens
-  useEffect(() => {
-    seen.current = item.text.hash;
-  }, []);
+  useEffect(onOpen, []);
   return (
     <>
+      {latest.hash !== start.hash && (
+        <div class="ballot-paper">
+          <p class="quiet small">{text("amend.changed")}</p>
+          <MarkedChanges before={start} after={latest} />
+        </div>
+      )}
       <Field name="title" label={text("amend.title")} defaultValue={start.title} required />
       <TextArea name="body" label={text("amend.body")} defaultValue={start.body} />
       {hasOwnOptions(item) && (

@@ -5,6 +5,7 @@ import { formatAmount, formatWeight, unitWeight } from "../../../i18n/weights";
 import type { LiveMeeting } from "./use-meeting";
 
 const text = messages<typeof import("../../../i18n/meeting.en.json")>("meeting");
+const officersText = messages<typeof import("../../../i18n/meeting-officers.en.json")>("meeting-officers");
 
 /** The people and weight that are present or represented, and the quorum. The server counts them for all pages. */
 export function AttendanceBar({ live }: { live: Pick<LiveMeeting, "floor"> }) {
@@ -12,7 +13,7 @@ export function AttendanceBar({ live }: { live: Pick<LiveMeeting, "floor"> }) {
   if (!attendance) {
     return null;
   }
-  const { people, members, weight, totalWeight, quorumReached } = attendance;
+  const { people, members, weight, totalWeight, quorumReached, quorum } = attendance;
   const unit = unitWeight(attendance);
   const isOneEach = BigInt(weight) === BigInt(people) * unit && BigInt(totalWeight) === BigInt(members) * unit;
   const sentence = text("attendance", { people, members });
@@ -30,6 +31,13 @@ export function AttendanceBar({ live }: { live: Pick<LiveMeeting, "floor"> }) {
         )}
         {quorumReached !== null && (
           <Badge tone={quorumReached ? "good" : "danger"}>{text(quorumReached ? "quorum" : "no-quorum")}</Badge>
+        )}
+        {quorum && (
+          <span class="quiet">
+            {officersText(`quorum.${quorum.measure}`, {
+              least: formatWeight(quorum.least, quorum.measure === "WEIGHT" ? attendance : {}),
+            })}
+          </span>
         )}
       </p>
       <ProgressBar label={sentence} part={BigInt(people)} whole={BigInt(members)} tone="quiet" />

@@ -6,11 +6,12 @@ import { Skeleton } from "../../../components/loading/skeleton";
 import type { Rules } from "../../../count/model";
 import type { WeightScale } from "../../../i18n/weights";
 import { ResultView } from "../../../results/result-view";
+import { hallOf } from "../../../results/turnout";
 
 interface Props {
   id: string;
   /** Saves the request for the proposal. */
-  known?: (WeightScale & { rules: Rules | null }) | null;
+  known?: (WeightScale & { rules: Rules | null; voted?: number }) | null;
 }
 
 /** Loads and shows a result. It retries by itself, because a projector has no one to press a button. */
@@ -25,12 +26,13 @@ export default function LoadedResult({ id, known }: Props) {
     return () => clearTimeout(timer);
   }, [problem, isEarly, reload]);
   const vote = known ?? proposal.data;
+  const hall = known?.voted === undefined ? hallOf(proposal.data ?? {}) : known;
   return (
     <Await
       of={{ data: vote && result.data, problem: isEarly ? null : problem, reload }}
       fallback={<Skeleton rows={1} lines={3} />}
     >
-      {(data) => <ResultView {...data} rules={vote?.rules ?? {}} scale={vote ?? {}} />}
+      {(data) => <ResultView {...data} rules={vote?.rules ?? {}} scale={vote ?? {}} hall={hall} />}
     </Await>
   );
 }

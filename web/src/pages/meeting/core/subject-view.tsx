@@ -4,7 +4,7 @@ import { messages } from "../../../i18n/messages";
 import { NotInNotice } from "./item-marks";
 import { ItemText } from "./item-text";
 import { MarkedChanges } from "./marked-changes";
-import { baseTextOf, hasOwnOptions, type Subject } from "./subjects";
+import { baseTextOf, hasOwnOptions, type Subject, withdrawnAmong } from "./subjects";
 import type { FloorVote } from "./types";
 
 const text = messages<typeof import("../../../i18n/meeting.en.json")>("meeting");
@@ -41,6 +41,7 @@ export function SubjectText({ subject: { item, amendment }, wording }: TextProps
     return <MarkedChanges before={baseTextOf(item, amendment)} after={amendment.text} />;
   }
   const shown = wording ?? item.text;
+  const withdrawn = wording?.withdrawn ?? withdrawnAmong(shown.choices, item);
   return (
     <>
       <ItemText of={shown} />
@@ -48,7 +49,7 @@ export function SubjectText({ subject: { item, amendment }, wording }: TextProps
         <ul class="points">
           {shown.choices.map((choice, i) => (
             <li key={choice}>
-              <bdi>{choice}</bdi> {wording?.withdrawn?.includes(i + 1) && <Badge>{text("withdrawn")}</Badge>}
+              <bdi>{choice}</bdi> {withdrawn.includes(i + 1) && <Badge>{text("withdrawn")}</Badge>}
             </li>
           ))}
         </ul>

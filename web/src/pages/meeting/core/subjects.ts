@@ -38,6 +38,14 @@ export function standingVoteOn(subjectId: string, { votes }: Pick<Floor, "votes"
   return own.findLast((vote) => !countsForNothing(vote)) ?? own.at(-1);
 }
 
+/** The latest vote that has taken the place of this one. A second round adds to a first, and replaces none. */
+export function repeatOf(id: string, { votes }: Pick<Item, "votes">): Schemas["MeetingVote"] | undefined {
+  const at = votes.findIndex(({ proposalId }) => proposalId === id);
+  const isRound = votes[at]?.kind === "SECOND_ROUND";
+  const later = at < 0 ? [] : votes.slice(at + 1);
+  return later.findLast((vote) => !countsForNothing(vote) && (isRound || vote.kind !== "SECOND_ROUND"));
+}
+
 /** The winners of an item's last election, with those of its second round. */
 export function winnersOf({ votes }: Pick<Item, "votes">): string[] {
   const decided = votes.filter((vote) => vote.outcome !== null && !countsForNothing(vote));
@@ -77,8 +85,11 @@ function motionOf({ text, voting, votes }: Subject, vote: VoteState | FloorVote)
   return !motion || ("textHash" in vote && vote.textHash !== motion.text.hash) ? null : motion;
 }
 
+/** `voted` counts the members who have voted in person or by proxy. The floor has it only for its current vote. */
+export type HallProposal = BallotProposal & { voted?: number };
+
 /** All that a ballot needs, from the agenda alone. Null unless the text is the one that the chair has opened. */
-export function proposalOf(meeting: Meeting, vote: VoteState | FloorVote): BallotProposal | null {
+export function proposalOf(meeting: Meeting, vote: VoteState | FloorVote): HallProposal | null {
   const subject = subjectOf(meeting, vote.amendmentId ?? vote.itemId);
   const motion = subject && motionOf(subject, vote);
   return (
@@ -91,11 +102,17 @@ export function proposalOf(meeting: Meeting, vote: VoteState | FloorVote): Ballo
       system: motion.voting.system,
       rules: motion.voting.rules,
       endsAt: "endsAt" in vote ? vote.endsAt : meeting.details.endsAt,
-      withdrawn: "withdrawn" in vote ? vote.withdrawn : [],
+      withdrawn: "withdrawn" in vote ? vote.withdrawn : withdrawnAmong(motion.text.choices, subject.item),
       weightDecimals: meeting.weightDecimals,
-      weightUnit: meeting.weightUnit,
+      weightUnit: motion.voting.rules?.oneMemberOneVote ? null : meeting.weightUnit,
+      ...("voted" in vote && { voted: vote.voted }),
     }
   );
+}
+
+/** The numbers of the candidates who have withdrawn from an item. */
+export function withdrawnAmong(choices: readonly string[], { withdrawn = [] }: Item): number[] {
+  return choices.flatMap((name, i) => (withdrawn.includes(name) ? i + 1 : []));
 }
 
 /** Whether a phone must load the meeting again to show this floor. */

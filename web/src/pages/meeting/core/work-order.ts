@@ -35,6 +35,7 @@ export function workOrder(
     minutes: takesEntries || state === "FINISHED",
   };
   const waiting: Partial<Record<MeetingPage, number | undefined>> = {
+    desk: floor?.waiting,
     sheet: floor?.votes.filter(({ phase }) => phase === "PAPER").length,
   };
   return STAGES.map(([name, pages]) => ({

@@ -5,7 +5,7 @@ import type { FormValues } from "../../../components/form/form";
 import { FormButton } from "../../../components/form/form-button";
 import { messages } from "../../../i18n/messages";
 import { formatNumber } from "../../../i18n/numbers";
-import { lastExcluded, type VoteKind, votesToOpen } from "../chair/order";
+import { nextExcluded, type VoteKind, votesToOpen } from "../chair/order";
 import { type Subject, subjectOf } from "../core/subjects";
 import type { Floor } from "../core/types";
 import { fieldProblem, requireTime } from "../register/officer-input";
@@ -80,7 +80,7 @@ export function LateVoteButton({ live, register, floor }: OfficerProps & { floor
           name="excluded"
           label={text("exclude.who")}
           register={register}
-          initial={lastExcluded(option.subject.item)}
+          initial={nextExcluded(option.subject.item)}
           multiple
         />
       )}

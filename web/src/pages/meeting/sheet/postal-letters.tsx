@@ -1,12 +1,14 @@
 import { useRef, useState } from "preact/hooks";
 import { api } from "../../../api/client";
 import { forget, useGet } from "../../../api/queries";
+import { ChoiceSummary } from "../../../ballots/choice-summary";
 import { ActionButton } from "../../../components/form/action-button";
 import { useDraft } from "../../../components/form/drafts";
 import { Await } from "../../../components/loading/await";
 import { Skeleton } from "../../../components/loading/skeleton";
 import { toast } from "../../../components/overlay/toast";
 import type { Choice } from "../../../count/model";
+import type { DisplayError } from "../../../i18n/errors";
 import { messages } from "../../../i18n/messages";
 import { causeOf, indexIn } from "../register/officer-input";
 import { PersonPicker } from "../register/person-picker";
@@ -53,16 +55,30 @@ function Letter({ live, register, votes, memberId, onSaved }: Props & { memberId
   const stored = useGet("/api/v1/meetings/{id}/floor/letters/{memberId}", { path });
   const [typed, setTyped, clear] = useDraft<Record<string, Choice | null>>(`letter/${path.id}/${memberId}`, {});
   const changed = votes.filter(({ id }) => id in typed);
+  const storedChoice = (id: string) =>
+    (stored.data?.choices.find(({ proposalId }) => proposalId === id)?.choice ?? null) as Choice | null;
+  const asField = (choice: Choice | null = null) => (choice === null ? {} : { choice });
   const save = async () => {
     if (changed.length > 0) {
-      const choices = changed.map(({ id }) => ({ proposalId: id, ...(typed[id] != null && { choice: typed[id] }) }));
-      await api.put("/api/v1/meetings/{id}/floor/letters/{memberId}", { path, body: { choices } });
+      const choices = changed.map(({ id }) => ({
+        proposalId: id,
+        ...asField(typed[id]),
+        replaces: asField(storedChoice(id)),
+      }));
+      await api.put("/api/v1/meetings/{id}/floor/letters/{memberId}", { path, body: { choices } }).catch((problem) => {
+        stored.reload();
+        throw problem;
+      });
       forget("/api/v1/meetings/{id}/floor/letters/{memberId}", { path });
       toast(text("letter.saved", { name: register.byId.get(memberId)?.name ?? "" }));
     }
     clear();
     onSaved();
   };
+  const explain = (problem: DisplayError) =>
+    problem.fields?.some(({ rule }) => rule === "letter-changed")
+      ? text("letter.changed")
+      : causeOf(problem, (field) => changed[indexIn("choices", field)]?.label);
   return (
     <Await of={stored} fallback={<Skeleton rows={2} lines={1} />}>
       {({ choices }) => (
@@ -70,7 +86,8 @@ function Letter({ live, register, votes, memberId, onSaved }: Props & { memberId
           <ul class="roll">
             {votes.map((vote) => {
               const row = choices.find(({ proposalId }) => proposalId === vote.id);
-              const value = (vote.id in typed ? typed[vote.id] : (row?.choice as Choice | null)) ?? null;
+              const before = storedChoice(vote.id);
+              const value = (vote.id in typed ? typed[vote.id] : before) ?? null;
               return (
                 <li key={vote.id}>
                   <fieldset>
@@ -82,16 +99,17 @@ function Letter({ live, register, votes, memberId, onSaved }: Props & { memberId
                       value={value}
                       onChange={(choice) => setTyped({ ...typed, [vote.id]: choice })}
                     />
+                    {before !== null && JSON.stringify(before) !== JSON.stringify(value) && (
+                      <div class="row quiet small">
+                        {text("letter.stored")} <ChoiceSummary {...vote} choice={before} />
+                      </div>
+                    )}
                   </fieldset>
                 </li>
               );
             })}
           </ul>
-          <ActionButton
-            kind="primary"
-            onPress={save}
-            errorText={(problem) => causeOf(problem, (field) => changed[indexIn("choices", field)]?.label)}
-          >
+          <ActionButton kind="primary" onPress={save} errorText={explain}>
             {text("save")}
           </ActionButton>
         </>

@@ -4,13 +4,14 @@ import { Checkbox } from "../../../components/form/checkbox";
 import { Field } from "../../../components/form/field";
 import { Notice } from "../../../components/page/notice";
 import { messages } from "../../../i18n/messages";
-import { formatWeight } from "../../../i18n/weights";
+import { formatAmount, formatWeight } from "../../../i18n/weights";
 import { inRegisterOrder } from "../register/register-order";
 import { ShortList } from "../register/short-list";
 import { MemberName, type OfficerProps } from "../register/with-register";
 import { ChoiceInput, Toggle } from "./choice-input";
 import { hasTicks, type PaperVote } from "./paper-vote";
-import { type Sheet, type SheetValues, weightsWith, withAllOthers, withChoice } from "./sheet-values";
+import { urnSums } from "./sheet-doubts";
+import { type Sheet, type SheetValues, takingPart, weightsWith, withAllOthers, withChoice } from "./sheet-values";
 
 const text = messages<typeof import("../../../i18n/meeting-officers.en.json")>("meeting-officers");
 
@@ -29,7 +30,7 @@ export function SheetFields(props: Props) {
   const { live, register, sheet, vote, values, onChange } = props;
   const { isUrn, hands, choices, voters } = values;
   const [typed, setTyped] = useState("");
-  const taking = isUrn ? voters : Object.keys(choices);
+  const taking = takingPart(values);
   const weights = weightsWith(taking, sheet);
   const listed = [...new Set([...weights.keys(), ...taking])];
   const setAside = new Set(sheet.rows.flatMap((row) => (row.setAside ? row.voterId : [])));
@@ -153,7 +154,20 @@ export function SheetFields(props: Props) {
   );
 }
 
-function UrnFields({ vote, values, onChange }: Props) {
+/** The sum that was entered and the sum that is needed; null if there is none to compare. */
+export function describeSums(values: SheetValues, sheet: Sheet, vote: PaperVote): string | null {
+  const sums = urnSums(values, sheet, vote);
+  return (
+    sums &&
+    text(sums.least === sums.most ? "urn.sums" : "urn.sums.range", {
+      entered: formatAmount(sums.entered, vote.scale),
+      least: formatAmount(sums.least, vote.scale),
+      most: formatWeight(sums.most, vote.scale),
+    })
+  );
+}
+
+function UrnFields({ sheet, vote, values, onChange }: Props) {
   const { voters, totals, blank, hands } = values;
   const number = { inputMode: "decimal", dir: "ltr", placeholder: "0", autocomplete: "off" } as const;
   const setTotal = (at: number, total: string) =>
@@ -180,6 +194,7 @@ function UrnFields({ vote, values, onChange }: Props) {
           onInput={({ currentTarget }) => onChange({ ...values, blank: currentTarget.value })}
         />
       </div>
+      <p class="quiet">{describeSums(values, sheet, vote)}</p>
     </>
   );
 }

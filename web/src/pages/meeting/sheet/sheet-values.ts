@@ -35,6 +35,9 @@ export function sheetValuesOf({ version, urnOnly, urn, hands, rows }: Sheet, sca
   };
 }
 
+/** The voters who have a tick. */
+export const takingPart = ({ isUrn, voters, choices }: SheetValues) => (isUrn ? voters : Object.keys(choices));
+
 export function withChoice(values: SheetValues, voterId: string, choice: Choice | null): SheetValues {
   const { [voterId]: _, ...others } = values.choices;
   return { ...values, choices: choice === null ? others : { ...others, [voterId]: choice } };

@@ -9,6 +9,7 @@ import type { LiveMeeting } from "../core/use-meeting";
 import { WithRegister } from "../register/with-register";
 import { FewOnline } from "./few-online";
 import { LateVoteButton } from "./late-vote-button";
+import { LostInput } from "./lost-input";
 import { paperVoteOf } from "./paper-vote";
 import { PostalLetters } from "./postal-letters";
 import { VoteSheet } from "./vote-sheet";
@@ -43,6 +44,9 @@ export default function Tellers({ live }: { live: LiveMeeting }) {
     <WithRegister live={live}>
       {(register) => (
         <>
+          {inPhase("TALLYING", "CLOSED", "HELD", "CANCELED").map((vote) => (
+            <LostInput key={vote.id} vote={vote} register={register} />
+          ))}
           {byLetter.length > 0 && <PostalLetters live={live} register={register} votes={byLetter} />}
           {secretByPost.map(({ item, vote }) => (
             <FewOnline key={vote.proposalId + vote.phase} {...{ live, item, vote }} />

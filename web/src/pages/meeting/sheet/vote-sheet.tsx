@@ -4,10 +4,8 @@ import { api } from "../../../api/client";
 import { useGet } from "../../../api/queries";
 import type { Schemas } from "../../../api/types";
 import { ActionButton } from "../../../components/form/action-button";
-import { useDraft } from "../../../components/form/drafts";
 import { Await } from "../../../components/loading/await";
 import { Skeleton } from "../../../components/loading/skeleton";
-import { confirm } from "../../../components/overlay/dialog";
 import { toast } from "../../../components/overlay/toast";
 import { Notice } from "../../../components/page/notice";
 import { formatTime } from "../../../i18n/dates";
@@ -17,9 +15,12 @@ import { causeOf, indexIn } from "../register/officer-input";
 import { MemberName, type OfficerProps } from "../register/with-register";
 import type { PaperVote } from "./paper-vote";
 import { SheetCorrections } from "./sheet-corrections";
-import { SheetFields } from "./sheet-fields";
+import { isOutdated, mergedValues, waiverLosses } from "./sheet-doubts";
+import { describeSums, SheetFields } from "./sheet-fields";
+import { mayConfirm, mayWaive } from "./sheet-questions";
 import { SheetSummary } from "./sheet-summary";
-import { type Sheet, type SheetValues, sheetRequest, sheetValuesOf } from "./sheet-values";
+import { type Sheet, sheetRequest, sheetValuesOf, takingPart } from "./sheet-values";
+import { useSheetInput } from "./use-sheet-input";
 
 const text = messages<typeof import("../../../i18n/meeting-officers.en.json")>("meeting-officers");
 
@@ -48,6 +49,8 @@ export function VoteSheet(props: Props) {
   );
 }
 
+const SUM_RULES = ["urn-sum", "urn-total", "urn-blank"];
+
 const STATES: Sheet["state"][] = ["DRAFT", "HANDED_OVER", "CONFIRMED", "WAIVED"];
 
 const isAhead = (one: Sheet, other: Sheet) =>
@@ -60,16 +63,14 @@ function LoadedSheet({
   sheet,
   onWritten,
 }: Props & { sheet: Sheet; onWritten(sheet: Sheet): void }) {
-  const [typed, setTyped, clear] = useDraft<SheetValues | null>(`sheet/${vote.id}`, null);
+  const { typed, change, undo, discard, storedVersion } = useSheetInput(live.meeting.id, sheet, onWritten);
   const [isSending, setSending] = useState(false);
-  const values = typed ?? sheetValuesOf(sheet, vote.scale);
-  const voters = values.isUrn ? values.voters : Object.keys(values.choices);
+  const stored = sheetValuesOf(sheet, vote.scale);
+  const values = typed ?? stored;
+  const voters = takingPart(values);
   const path = { id: live.meeting.id, proposalId: vote.id };
-  const discard = () => {
-    setTyped(null);
-    clear();
-  };
-  const store = async (body: Schemas["SheetRequest"]) => {
+  const store = async (content: Omit<Schemas["SheetRequest"], "version">) => {
+    const body = { ...content, version: await storedVersion() };
     setSending(true);
     const { data } = await api
       .put("/api/v1/meetings/{id}/floor/sheets/{proposalId}", { path, body })
@@ -83,6 +84,9 @@ function LoadedSheet({
   const handOver = async () =>
     onWritten(await pass(typed ? await store(sheetRequest(typed, vote.choices.length, vote.scale)) : sheet));
   const confirmSheet = async () => {
+    if (!(await mayConfirm(sheet, register))) {
+      return;
+    }
     onWritten(
       (
         await api.post("/api/v1/meetings/{id}/floor/sheets/{proposalId}/confirmation", {
@@ -95,24 +99,25 @@ function LoadedSheet({
   };
   // A sheet that has had rows is handed over empty, for a second officer to confirm.
   const waive = async () => {
-    const hasRows = sheet.rows.length > 0;
-    const needsSecond = hasRows || sheet.corrections.length > 0;
-    const body = <p>{text(needsSecond ? "waive.second" : "waive.hint")}</p>;
-    if (await confirm({ title: text("waive"), body, action: text("waive") })) {
+    const losses = waiverLosses(sheet, typed, account.value?.id);
+    if (await mayWaive(sheet, losses, register)) {
       onWritten(
-        needsSecond
-          ? await pass(hasRows ? await store({ version: values.version, rows: [] }) : sheet)
+        losses.needsSecond
+          ? await pass(sheet.rows.length > 0 ? await store({ rows: [] }) : sheet)
           : (await api.post("/api/v1/meetings/{id}/floor/sheets/{proposalId}/waiver", { path })).data,
       );
       discard();
     }
   };
-  const explain = (problem: DisplayError) =>
-    causeOf(problem, (field) =>
+  const explain = (problem: DisplayError) => {
+    const cause = causeOf(problem, (field) =>
       field === "urn.blank"
         ? text("blank")
         : (vote.choices[indexIn("urn.totals", field)] ?? register.byId.get(voters[indexIn("rows", field)] ?? "")?.name),
     );
+    const sums = problem.fields?.some(({ rule }) => SUM_RULES.includes(rule)) && describeSums(values, sheet, vote);
+    return sums ? `${cause} ${sums}` : cause;
+  };
   const button = (label: string, onClick: () => void) => (
     <button type="button" class="button" onClick={onClick}>
       {label}
@@ -127,20 +132,28 @@ function LoadedSheet({
       {text("waive")}
     </ActionButton>
   );
+  const undoButton = undo && button(text("undo"), undo);
   const asksWaiver = sheet.state === "HANDED_OVER" && sheet.rows.length === 0;
   const corrections = <SheetCorrections {...{ sheet, vote, register }} />;
   // The totals of a repeated vote, minus those of this urn, would give the online ballots away.
   if (sheet.tooFewOnline && !asksWaiver) {
     return <Notice remedy={waiver}>{text("few-online.shut")}</Notice>;
   }
-  if (typed && !sheet.tooFewOnline && typed.version !== sheet.version && !isSending) {
+  if (typed && !sheet.tooFewOnline && isOutdated(typed, sheet) && !isSending) {
+    const both = mergedValues(typed, stored);
     const remedy = (
       <>
-        {button(text("sheet.take-theirs"), discard)}
-        {button(text("sheet.keep-mine"), () => setTyped({ ...typed, version: sheet.version }))}
+        {both && button(text("sheet.merge"), () => change(both))}
+        {button(text("sheet.take-theirs"), () => change(null))}
+        {button(text("sheet.keep-mine"), () => change({ ...typed, version: sheet.version }))}
       </>
     );
-    return <Notice remedy={remedy}>{text("sheet.changed")}</Notice>;
+    return (
+      <>
+        <Notice remedy={remedy}>{text("sheet.changed")}</Notice>
+        <SheetSummary {...{ sheet, vote, register }} />
+      </>
+    );
   }
   if (sheet.state === "HANDED_OVER" && (!typed || sheet.tooFewOnline)) {
     const isOwn = sheet.enteredBy === account.value?.id;
@@ -162,7 +175,9 @@ function LoadedSheet({
               {text(asksWaiver ? "waive" : "confirm")}
             </ActionButton>
           )}
-          {!sheet.tooFewOnline && button(text("sheet.correct"), () => setTyped(values))}
+          {!sheet.tooFewOnline && button(text("sheet.correct"), () => change(values))}
+          {undoButton}
+          {!asksWaiver && waiver}
         </div>
       </>
     );
@@ -170,15 +185,16 @@ function LoadedSheet({
   return (
     <>
       {corrections}
-      <SheetFields {...{ live, register, sheet, vote, values }} onChange={setTyped} />
+      <SheetFields {...{ live, register, sheet, vote, values }} onChange={change} />
       <div class="row">
         {(voters.length > 0 || sheet.missing.length > 0) && (
           <ActionButton kind="primary" onPress={handOver} errorText={explain}>
             {text("hand-over")}
           </ActionButton>
         )}
-        {voters.length === 0 && waiver}
-        {typed && sheet.state === "HANDED_OVER" && button(text("sheet.take-theirs"), discard)}
+        {undoButton}
+        {typed && sheet.state === "HANDED_OVER" && button(text("sheet.take-theirs"), () => change(null))}
+        {waiver}
       </div>
       {sheet.dueAt && <p class="quiet small">{text("sheet.due", { date: formatTime(new Date(sheet.dueAt)) })}</p>}
     </>

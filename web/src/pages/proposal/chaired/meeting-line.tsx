@@ -4,19 +4,40 @@ import type { Schemas } from "../../../api/types";
 import { Badge } from "../../../components/text/badge";
 import { PersonById } from "../../../connected/person";
 import { messages } from "../../../i18n/messages";
+import { canManage } from "../../../rules/roles";
+import { isCancelable } from "../../meeting/chair/order";
+import { CancelVoteButton } from "../../meeting/core/cancel-vote-button";
 import { NotInNotice } from "../../meeting/core/item-marks";
 import { MarkedChanges } from "../../meeting/core/marked-changes";
-import { baseTextOf, subjectOf } from "../../meeting/core/subjects";
+import RehearsalBanner from "../../meeting/core/rehearsal-banner";
+import { baseTextOf, repeatOf, subjectOf } from "../../meeting/core/subjects";
+import type { ProposalContext } from "../proposal-context";
+import { allowedStopActions } from "../stop-actions";
 
 const text = messages<typeof import("../../../i18n/meeting.en.json")>("meeting");
+const officersText = messages<typeof import("../../../i18n/meeting-officers.en.json")>("meeting-officers");
+
+interface Props {
+  proposal: Schemas["Proposal"];
+  part: Schemas["MeetingPart"];
+  context: ProposalContext;
+  onChange(): void;
+}
 
 /** Leads from a vote to its meeting, and says what is special about the vote. */
-export default function MeetingLine({ part }: { part: Schemas["MeetingPart"] }) {
+export default function MeetingLine({ proposal, part, context, onChange }: Props) {
   const { meetingId, itemId, amendmentId, kind, inNotice, heldAt, excluded } = part;
   const meeting = useGet("/api/v1/meetings/{id}", { path: { id: meetingId } }).data;
   const subject = meeting && subjectOf(meeting, amendmentId ?? itemId);
+  const repeat = subject && repeatOf(proposal.id, subject);
+  // A vote that waits for paper is TALLYING here. The sidebar has the button for those who may cancel any proposal.
+  const mayCancel =
+    (context.id === meeting?.officers.chairId || canManage(context.role)) &&
+    isCancelable(proposal.state, !!(proposal.rules?.secret || proposal.rules?.paper)) &&
+    !allowedStopActions(proposal, context).includes("cancel");
   return (
     <div class="card stack">
+      {part.rehearsal && <RehearsalBanner realId={meeting?.origin?.meetingId} />}
       <p class="row">
         <a href={`/m/${meetingId}`} dir="auto">
           {meeting?.details.title ?? text("title")}
@@ -26,6 +47,12 @@ export default function MeetingLine({ part }: { part: Schemas["MeetingPart"] }) 
         {!inNotice && <NotInNotice />}
         {heldAt && <Badge tone="accent">{text("afterwards")}</Badge>}
       </p>
+      {repeat && (
+        <p class="row">
+          <strong>{officersText("repeated")}</strong>
+          <a href={`/p/${repeat.proposalId}`}>{officersText("repeated.open")}</a>
+        </p>
+      )}
       {subject?.amendment && (
         <MarkedChanges before={baseTextOf(subject.item, subject.amendment)} after={subject.text} />
       )}
@@ -37,6 +64,7 @@ export default function MeetingLine({ part }: { part: Schemas["MeetingPart"] }) 
           ))}
         </p>
       )}
+      {mayCancel && <CancelVoteButton meetingId={meetingId} proposalId={proposal.id} onCanceled={onChange} />}
     </div>
   );
 }

@@ -1,0 +1,70 @@
+// Works out who can take part in a vote that opens now, from the register, the desk and the exclusions.
+
+import type { Schemas } from "../../../api/types";
+import type { Rules } from "../../../count/model";
+import { unitWeight, type WeightScale } from "../../../i18n/weights";
+
+type Measure = Schemas["QuorumNeed"]["measure"];
+
+export interface VoteOutlook {
+  /** The members who can vote, in person or by proxy. */
+  voters: number;
+  /** The weight that is present or represented, and the part of it that the exclusions take away. */
+  weight: bigint;
+  lostWeight: bigint;
+  /** The proxies that do not count, because their holder is excluded. */
+  lostProxies: { memberId: string; holderId: string }[];
+  /** Null if the vote reaches its quorum when all of them vote. */
+  shortfall: { measure: Measure; has: bigint; least: bigint } | null;
+  hasUnequalWeights: boolean;
+}
+
+interface Hall {
+  people: readonly { id: string; weight: string }[];
+  desk: Pick<Schemas["Desk"], "present" | "proxies">;
+  scale: WeightScale;
+}
+
+export function outlookOf({ people, desk, scale }: Hall, rules: Rules, excluded: readonly string[]): VoteOutlook {
+  const [barred, present] = [new Set(excluded), new Set(desk.present)];
+  const holders = new Map(desk.proxies.flatMap((one) => (one.confirmed ? [[one.memberId, one.holderId]] : [])));
+  const members = people
+    .filter(({ weight }) => BigInt(weight) > 0n)
+    .map(({ id, weight }) => ({
+      id,
+      weight: rules.oneMemberOneVote ? unitWeight(scale) : BigInt(weight),
+      casterId: present.has(id) ? id : (holders.get(id) ?? id),
+    }));
+  const sum = (some: typeof members) => some.reduce((all, { weight }) => all + weight, 0n);
+  const there = members.filter(({ casterId }) => present.has(casterId));
+  const electorate = members.filter(({ id }) => !barred.has(id));
+  const voting = there.filter(({ id, casterId }) => !barred.has(id) && !barred.has(casterId));
+  const counts: Record<Measure, [has: bigint, whole: bigint]> = {
+    PEOPLE: [BigInt(voting.length), BigInt(electorate.length)],
+    IN_PERSON: [BigInt(voting.filter(({ id }) => present.has(id)).length), BigInt(electorate.length)],
+    WEIGHT: [sum(voting), sum(electorate)],
+  };
+  return {
+    voters: voting.length,
+    weight: sum(there),
+    lostWeight: sum(there) - sum(voting),
+    lostProxies: there
+      .filter(({ id, casterId }) => !barred.has(id) && barred.has(casterId))
+      .map(({ id, casterId }) => ({ memberId: id, holderId: casterId })),
+    shortfall: shortfallOf(rules, counts),
+    hasUnequalWeights: new Set(electorate.map(({ weight }) => weight)).size > 1,
+  };
+}
+
+function shortfallOf({ quorum }: Rules, counts: Record<Measure, [bigint, bigint]>): VoteOutlook["shortfall"] {
+  if (!quorum || quorum.base === "AGAINST") {
+    return null;
+  }
+  const { base, comparison, amount, numerator = "0", denominator = "1" } = quorum;
+  const countsPeople = base === "PRESENT" || base === "PRESENT_OR_REPRESENTED";
+  const measure = countsPeople ? "PEOPLE" : base === "TURNOUT" ? "IN_PERSON" : "WEIGHT";
+  const [has, whole] = counts[measure];
+  const [top, bottom] = amount ? [BigInt(amount), 1n] : [whole * BigInt(numerator), BigInt(denominator)];
+  const least = (top + (comparison === "GT" ? bottom : bottom - 1n)) / bottom;
+  return has < least ? { measure, has, least } : null;
+}

@@ -1,0 +1,140 @@
+import { useState } from "preact/hooks";
+import { api } from "../../../api/client";
+import { ActionButton } from "../../../components/form/action-button";
+import { useDraft } from "../../../components/form/drafts";
+import { Await } from "../../../components/loading/await";
+import { Skeleton } from "../../../components/loading/skeleton";
+import { Disclosure } from "../../../components/page/disclosure";
+import { Notice } from "../../../components/page/notice";
+import { messages } from "../../../i18n/messages";
+import { formatList } from "../../../i18n/numbers";
+import { formatAmount, formatWeight, type WeightScale } from "../../../i18n/weights";
+import { serverNow } from "../core/clock";
+import type { Subject } from "../core/subjects";
+import type { Floor } from "../core/types";
+import { useDesk } from "../desk/use-desk";
+import { causeOf } from "../register/officer-input";
+import { PersonPicker } from "../register/person-picker";
+import type { OfficerProps } from "../register/with-register";
+import { isSecondRoundAnew, openingDoubts, secrecyRemedy } from "./doubts";
+import { OpeningQuestion } from "./opening-question";
+import { nextExcluded, type VoteKind } from "./order";
+import { outlookOf, type VoteOutlook } from "./outlook";
+
+const text = messages<typeof import("../../../i18n/meeting-officers.en.json")>("meeting-officers");
+const meetingText = messages<typeof import("../../../i18n/meeting.en.json")>("meeting");
+
+interface Props extends OfficerProps {
+  floor: Floor;
+  subject: Subject;
+  /** Empty while amendments wait. Exclusions can be prepared then too. */
+  kinds: readonly VoteKind[];
+}
+
+/** The buttons that open a vote, with its exclusions and what they cost. Key it by the item, to which those belong. */
+export function VoteOpening({ live, register, floor, subject, kinds }: Props) {
+  const { meeting } = live;
+  const desk = useDesk(live);
+  const [asked, ask] = useState<VoteKind | null>(null);
+  const [chosen, setChosen, clear] = useDraft<string[] | null>(`excluded/${subject.item.id}`, null);
+  // The server refuses to exclude someone who has left the space.
+  const excluded = (chosen ?? nextExcluded(subject.item)).filter((id) => register.byId.has(id));
+  const rules = subject.voting?.rules ?? {};
+  const scale = rules.oneMemberOneVote ? { weightDecimals: meeting.weightDecimals } : live.scale;
+  const outlook = desk.data && outlookOf({ people: register.people, desk: desk.data, scale }, rules, excluded);
+  const doubtsOf = (kind: VoteKind, known: VoteOutlook) =>
+    openingDoubts({ kind, startsAt: meeting.details.startsAt, now: serverNow(), floor, outlook: known });
+  const open = async (kind: VoteKind) => {
+    const body = { subjectId: subject.id, textHash: subject.text.hash, kind, excluded };
+    try {
+      const { data } = await api.post("/api/v1/meetings/{id}/floor/votes", { path: { id: meeting.id }, body });
+      clear();
+      ask(null);
+      live.applyFloor(data);
+    } catch (problem) {
+      live.reload();
+      throw problem;
+    }
+  };
+  const labelOf = (kind: VoteKind) => {
+    const isAnew = kind === "FIRST" && floor.vote !== null;
+    return isAnew ? "anew" : kind === "AGAIN" && isSecondRoundAnew(floor.vote) ? "SECOND_ROUND" : kind;
+  };
+  const remedy = outlook && kinds.includes("FIRST") && secrecyRemedy(rules, outlook, floor);
+  return (
+    <Await of={{ ...desk, data: outlook }} fallback={<Skeleton rows={1} lines={1} />}>
+      {(known) => (
+        <>
+          {remedy && (
+            <Notice remedy={remedy === "correct" && <a href={`/m/${meeting.id}/edit`}>{meetingText("tab.edit")}</a>}>
+              {`${text("secret.weights")} ${text(`secret.${remedy}`)}`}
+            </Notice>
+          )}
+          {excluded.length > 0 && <Exclusions {...{ register, excluded, scale }} outlook={known} />}
+          <div class="row">
+            {kinds.map((kind) => (
+              <ActionButton
+                key={subject.id + kind}
+                kind={labelOf(kind) === "AGAIN" ? "" : "primary"}
+                onPress={async () => (doubtsOf(kind, known).length > 0 ? ask(kind) : open(kind))}
+                errorText={causeOf}
+              >
+                {text(`open.${labelOf(kind)}`)}
+              </ActionButton>
+            ))}
+            {kinds.length === 0 && <p class="quiet">{text("amendments-first")}</p>}
+          </div>
+          <Disclosure title={text("exclude")}>
+            {() => (
+              <PersonPicker
+                name="excluded"
+                label={text("exclude.who")}
+                register={register}
+                find={register.searchMembers}
+                multiple
+                value={excluded}
+                onChange={setChosen}
+              />
+            )}
+          </Disclosure>
+          {asked && (
+            <OpeningQuestion
+              {...{ live, scale }}
+              doubts={doubtsOf(asked, known)}
+              outlook={known}
+              onOpen={() => open(asked)}
+              onClose={() => ask(null)}
+            />
+          )}
+        </>
+      )}
+    </Await>
+  );
+}
+
+interface ExclusionsProps extends Pick<OfficerProps, "register"> {
+  excluded: readonly string[];
+  /** Without these two, it only names the members. */
+  outlook?: VoteOutlook;
+  scale?: WeightScale;
+}
+
+export function Exclusions({ register, excluded, outlook, scale = {} }: ExclusionsProps) {
+  const nameOf = (id: string) => register.byId.get(id)?.name ?? "…";
+  return (
+    <div class="stack tight">
+      <p>{text("excluded", { names: formatList(excluded.map(nameOf)) })}</p>
+      {outlook?.lostProxies.map(({ memberId, holderId }) => (
+        <p key={memberId}>{text("excluded.proxy", { name: nameOf(memberId), holder: nameOf(holderId) })}</p>
+      ))}
+      {outlook && outlook.lostWeight > 0n && (
+        <p>
+          {text("excluded.weight", {
+            weight: formatAmount(outlook.lostWeight, scale),
+            all: formatWeight(outlook.weight, scale),
+          })}
+        </p>
+      )}
+    </div>
+  );
+}

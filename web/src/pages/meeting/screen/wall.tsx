@@ -1,0 +1,77 @@
+import { useEffect } from "preact/hooks";
+import { QrCode } from "../../../components/picture/qr-code";
+import { messages } from "../../../i18n/messages";
+import { AttendanceBar } from "../core/attendance-bar";
+import { HallSubject } from "../core/hall-subject";
+import { ItemOutcome, NotInNotice } from "../core/item-marks";
+import { LeftOut } from "../core/left-out";
+import { preloadCode } from "../core/preload";
+import { SubjectHeading } from "../core/subject-view";
+import { numberOf, subjectOf } from "../core/subjects";
+import type { LiveMeeting } from "../core/use-meeting";
+import { VoteProgress } from "../core/vote-progress";
+import { FittedText, useProjector } from "./projector";
+
+const text = messages<typeof import("../../../i18n/meeting-officers.en.json")>("meeting-officers");
+const meetingText = messages<typeof import("../../../i18n/meeting.en.json")>("meeting");
+
+/** What the hall sees: text, countdown, turnout, quorum and result. It has no controls and no running tally. */
+export default function Wall({ live }: { live: LiveMeeting }) {
+  const { meeting, floor } = live;
+  const isOn = floor?.state === "NOTICED";
+  const subject = isOn ? subjectOf(meeting, floor.subjectId) : null;
+  const vote = (subject && floor?.vote) ?? null;
+  const isOpen = vote?.phase === "ACTIVE";
+  useProjector();
+  useEffect(() => preloadCode(meeting), [meeting]);
+  return (
+    <>
+      <div class="wall">
+        <FittedText>
+          {subject === null ? (
+            <WallAgenda live={live} />
+          ) : (
+            <>
+              <SubjectHeading subject={subject} vote={vote} />
+              <HallSubject {...{ meeting, subject, vote }} />
+            </>
+          )}
+        </FittedText>
+        {isOn && (isOpen || subject === null) && <WayIn id={meeting.id} isOpen={isOpen} />}
+      </div>
+      {vote && <VoteProgress vote={vote} />}
+      {isOn && <LeftOut floor={floor} />}
+      {isOn && <AttendanceBar live={live} />}
+    </>
+  );
+}
+
+/** Tells the hall how to reach the meeting by phone. The start page leads members who are signed in to it. */
+function WayIn({ id, isOpen }: { id: string; isOpen: boolean }) {
+  const address = (path: string) => <strong dir="ltr">{location.host + path}</strong>;
+  return (
+    <div class={isOpen ? "wall-way-in open" : "wall-way-in"}>
+      <h2>{text(isOpen ? "wall.vote" : "wall.join")}</h2>
+      <QrCode value={`${location.origin}/m/${id}`} label={text("wall.qr")} />
+      <p>{text.with("wall.mail", { address: address("") })}</p>
+      <p>{text.with("wall.letter", { address: address("/code") })}</p>
+    </div>
+  );
+}
+
+function WallAgenda({ live: { meeting, floor } }: { live: LiveMeeting }) {
+  const state = floor?.state ?? "NOTICED";
+  return (
+    <>
+      <h2>{meetingText(state === "NOTICED" ? "tab.member" : state === "CANCELED" ? "called-off" : "over")}</h2>
+      <ol class={meeting.items.length > 10 ? "screen-agenda long" : "screen-agenda"}>
+        {meeting.items.map((item) => (
+          <li key={item.id}>
+            {numberOf(meeting, item)}. <bdi>{item.text.title}</bdi> {!item.inNotice && <NotInNotice />}{" "}
+            <ItemOutcome item={item} floor={floor} />
+          </li>
+        ))}
+      </ol>
+    </>
+  );
+}

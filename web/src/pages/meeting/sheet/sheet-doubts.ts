@@ -1,0 +1,67 @@
+// Decides what tellers and the chair are told before a sheet is handed over, replaced, confirmed or waived.
+
+import type { Rules } from "../../../count/model";
+import type { WeightScale } from "../../../i18n/weights";
+import { type Sheet, type SheetValues, sheetRequest, takingPart, weightsWith } from "./sheet-values";
+
+/** The voters who can have a row and have none, unless their proxy holder casts their weight. */
+export function uncountedVoters({ missing, rows }: Pick<Sheet, "missing" | "rows">): string[] {
+  const entered = new Set(rows.map(({ voterId }) => voterId));
+  const without = new Set(missing.map(({ voterId }) => voterId).filter((id) => !entered.has(id)));
+  return missing.flatMap(({ voterId, holderId }) =>
+    without.has(voterId) && without.has(holderId ?? voterId) ? voterId : [],
+  );
+}
+
+/** Whether another officer has stored entries that this input does not build on. To begin a sheet stores none. */
+export function isOutdated({ version }: SheetValues, sheet: Sheet): boolean {
+  return version !== sheet.version && (sheet.rows.length > 0 || sheet.corrections.length > 0);
+}
+
+/** The entries of two tellers together. Null for totals, and if they have a voter with different choices. */
+export function mergedValues(mine: SheetValues, stored: SheetValues): SheetValues | null {
+  const choices = { ...mine.choices, ...stored.choices };
+  const agree = Object.entries(mine.choices).every(([id, one]) => JSON.stringify(one) === JSON.stringify(choices[id]));
+  return agree && !mine.isUrn && !stored.isUrn ? { ...stored, hands: mine.hands && stored.hands, choices } : null;
+}
+
+/** What a count without paper would throw away. Ticks stay on a teller's device until they are handed over. */
+export function waiverLosses(sheet: Sheet, typed: SheetValues | null, officerId: string | undefined) {
+  return {
+    ballots: Math.max(sheet.rows.length, typed ? takingPart(typed).length : 0),
+    tellerId: sheet.state === "DRAFT" && sheet.enteredBy !== officerId ? sheet.enteredBy : null,
+    needsSecond: sheet.rows.length > 0 || sheet.corrections.length > 0,
+  };
+}
+
+interface UrnVote {
+  rules: Rules;
+  choices: readonly string[];
+  scale: WeightScale;
+}
+
+/** The sum of an urn's totals and blanks, and what it must be. Null for points, and while a total is no number. */
+export function urnSums(values: SheetValues, sheet: Sheet, { rules: { system, method }, choices, scale }: UrnVote) {
+  const urn = system === "score" ? undefined : typedUrn(values, choices.length, scale);
+  if (!urn) {
+    return null;
+  }
+  const weights = weightsWith(values.voters, sheet);
+  const least = values.voters.reduce((sum, id) => sum + (weights.get(id) ?? 0n), 0n);
+  const blank = BigInt(urn.blank);
+  const ticks = system === "approval" || system === "budget" ? Number(method?.mostApprovals) || choices.length : 1;
+  return {
+    entered: urn.totals.reduce((sum, total) => sum + BigInt(total), blank),
+    least,
+    most: blank > least ? least : (least - blank) * BigInt(ticks) + blank,
+  };
+}
+
+function typedUrn(values: SheetValues, options: number, scale: WeightScale) {
+  try {
+    return sheetRequest(values, options, scale).urn;
+  } catch {
+    // "Hand over" names the field.
+    return undefined;
+  }
+}

@@ -1,0 +1,51 @@
+// The questions before a sheet's vote is counted with something missing.
+import { confirm } from "../../../components/overlay/dialog";
+import { messages } from "../../../i18n/messages";
+import { inRegisterOrder } from "../register/register-order";
+import { ShortList } from "../register/short-list";
+import type { Register } from "../register/use-register";
+import { MemberName } from "../register/with-register";
+import { uncountedVoters, type waiverLosses } from "./sheet-doubts";
+import type { Sheet } from "./sheet-values";
+
+const text = messages<typeof import("../../../i18n/meeting-officers.en.json")>("meeting-officers");
+
+/** Asks nothing if all have voted, or if the sheet is a request to count without paper, which its page explains. */
+export async function mayConfirm(sheet: Sheet, register: Register): Promise<boolean> {
+  const left = sheet.rows.length === 0 ? [] : uncountedVoters(sheet);
+  const body = (
+    <>
+      <p>
+        {text("doubt.missing", { count: left.length })} {text("confirm.final")}
+      </p>
+      <ShortList of={inRegisterOrder(left, register)}>
+        {(id) => (
+          <li key={id}>
+            <MemberName id={id} register={register} />
+          </li>
+        )}
+      </ShortList>
+    </>
+  );
+  return left.length === 0 || confirm({ title: text("confirm.question"), body, action: text("confirm.anyway") });
+}
+
+export function mayWaive(sheet: Sheet, losses: ReturnType<typeof waiverLosses>, register: Register): Promise<boolean> {
+  const { ballots, tellerId, needsSecond } = losses;
+  const left = uncountedVoters({ ...sheet, rows: [] }).length;
+  const body = (
+    <>
+      {tellerId && (
+        <p>
+          <strong>{text.with("waive.begun", { name: <MemberName id={tellerId} register={register} /> })}</strong>
+        </p>
+      )}
+      {ballots > 0 && <p>{text("waive.ballots", { number: ballots })}</p>}
+      <p>
+        {left > 0 && `${text("doubt.missing", { count: left })} `}
+        {text(needsSecond ? "waive.second" : "confirm.final")}
+      </p>
+    </>
+  );
+  return confirm({ title: text("waive"), body, action: text("waive"), isDangerous: ballots > 0 || tellerId !== null });
+}

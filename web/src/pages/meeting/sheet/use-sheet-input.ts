@@ -1,0 +1,58 @@
+import { useState } from "preact/hooks";
+import { api } from "../../../api/client";
+import { useDraft } from "../../../components/form/drafts";
+import type { Sheet, SheetValues } from "./sheet-values";
+
+export const sheetDraftKey = (proposalId: string) => `sheet/${proposalId}`;
+
+/**
+ * A teller's input, which outlasts a reload and can be undone step by step. Its ticks stay on the device, because the
+ * log names every stored row that is removed again. The server only learns that the teller has begun, so that the
+ * chair is warned before counting without paper.
+ */
+export function useSheetInput(meetingId: string, { proposalId, version }: Sheet, onWritten: (sheet: Sheet) => void) {
+  const [typed, setTyped, clear] = useDraft<SheetValues | null>(sheetDraftKey(proposalId), null);
+  const [earlier, setEarlier] = useState<(SheetValues | null)[]>([]);
+  const [begun, setBegun] = useState<Promise<Sheet | null> | null>(null);
+  const begin = () =>
+    api
+      .put("/api/v1/meetings/{id}/floor/sheets/{proposalId}", {
+        path: { id: meetingId, proposalId },
+        body: { version },
+      })
+      .then(
+        ({ data }) => {
+          onWritten(data);
+          return data;
+        },
+        // Another teller was first, or the network is down. The next tick tries again.
+        () => {
+          setBegun(null);
+          return null;
+        },
+      );
+  const change = (next: SheetValues | null) => {
+    setEarlier([...earlier, typed]);
+    setTyped(next);
+    if (version === 0 && begun === null) {
+      setBegun(begin());
+    }
+  };
+  const undo = () => {
+    setTyped(earlier.at(-1) ?? null);
+    setEarlier(earlier.slice(0, -1));
+  };
+  return {
+    typed,
+    change,
+    undo: earlier.length > 0 ? undo : null,
+    /** The version on which a write builds. */
+    storedVersion: async () => Math.max(version, (await begun)?.version ?? 0),
+    /** Call it once the server has the input, or the officer has given it up. */
+    discard: () => {
+      setTyped(null);
+      setEarlier([]);
+      clear();
+    },
+  };
+}
