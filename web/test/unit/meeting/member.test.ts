@@ -1,9 +1,12 @@
 // Tests what a phone derives from the agenda and the floor, and when it must ask the server.
 import { beforeEach, describe, expect, it } from "vitest";
 import { loadMessages } from "../../../src/i18n/messages";
+import { carriedBy } from "../../../src/pages/meeting/ballot/ballot-proxies";
+import { isWeighted } from "../../../src/pages/meeting/ballot/weight-warning";
 import { baseTextOf, lacksTexts, proposalOf } from "../../../src/pages/meeting/core/subjects";
-import { proxySentences } from "../../../src/pages/meeting/member/proxies";
-import { obstacleOf, unseenLine } from "../../../src/pages/meeting/member/seat";
+import { lacksEndings } from "../../../src/pages/meeting/member/endings";
+import { exclusionSentences, proxySentences } from "../../../src/pages/meeting/member/representation";
+import { calledTerms, obstacleOf, unseenLine } from "../../../src/pages/meeting/member/seat";
 import { exampleFloor, exampleMeeting, exampleSeat, textOf, voteOf, votingOf } from "../../mock/meeting-example.mjs";
 
 let [meeting, fee, board] = [];
@@ -82,9 +85,91 @@ it("tells a holder of their proxies without a vote or a list of members", async 
 it.each([
   ["a member in the hall", {}, null],
   ["an outsider with a proxy", { weight: "0" }, null],
+  ["an outsider whose only giver is excluded", { weight: "0", holds: [{ id: "ben", confirmed: true }] }, "no-vote"],
   ["a guest", { weight: "0", holds: [] }, "no-vote"],
   ["an absent holder", { present: false }, "absent"],
   ["an excluded holder", { id: "ben" }, "excluded"],
 ])("decides on a ballot for %s", (_, seat, obstacle) => {
   expect(obstacleOf({ id: "ada", ...exampleSeat(), ...seat }, { excluded: ["ben"] })).toBe(obstacle);
+});
+
+describe("a member's page says who has their weight, or why it does not count", () => {
+  const dieter = { id: "dieter", name: "Dieter", weight: "10", confirmed: true };
+  const murat = { id: "murat", name: "Murat", weight: "1", confirmed: true };
+  const holder = { ...exampleSeat(), id: "murat", holds: [dieter] };
+  const giver = { ...exampleSeat(), id: "dieter", present: false, holds: [], proxy: murat };
+  const said = (seat, terms) => [...exclusionSentences(seat, terms), ...proxySentences(seat, {}, terms)].join(" ");
+  beforeEach(() => loadMessages(["meeting"], "en"));
+
+  it.each([
+    [{ excluded: [] }, "You also vote for Dieter (10).", "Murat has your proxy."],
+    [{ excluded: [], rules: { oneMemberOneVote: true } }, "You also vote for Dieter.", "Murat has your proxy."],
+    [
+      { excluded: ["murat"] },
+      "You are excluded from this vote. So the proxy of Dieter does not count here.",
+      "Murat is excluded from this vote, so your proxy does not count here. You can vote on it yourself.",
+    ],
+    [
+      { excluded: ["dieter"] },
+      "Dieter is excluded from this vote, so that proxy does not count here.",
+      "You are excluded from this vote.",
+    ],
+    [
+      { excluded: [], rules: { delegation: { depth: "0" } } },
+      "Proxies do not count in this vote.",
+      "Proxies do not count in this vote.",
+    ],
+  ])("under %j", (terms, toHolder, toGiver) => {
+    expect([said(holder, terms), said(giver, terms)]).toEqual([toHolder, toGiver]);
+  });
+
+  it.each([
+    ["UNCONFIRMED", "is not confirmed yet"],
+    ["HOLDER_NO_MEMBER", "no longer a member"],
+    ["HOLDER_GAVE_PROXY", "Murat has given a proxy too"],
+    ["HOLDER_NOT_IN", "once Murat is present"],
+    ["HOLDER_LEFT", "has left"],
+    ["GIVEN_DURING_VOTE", "from the next vote on"],
+  ])("if the desk says %s", (cause, words) => {
+    expect(said({ ...giver, uncounted: { cause } }, { excluded: [] })).toContain(words);
+  });
+
+  it("by the notice's exclusions before the vote opens, and by the vote's own after that", () => {
+    const floor = { ...exampleFloor(), subjectId: fee.id, vote: null };
+    fee.excluded = ["murat"];
+
+    expect(calledTerms(meeting, floor).excluded).toEqual(["murat"]);
+    expect(calledTerms(meeting, { ...floor, vote: opened(fee).vote }).excluded).toEqual([]);
+  });
+
+  it("by the proxies of the vote's opening, not by those of now", () => {
+    const seat = { ...holder, holds: [dieter, { ...dieter, id: "late" }] };
+    const received = ["dieter", "ended"].map((ownerId) => ({ ownerId, amount: "7" }));
+
+    expect(carriedBy({ voter: { received } }, seat, { excluded: [] })).toEqual({
+      givers: [{ ...dieter, weight: "7" }],
+      others: 1,
+    });
+  });
+});
+
+it.each([
+  ["all weigh 1", {}, "1", [], "3", false],
+  ["the others weigh more", {}, "1", [], "6", true],
+  ["the own weight is the mean", {}, "2", [], "6", true],
+  ["each member has one vote", { oneMemberOneVote: true }, "2", [], "6", false],
+  ["the ballot carries a proxy", { oneMemberOneVote: true }, "1", [{ confirmed: true }], "3", true],
+])("knows whether totals can give a secret choice away if %s", (_, rules, weight, holds, totalWeight, warns) => {
+  expect(isWeighted({ rules }, { weight, holds }, { totalWeight, members: 3 })).toBe(warns);
+});
+
+it.each([
+  ["an election", () => board, "CLOSED", true],
+  ["an election", () => board, "TALLYING", false],
+  ["a motion", () => fee, "CLOSED", false],
+  ["a motion", () => fee, "CANCELED", true],
+])("asks for the agenda again only for winners and reasons: %s, %#", (_, item, phase, asks) => {
+  const { vote, ...floor } = opened(item(), { phase });
+
+  expect(lacksEndings(meeting, { ...floor, votes: [vote] })).toBe(asks);
 });

@@ -15,8 +15,15 @@ const voteText = messages<typeof import("../../../i18n/vote.en.json")>("vote");
 
 const KeyRefusal = lazy(() => import("../../proposal/vote/secret/key-refusal"), ["check", "secret"], null);
 
+interface Props {
+  ballot: Ballot;
+  /** Whether the member has weight now, so that only the time of the opening can explain a missing vote. */
+  isLate?: boolean;
+  takesFocus?: boolean;
+}
+
 /** One ballot in its present state: its fields, on its way, or stored with its receipt. */
-export function BallotBody({ ballot, takesFocus = false }: { ballot: Ballot; takesFocus?: boolean }) {
+export function BallotBody({ ballot, isLate = false, takesFocus = false }: Props) {
   const { proposal, spec, pending, stored, failure } = ballot;
   const describeError = useDescribeError();
   const wasSent = useRef(false);
@@ -41,7 +48,7 @@ export function BallotBody({ ballot, takesFocus = false }: { ballot: Ballot; tak
         onChange={ballot.change}
       />
     ) : (
-      <p>{text("no-vote")}</p>
+      <p>{text(isLate && ballot.voter === null ? "no-vote.late" : "no-vote")}</p>
     );
   }
   return (

@@ -2,25 +2,30 @@ import { ignoreEnter } from "../../../components/form/ignore-enter";
 import { messages } from "../../../i18n/messages";
 import type { BallotProposal } from "../../proposal/vote/ballot-spec";
 import { BallotFacts } from "../../proposal/vote/cast/ballot-facts";
+import type { VoteTerms } from "../member/representation";
+import type { Seat } from "../member/seat";
 import { BallotBody } from "./ballot-body";
-import type { Outbox } from "./outbox";
+import { BallotProxies } from "./ballot-proxies";
 import { useBallot } from "./use-ballot";
+import { type Totals, WeightWarning } from "./weight-warning";
 
 const text = messages<typeof import("../../../i18n/vote.en.json")>("vote");
 
 interface Props {
   /** Null between the votes. The page keeps this component, so that its code is there when a vote opens. */
   proposal: BallotProposal | null;
-  outbox: Outbox;
+  seat: Seat;
+  terms: VoteTerms;
+  totals: Totals | null;
 }
 
 /** The ballot of the vote that the chair has opened: choose, and cast. */
-export default function HallBallot({ proposal, outbox }: Props) {
-  return proposal && <OpenBallot key={proposal.id} proposal={proposal} outbox={outbox} />;
+export default function HallBallot({ proposal, ...props }: Props) {
+  return proposal && <OpenBallot key={proposal.id} proposal={proposal} {...props} />;
 }
 
-function OpenBallot({ proposal, outbox }: Props & { proposal: BallotProposal }) {
-  const ballot = useBallot(proposal, outbox);
+function OpenBallot({ proposal, seat, terms, totals }: Props & { proposal: BallotProposal }) {
+  const ballot = useBallot(proposal, seat.outbox);
   const isBusy = ballot.isChecking || ballot.isEncrypting;
   const submit = (event: Event & { currentTarget: HTMLFormElement }) => {
     event.preventDefault();
@@ -32,10 +37,13 @@ function OpenBallot({ proposal, outbox }: Props & { proposal: BallotProposal }) 
   };
   return (
     <form class="card my-vote" onSubmit={submit} onKeyDown={ignoreEnter} noValidate>
-      <BallotBody ballot={ballot} takesFocus />
+      <BallotBody ballot={ballot} isLate={seat.weight !== "0"} takesFocus />
+      <BallotProxies ballot={ballot} seat={seat} terms={terms} />
       {ballot.isEditable && (
         <>
-          <BallotFacts proposal={proposal} />
+          <BallotFacts proposal={proposal}>
+            <WeightWarning proposal={proposal} seat={seat} totals={totals} />
+          </BallotFacts>
           <button type="submit" class="button primary" disabled={isBusy} aria-busy={isBusy}>
             {text(ballot.stored ? "cast.again" : "cast")}
           </button>

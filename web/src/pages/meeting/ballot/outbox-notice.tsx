@@ -16,7 +16,7 @@ export function OutboxNotice({ live: { meeting, floor }, outbox }: { live: LiveM
   const reasonOf = (problem: Problem) => text.find(`refused.${problem.code}`) ?? describeError(problem);
   const refused = (floor?.votes ?? []).flatMap(({ proposalId, itemId }) => {
     const { refusal, stored } = states[proposalId] ?? {};
-    return refusal ? { proposalId, refusal, stored, number: subjectOf(meeting, itemId)?.number ?? 0 } : [];
+    return refusal ? { proposalId, refusal, stored, number: subjectOf(meeting, itemId)?.number ?? "" } : [];
   });
   const dismiss = () => {
     for (const { proposalId } of refused) {

@@ -31,6 +31,8 @@ export interface BallotState {
   /** Why the last ballot was not counted. */
   refusal?: Problem | null;
   hasNoVote?: boolean;
+  /** The member's entry in the electorate; null if there is none, and missing until it is read. */
+  voter?: Schemas["VoterView"] | null;
 }
 
 export class Outbox {
@@ -39,6 +41,7 @@ export class Outbox {
   private readonly stopped = new AbortController();
   /** The server limits the concurrent ballots of one account, so they are sent in turn. */
   private queue: Promise<unknown> = Promise.resolve();
+  private readonly loaded = new Set<string>();
 
   constructor(private readonly voter: { id: string; hasOnlyLink: boolean }) {}
 
@@ -64,6 +67,7 @@ export class Outbox {
 
   /** Reads the stored ballot, and settles one that an earlier visit has left. */
   async load(id: string): Promise<void> {
+    this.loaded.add(id);
     if (this.stateOf(id).pending) {
       return;
     }
@@ -78,6 +82,12 @@ export class Outbox {
     } else {
       // Another ballot may be a later one from another device, which an old attempt must not replace.
       this.settle(id, (await this.isStored(id, left, stored)) ? null : new Problem("no-answer", 0, "not stored"));
+    }
+  }
+
+  async loadOnce(id: string): Promise<void> {
+    if (!this.loaded.has(id)) {
+      await this.load(id);
     }
   }
 
@@ -104,6 +114,9 @@ export class Outbox {
     const read = (signal: AbortSignal) => api.get("/api/v1/proposals/{id}/ballot/status", { path: { id }, signal });
     const status = await this.withRetries(id, () => this.limited(read)).catch(() => null);
     const { voter, ballot = null } = status?.data ?? {};
+    if (voter !== undefined) {
+      this.update(id, { voter });
+    }
     // A slow answer must not hide a ballot that was cast meanwhile.
     if ((ballot?.receipt.revision ?? 0) >= (this.stateOf(id).stored?.receipt.revision ?? 0)) {
       this.update(id, { stored: ballot, hasNoVote: voter === null || voter?.weight === "0" });

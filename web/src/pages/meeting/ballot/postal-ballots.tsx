@@ -7,26 +7,38 @@ import { ChoiceSummary } from "../../../ballots/choice-summary";
 import { ignoreEnter } from "../../../components/form/ignore-enter";
 import { fillsSeats } from "../../../count/model";
 import { messages } from "../../../i18n/messages";
-import { formatNumber } from "../../../i18n/numbers";
+
 import { useStore } from "../../../store";
 import type { BallotProposal } from "../../proposal/vote/ballot-spec";
 import { BallotFacts } from "../../proposal/vote/cast/ballot-facts";
 import { ItemText } from "../core/item-text";
+import { exclusionSentences, type VoteTerms } from "../member/representation";
+import type { Seat } from "../member/seat";
+import { Sentences } from "../member/sentences";
 import { BallotBody } from "./ballot-body";
-import type { Outbox } from "./outbox";
+import { BallotProxies } from "./ballot-proxies";
 import { type Ballot, useBallot } from "./use-ballot";
+import { WeightWarning } from "./weight-warning";
 
 const text = messages<typeof import("../../../i18n/meeting.en.json")>("meeting");
 const voteText = messages<typeof import("../../../i18n/vote.en.json")>("vote");
 
-export default function PostalBallots({ proposals, outbox }: { proposals: BallotProposal[]; outbox: Outbox }) {
+/** An open vote, with the number and the terms of its item. */
+export interface PostalVote {
+  proposal: BallotProposal;
+  number: string;
+  terms: VoteTerms;
+}
+
+export default function PostalBallots({ votes, seat }: { votes: PostalVote[]; seat: Seat }) {
+  const proposals = votes.map(({ proposal }) => proposal);
   const ballots = useRef(new Map<string, Ballot>()).current;
   const [, setChanges] = useState(0);
   const redraw = useCallback(() => setChanges((count) => count + 1), []);
   const [isReview, setReview] = useState(false);
   const [isEmpty, setEmpty] = useState(false);
   const form = useRef<HTMLFormElement>(null);
-  const states = useStore(outbox.ballots);
+  const states = useStore(seat.outbox.ballots);
   const counted = proposals.filter(({ id }) => states[id]?.stored && !states[id].pending).length;
   const editable = () => proposals.flatMap(({ id }) => ballots.get(id) ?? []).filter((one) => one.isEditable);
   const chosen = () => editable().filter(({ choice }) => choice !== null);
@@ -70,8 +82,8 @@ export default function PostalBallots({ proposals, outbox }: { proposals: Ballot
             ? text("postal.counted", { counted, all: proposals.length })
             : voteText("title")}
       </h2>
-      {proposals.map((proposal) => (
-        <PostalItem key={proposal.id} {...{ proposal, outbox, ballots, redraw, isReview }} hasFacts={!sharesFacts} />
+      {votes.map((vote) => (
+        <PostalItem key={vote.proposal.id} {...{ ...vote, seat, ballots, redraw, isReview }} hasFacts={!sharesFacts} />
       ))}
       {isReview && sharesFacts && first && <BallotFacts proposal={first} />}
       {isEmpty && (
@@ -95,9 +107,8 @@ export default function PostalBallots({ proposals, outbox }: { proposals: Ballot
   );
 }
 
-interface ItemProps {
-  proposal: BallotProposal;
-  outbox: Outbox;
+interface ItemProps extends PostalVote {
+  seat: Seat;
   /** Each item enters its ballot here for the page's one button, and calls `redraw` if that button may change. */
   ballots: Map<string, Ballot>;
   redraw(): void;
@@ -105,11 +116,11 @@ interface ItemProps {
   hasFacts: boolean;
 }
 
-function PostalItem({ proposal, outbox, ballots, redraw, isReview, hasFacts }: ItemProps) {
-  const { id, number, title, rules } = proposal;
+function PostalItem({ proposal, number, terms, seat, ballots, redraw, isReview, hasFacts }: ItemProps) {
+  const { id, title, rules } = proposal;
   // The agenda does not know of candidates who withdraw during the vote.
   const withdrawn = useGet(fillsSeats(rules ?? {}) ? "/api/v1/proposals/{id}" : null, { path: { id } }).data?.withdrawn;
-  const ballot = useBallot({ ...proposal, withdrawn: withdrawn ?? [] }, outbox);
+  const ballot = useBallot({ ...proposal, withdrawn: withdrawn ?? [] }, seat.outbox);
   const { isEditable, isChecking, isEncrypting, choice } = ballot;
   useLayoutEffect(() => void ballots.set(id, ballot));
   // biome-ignore lint/correctness/useExhaustiveDependencies: the button depends on these
@@ -117,17 +128,23 @@ function PostalItem({ proposal, outbox, ballots, redraw, isReview, hasFacts }: I
   return isReview && !isEditable ? null : (
     <section class="card my-vote" data-vote={id} aria-labelledby={`title-${id}`}>
       <h3 id={`title-${id}`} dir="auto">
-        {formatNumber(number)}. {title}
+        {number}. {title}
       </h3>
       {!isReview && <ItemText of={{ body: introOf(proposal) }} />}
+      {!isReview && <Sentences of={exclusionSentences(seat, terms)} />}
       {!isReview ? (
-        <BallotBody ballot={ballot} />
+        !terms.excluded.includes(seat.id) && <BallotBody ballot={ballot} isLate={seat.weight !== "0"} />
       ) : choice === null ? (
         <p class="quiet">{text("postal.skipped")}</p>
       ) : (
         <ChoiceSummary {...ballot.spec} choice={choice} />
       )}
-      {isReview && hasFacts && choice !== null && <BallotFacts proposal={proposal} />}
+      <BallotProxies ballot={ballot} seat={seat} terms={terms} />
+      {isReview && hasFacts && choice !== null && (
+        <BallotFacts proposal={proposal}>
+          <WeightWarning proposal={proposal} seat={seat} totals={null} />
+        </BallotFacts>
+      )}
     </section>
   );
 }

@@ -1,16 +1,22 @@
 import { lazy } from "../../../components/loading/lazy";
 import { Disclosure } from "../../../components/page/disclosure";
 import { Badge } from "../../../components/text/badge";
+import { isElection } from "../../../count/model";
+import { choiceName } from "../../../i18n/choice-name";
 import { messages } from "../../../i18n/messages";
-import { formatNumber } from "../../../i18n/numbers";
+import { formatList } from "../../../i18n/numbers";
 import { useVoter } from "../../proposal/vote/voter-context";
 import { NotInNotice, OutcomeBadge } from "../core/item-marks";
-import { SubjectText } from "../core/subject-view";
-import type { Floor, Item, VoteState } from "../core/types";
+import { countsForNothing, hasOwnOptions, numberOf, standingVoteOn, winnersOf } from "../core/subjects";
+import type { Floor, Item, Meeting, VoteState } from "../core/types";
 import type { LiveMeeting } from "../core/use-meeting";
 import { VoteResult } from "../core/vote-result";
 import { Amendments } from "./amendments";
+import { CancelReason } from "./endings";
+import { ItemContent } from "./item-content";
+import { exclusionSentences, termsOf } from "./representation";
 import type { Seat } from "./seat";
+import { Sentences } from "./sentences";
 
 const text = messages<typeof import("../../../i18n/meeting.en.json")>("meeting");
 
@@ -30,26 +36,35 @@ export function Agenda({ without, ...props }: Props & { without: string[] }) {
     <section class="stack tight">
       <h2>{text(without.length > 0 ? "agenda.rest" : "tab.member")}</h2>
       <ol class="member-agenda">
-        {items.map(
-          (item, i) => !without.includes(item.id) && <AgendaItem key={item.id} {...props} item={item} number={i + 1} />,
-        )}
+        {items.map((item) => !without.includes(item.id) && <AgendaItem key={item.id} {...props} item={item} />)}
       </ol>
     </section>
   );
 }
 
-function AgendaItem({ live, floor, seat, item, number }: Props & { item: Item; number: number }) {
+function AgendaItem({ live, floor, seat, item }: Props & { item: Item }) {
+  const { meeting } = live;
   const { voting } = item;
   const votes = floor.votes.filter(({ itemId }) => itemId === item.id);
-  const last = votes.findLast(({ amendmentId }) => amendmentId === null);
+  const last = standingVoteOn(item.id, floor);
+  const isUndecided = !last || countsForNothing(last);
+  const winners = hasOwnOptions(item) ? winnersOf(item) : [];
+  const isCorrected = meeting.steps.some(({ correction }) => correction?.itemIds.includes(item.id));
   const hasAmendments = item.amendments.some(({ state }) => state !== "WITHDRAWN");
   const title = (
     <span class="agenda-title">
       <span>
-        {formatNumber(number)}. <bdi>{item.text.title}</bdi>
+        {numberOf(meeting, item)}. <bdi>{item.text.title}</bdi>
       </span>
       {!item.inNotice && <NotInNotice />}
-      {last ? (
+      {isCorrected && !last && <Badge tone="accent">{text("corrected.item")}</Badge>}
+      {last?.phase === "CLOSED" && winners.length > 0 ? (
+        <strong class="small">
+          {text(voting && isElection(voting.system, voting.rules ?? {}) ? "elected" : "chosen", {
+            names: formatList(winners.map(choiceName)),
+          })}
+        </strong>
+      ) : last ? (
         <OutcomeBadge vote={last} system={voting?.system} />
       ) : (
         hasAmendments && <Badge>{text("amendment")}</Badge>
@@ -64,13 +79,14 @@ function AgendaItem({ live, floor, seat, item, number }: Props & { item: Item; n
         <Disclosure title={title}>
           {() => (
             <>
-              <SubjectText subject={{ item, amendment: null }} />
-              {voting && !last && (
+              <ItemContent item={item} floor={floor} />
+              {seat && voting && <Sentences of={exclusionSentences(seat, termsOf(item, floor))} />}
+              {voting && isUndecided && (
                 <Disclosure title={text("rules")}>{() => <ItemRules voting={voting} scale={live.scale} />}</Disclosure>
               )}
               <Amendments live={live} item={item} seat={seat} />
               {votes.map((vote) => (
-                <EndedVote key={vote.proposalId} seat={seat} vote={vote} />
+                <EndedVote key={vote.proposalId} meeting={meeting} seat={seat} vote={vote} />
               ))}
             </>
           )}
@@ -80,14 +96,21 @@ function AgendaItem({ live, floor, seat, item, number }: Props & { item: Item; n
   );
 }
 
-function EndedVote({ seat, vote }: { seat: Seat | null; vote: VoteState }) {
-  const { proposalId, phase, amendmentId } = vote;
+function EndedVote({ meeting, seat, vote }: { meeting: Meeting; seat: Seat | null; vote: VoteState }) {
+  const { proposalId, phase, amendmentId, noBallots } = vote;
   const { hasOnlyLink } = useVoter();
   return phase === "PENDING" || phase === "ACTIVE" ? null : (
     <div class="card stack">
       {amendmentId && <p class="quiet small">{text("amendment")}</p>}
-      {phase === "CLOSED" ? <VoteResult id={proposalId} /> : <p>{text(`phase.${phase}`)}</p>}
-      {seat && phase !== "CANCELED" && <OwnBallot key={phase} id={proposalId} />}
+      {phase !== "CLOSED" ? (
+        <p>{text(`phase.${phase}`)}</p>
+      ) : noBallots ? (
+        <p>{text("no-ballots")}</p>
+      ) : (
+        <VoteResult id={proposalId} />
+      )}
+      <CancelReason meeting={meeting} vote={vote} />
+      {seat && !countsForNothing(vote) && <OwnBallot key={phase} id={proposalId} />}
       {!hasOnlyLink && <a href={`/p/${proposalId}`}>{text("to-vote")}</a>}
     </div>
   );

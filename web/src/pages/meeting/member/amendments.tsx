@@ -3,7 +3,7 @@ import { ActionButton } from "../../../components/form/action-button";
 import { messages } from "../../../i18n/messages";
 import { AmendmentButton } from "../core/amendment-button";
 import { MarkedChanges } from "../core/marked-changes";
-import { baseTextOf } from "../core/subjects";
+import { baseTextOf, countsForNothing } from "../core/subjects";
 import type { Amendment, Item } from "../core/types";
 import type { LiveMeeting } from "../core/use-meeting";
 import type { Seat } from "./seat";
@@ -15,7 +15,8 @@ const UNDECIDED: Amendment["state"][] = ["PROPOSED", "ADMITTED", "OUTDATED"];
 /** The amendments of an item, also those that clash with an adopted one, and the button for another. */
 export function Amendments({ live, item, seat }: { live: LiveMeeting; item: Item; seat: Seat | null }) {
   const { meeting, floor } = live;
-  const hasVote = (subjectId: string) => floor?.votes.some((one) => (one.amendmentId ?? one.itemId) === subjectId);
+  const hasVote = (subjectId: string) =>
+    floor?.votes.some((one) => (one.amendmentId ?? one.itemId) === subjectId && !countsForNothing(one));
   const mayAmend =
     seat !== null &&
     item.voting !== null &&

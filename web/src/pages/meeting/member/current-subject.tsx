@@ -8,13 +8,17 @@ import type { BallotProposal } from "../../proposal/vote/ballot-spec";
 import { OutcomeBadge } from "../core/item-marks";
 import { ItemText } from "../core/item-text";
 import { SubjectHeading, SubjectText } from "../core/subject-view";
-import { proposalOf, subjectOf } from "../core/subjects";
+import { countsForNothing, proposalOf, subjectOf } from "../core/subjects";
 import type { Floor, FloorVote } from "../core/types";
 import type { LiveMeeting } from "../core/use-meeting";
 import { VoteProgress } from "../core/vote-progress";
 import { VoteResult } from "../core/vote-result";
 import { Amendments } from "./amendments";
-import { obstacleOf, type Seat } from "./seat";
+import { CancelReason, randomDelay } from "./endings";
+import { ItemContent } from "./item-content";
+import { exclusionSentences } from "./representation";
+import { calledTerms, obstacleOf, type Seat } from "./seat";
+import { Sentences } from "./sentences";
 
 const text = messages<typeof import("../../../i18n/meeting.en.json")>("meeting");
 
@@ -22,8 +26,6 @@ const HallBallot = lazy(() => import("../ballot/hall-ballot"), ["ballot", "vote"
 
 /** A text with more characters is folded during its vote, to keep the ballot in view. */
 const LONG_TEXT = 240;
-/** Phones spread their requests for a result over this many milliseconds for each member, up to the maximum. */
-const [SPREAD, MAX_SPREAD] = [8, 10_000];
 
 /** Follows the chair: the subject that is called, its ballot, and its result. */
 export function CurrentSubject({ live, floor, seat }: { live: LiveMeeting; floor: Floor; seat: Seat | null }) {
@@ -31,7 +33,8 @@ export function CurrentSubject({ live, floor, seat }: { live: LiveMeeting; floor
   const subject = subjectOf(live.meeting, floor.subjectId);
   const proposal = vote && proposalOf(live.meeting, vote);
   const openId = vote?.phase === "ACTIVE" ? vote.proposalId : null;
-  const obstacle = seat && vote && openId && obstacleOf(seat, vote);
+  const terms = calledTerms(live.meeting, floor);
+  const obstacle = seat && openId && obstacleOf(seat, terms);
   const ballot = seat && openId && !obstacle ? proposal : null;
   const section = useRef<HTMLElement>(null);
   const ballotId = ballot?.id;
@@ -48,19 +51,24 @@ export function CurrentSubject({ live, floor, seat }: { live: LiveMeeting; floor
         <Skeleton rows={1} />
       ) : proposal && !subject?.amendment ? (
         <FoldedText key={proposal.id} body={introOf(proposal)} />
+      ) : subject?.amendment ? (
+        <SubjectText subject={subject} />
       ) : (
-        subject && <SubjectText subject={subject} />
+        subject && <ItemContent item={subject.item} floor={floor} />
       )}
       {vote && <VoteProgress vote={vote} />}
-      {obstacle && obstacle !== "absent" && <p>{text(obstacle)}</p>}
-      {seat && <HallBallot proposal={ballot} outbox={seat.outbox} />}
+      {vote && <CancelReason meeting={live.meeting} vote={vote} />}
+      {seat && <Sentences of={exclusionSentences(seat, terms)} />}
+      {obstacle === "no-vote" && <p>{text(obstacle)}</p>}
+      {seat && <HallBallot proposal={ballot} seat={seat} terms={terms} totals={floor.attendance} />}
       {vote?.phase === "TALLYING" && proposal?.rules?.secret && seat && (
         <a href={`/p/${vote.proposalId}#open-result`}>{text("trustees")}</a>
       )}
-      {vote?.phase === "CLOSED" && proposal && (
+      {vote?.noBallots && <p>{text("no-ballots")}</p>}
+      {vote?.phase === "CLOSED" && !vote.noBallots && proposal && (
         <SpreadResult key={`result ${proposal.id}`} vote={vote} proposal={proposal} />
       )}
-      {subject && !subject.amendment && !vote && (
+      {subject && !subject.amendment && (!vote || countsForNothing(vote)) && (
         <Amendments key={subject.id} live={live} item={subject.item} seat={seat} />
       )}
     </section>
@@ -76,7 +84,7 @@ function FoldedText({ body }: { body: string }) {
 function SpreadResult({ vote, proposal }: { vote: FloorVote; proposal: BallotProposal }) {
   const [isDue, setDue] = useState(false);
   useEffect(() => {
-    const timer = setTimeout(() => setDue(true), Math.random() * Math.min(vote.of * SPREAD, MAX_SPREAD));
+    const timer = setTimeout(() => setDue(true), randomDelay(vote.of));
     return () => clearTimeout(timer);
   }, [vote.of]);
   return (

@@ -10,13 +10,14 @@ import { serverNow } from "../core/clock";
 import { ItemText } from "../core/item-text";
 import type { Meeting } from "../core/types";
 import type { LiveMeeting } from "../core/use-meeting";
+import { Corrections } from "./corrections";
 
 const text = messages<typeof import("../../../i18n/meeting.en.json")>("meeting");
 
 /** When and where a meeting is held, or that it is over. */
 export function MeetingFacts({ live: { meeting }, state }: { live: LiveMeeting; state: Meeting["state"] }) {
   const { id, details, cancelReason } = meeting;
-  const { form, startsAt, endsAt, place, joining } = details;
+  const { form, startsAt, endsAt, place, joining, convener, message } = details;
   const voter = useVoter();
   if (state === "CANCELED") {
     return (
@@ -27,21 +28,23 @@ export function MeetingFacts({ live: { meeting }, state }: { live: LiveMeeting; 
     );
   }
   if (state !== "NOTICED") {
-    const records = state === "FINISHED" && (!voter.hasOnlyLink || voter.space?.visibility !== "PRIVATE") && (
+    const mayCheck =
+      meeting.origin?.kind !== "REHEARSAL" && (!voter.hasOnlyLink || voter.space?.visibility !== "PRIVATE");
+    const records = state === "FINISHED" && (
       <>
-        {voter.id !== null && !voter.hasOnlyLink && (
-          <a class="button small" href={`/m/${id}/minutes`}>
-            {text("tab.minutes")}
+        <a class="button primary" href={`/m/${id}/minutes`}>
+          {text("to-minutes")}
+        </a>
+        {mayCheck && (
+          <a class="button" href={`/verify?meeting=${id}`}>
+            {text("check")}
           </a>
         )}
-        <a class="button small" href={`/verify?meeting=${id}`}>
-          {text("check")}
-        </a>
       </>
     );
     return (
       <Notice icon="check" remedy={records}>
-        {text("over")}
+        {text(state === "FINISHED" ? "finished" : "over")}
       </Notice>
     );
   }
@@ -49,6 +52,7 @@ export function MeetingFacts({ live: { meeting }, state }: { live: LiveMeeting; 
   const saveEntry = async () => saveFile(await api.file("/api/v1/meetings/{id}/calendar", { path: { id } }));
   return (
     <div class="stack tight">
+      <Corrections meeting={meeting} />
       <ul class="facts-list">
         {(form !== "POSTAL" || isAhead) && (
           <li>
@@ -75,6 +79,12 @@ export function MeetingFacts({ live: { meeting }, state }: { live: LiveMeeting; 
           </li>
         )}
       </ul>
+      {convener && <p>{text.with("convener", { name: <bdi>{convener}</bdi> })}</p>}
+      {message && (
+        <p class="changes" dir="auto">
+          {message}
+        </p>
+      )}
       {isAhead && (
         <ActionButton kind="small" onPress={saveEntry}>
           {text("calendar")}

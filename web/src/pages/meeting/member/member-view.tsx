@@ -11,14 +11,16 @@ import { messages } from "../../../i18n/messages";
 import { VoterContext } from "../../proposal/vote/voter-context";
 import { OutboxNotice } from "../ballot/outbox-notice";
 import { preloadCode } from "../core/preload";
-import { proposalOf } from "../core/subjects";
+import { proposalOf, subjectOf } from "../core/subjects";
 import type { Floor } from "../core/types";
 import type { LiveMeeting } from "../core/use-meeting";
 import { Agenda } from "./agenda";
 import { CurrentSubject } from "./current-subject";
+import { useEndings } from "./endings";
 import { MeetingFacts } from "./meeting-facts";
 import { Presence } from "./presence";
 import { Proxies } from "./proxies";
+import { termsOf } from "./representation";
 import { useSeat } from "./seat";
 
 const text = messages<typeof import("../../../i18n/meeting.en.json")>("meeting");
@@ -47,12 +49,16 @@ export default function MemberView({ live, floor, link }: Props) {
   const seat = useSeat(floor, link?.readOnly ? null : voter.id, voter.hasOnlyLink);
   const files = useContext(FileAccessContext);
   useEffect(() => preloadCode(meeting), [meeting]);
+  useEndings(live, floor);
 
   const isPostal = meeting.details.form === "POSTAL";
   const isOn = floor.state === "NOTICED";
   const isCalled = isOn && floor.subjectId !== null;
   const open = floor.votes.filter(({ phase }) => isPostal && seat && phase === "ACTIVE");
-  const onBallot = open.flatMap((vote) => proposalOf(meeting, vote) ?? []);
+  const onBallot = open.flatMap((vote) => {
+    const [proposal, subject] = [proposalOf(meeting, vote), subjectOf(meeting, vote.itemId)];
+    return proposal && subject ? { proposal, number: subject.number, terms: termsOf(subject.item, floor) } : [];
+  });
   const facts = <MeetingFacts live={live} state={floor.state} />;
   return (
     <VoterContext.Provider value={voter}>
@@ -68,8 +74,8 @@ export default function MemberView({ live, floor, link }: Props) {
           )}
           {isOn && seat && <Presence live={live} seat={seat} name={person?.displayName ?? ""} />}
           {isOn && !isPostal && <CurrentSubject live={live} floor={floor} seat={seat} />}
-          {isOn && seat && <Proxies live={live} seat={seat} />}
-          {seat && onBallot.length > 0 && <PostalBallots proposals={onBallot} outbox={seat.outbox} />}
+          {isOn && seat && <Proxies live={live} floor={floor} seat={seat} />}
+          {seat && onBallot.length > 0 && <PostalBallots votes={onBallot} seat={seat} />}
           <Agenda live={live} floor={floor} seat={seat} without={open.map(({ itemId }) => itemId)} />
           {isCalled && facts}
         </div>

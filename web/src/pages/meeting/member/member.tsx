@@ -12,7 +12,7 @@ export default function MemberPage({ params: { id = "" } }: PageProps) {
   return (
     <MeetingLinkGate meetingId={id}>
       {(link) => (
-        <MeetingFrame id={id} page="member" narrow>
+        <MeetingFrame id={id} page="member" spaceName={link?.space.name} narrow>
           {(live) => (live.floor ? <MemberView live={live} floor={live.floor} link={link} /> : <ToDraft id={id} />)}
         </MeetingFrame>
       )}

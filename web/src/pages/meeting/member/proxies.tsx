@@ -1,41 +1,30 @@
 import { api } from "../../../api/client";
-import type { Schemas } from "../../../api/types";
 import { ActionButton } from "../../../components/form/action-button";
 import { useLazyDialog } from "../../../components/overlay/use-lazy-dialog";
 import { messages } from "../../../i18n/messages";
-import { formatList } from "../../../i18n/numbers";
-import { formatWeight, unitWeight, type WeightScale } from "../../../i18n/weights";
+import type { Floor } from "../core/types";
 import type { LiveMeeting } from "../core/use-meeting";
-import type { Seat } from "./seat";
+import { proxySentences } from "./representation";
+import { calledTerms, obstacleOf, type Seat } from "./seat";
+import { Sentences } from "./sentences";
 
 const text = messages<typeof import("../../../i18n/meeting.en.json")>("meeting");
 
-/** The proxies that a member holds and has given, in words. They need neither an open vote nor the list of members. */
-export function proxySentences({ holds, proxy }: Schemas["MyFloor"], scale: WeightScale): string[] {
-  const nameOf = ({ name, weight }: Schemas["ProxyPartner"]) =>
-    BigInt(weight) === unitWeight(scale) ? name : `${name} (${formatWeight(weight, scale)})`;
-  const held = [true, false].flatMap((isConfirmed) => {
-    const names = holds.filter(({ confirmed }) => confirmed === isConfirmed).map(nameOf);
-    return names.length === 0
-      ? []
-      : text(isConfirmed ? "proxy.held" : "proxy.held.waits", { names: formatList(names) });
-  });
-  return proxy ? [...held, text(proxy.confirmed ? "proxy.given" : "proxy.given.waits", { name: proxy.name })] : held;
-}
-
-export function Proxies({ live: { meeting, floor, scale }, seat }: { live: LiveMeeting; seat: Seat }) {
+/** The proxies that a member holds and has given, and the buttons to give one or take it back. */
+export function Proxies({ live: { meeting, scale }, floor, seat }: { live: LiveMeeting; floor: Floor; seat: Seat }) {
   const [ProxyDialog, open, close] = useLazyDialog(() => import("./proxy-dialog").then((file) => file.ProxyDialog));
   const { form, proxyLimit } = meeting.details;
+  const isPostal = form === "POSTAL";
+  const terms = calledTerms(meeting, floor);
+  const isOpen = floor.votes.some(({ phase }) => phase === "ACTIVE");
   // A vote keeps the proxies of its opening.
-  const isFrozen = floor?.votes.some(({ phase }) => (form === "POSTAL" ? phase !== "PENDING" : phase === "ACTIVE"));
+  const isFrozen = isPostal ? floor.votes.some(({ phase }) => phase !== "PENDING") : isOpen;
   const mayGive = !isFrozen && proxyLimit !== 0 && seat.weight !== "0" && seat.holds.length === 0 && !seat.proxy;
   const takeBack = () =>
     api.delete("/api/v1/meetings/{id}/floor/me/proxy", { path: { id: meeting.id } }).then(seat.apply);
   return (
     <div class="stack tight">
-      {proxySentences(seat, scale).map((sentence) => (
-        <p key={sentence}>{sentence}</p>
-      ))}
+      <Sentences of={proxySentences(seat, scale, terms, isOpen && (isPostal || obstacleOf(seat, terms) === null))} />
       {seat.proxy && !isFrozen && (
         <ActionButton kind="small" onPress={takeBack}>
           {text("proxy.end")}

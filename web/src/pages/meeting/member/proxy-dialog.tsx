@@ -5,10 +5,11 @@ import { ActionButton } from "../../../components/form/action-button";
 import { SearchField } from "../../../components/list/search-field";
 import { usePreviousWhileLoading } from "../../../components/loading/await";
 import { ErrorNotice } from "../../../components/loading/error-notice";
-import { Dialog } from "../../../components/overlay/dialog";
+import { confirm, Dialog } from "../../../components/overlay/dialog";
 import { messages } from "../../../i18n/messages";
 import type { Meeting } from "../core/types";
 import type { Seat } from "./seat";
+import { Sentences } from "./sentences";
 
 const text = messages<typeof import("../../../i18n/meeting.en.json")>("meeting");
 
@@ -22,19 +23,22 @@ export function ProxyDialog({ meeting, seat, onClose }: { meeting: Meeting; seat
     }),
   );
   const others = found.data?.items.filter(({ userId }) => userId !== seat.id);
-  const give = async (holderId: string) => {
-    seat.apply(await api.put("/api/v1/meetings/{id}/floor/me/proxy", { path: { id: meeting.id }, body: { holderId } }));
-    onClose();
+  const give = async (holderId: string, name: string) => {
+    const body = <Sentences of={[text("proxy.ask.hint", { name }), ...(seat.present ? [text("proxy.leaves")] : [])]} />;
+    if (await confirm({ title: text("proxy.ask", { name }), body, action: text("proxy.give") })) {
+      const path = { id: meeting.id };
+      seat.apply(await api.put("/api/v1/meetings/{id}/floor/me/proxy", { path, body: { holderId } }));
+      onClose();
+    }
   };
   return (
     <Dialog title={text("proxy.give")} onClose={onClose}>
       <div class="stack">
-        {seat.present && <p>{text("proxy.leaves")}</p>}
         <SearchField label={text("proxy.who")} value={q} onSearch={setQ} />
         {found.problem && <ErrorNotice problem={found.problem} reload={found.reload} />}
         {others?.length === 0 && <p role="status">{text("proxy.none")}</p>}
         {others?.map(({ userId, displayName, handle }) => (
-          <ActionButton key={userId} onPress={() => give(userId)}>
+          <ActionButton key={userId} onPress={() => give(userId, displayName)}>
             <bdi>{displayName}</bdi>
             {others.some((one) => one.displayName === displayName && one.userId !== userId) && <bdi>@{handle}</bdi>}
           </ActionButton>

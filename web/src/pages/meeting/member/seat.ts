@@ -6,7 +6,9 @@ import type { Schemas } from "../../../api/types";
 import { usePolling } from "../../../components/loading/use-polling";
 import { isOutcomeUnknown } from "../../proposal/vote/cast/send-ballot";
 import { Outbox } from "../ballot/outbox";
-import type { Floor, FloorVote } from "../core/types";
+import { subjectOf } from "../core/subjects";
+import type { Floor, Meeting } from "../core/types";
+import { giversOf, NO_TERMS, termsOf, type VoteTerms } from "./representation";
 
 type MyFloor = Schemas["MyFloor"];
 
@@ -23,15 +25,24 @@ export function unseenLine({ marks }: Floor, { mark, journal }: MyFloor): number
   return line > journal ? line : null;
 }
 
+/** The terms of the vote on the subject that the chair has called, also before it opens. */
+export function calledTerms(meeting: Meeting, floor: Floor): VoteTerms {
+  const subject = meeting.details.form === "POSTAL" ? null : subjectOf(meeting, floor.subjectId);
+  if (subject?.amendment) {
+    return { excluded: floor.vote?.excluded ?? [], rules: subject.voting?.rules };
+  }
+  return subject ? termsOf(subject.item, floor) : NO_TERMS;
+}
+
 /** Why a member gets no ballot; null if they get one. */
-export function obstacleOf({ id, present, weight, holds }: Seat, { excluded }: FloorVote) {
-  if (excluded.includes(id)) {
+export function obstacleOf(seat: Seat, terms: VoteTerms) {
+  if (terms.excluded.includes(seat.id)) {
     return "excluded";
   }
-  if (weight === "0" && !holds.some(({ confirmed }) => confirmed)) {
+  if (seat.weight === "0" && giversOf(seat, terms).length === 0) {
     return "no-vote";
   }
-  return present ? null : "absent";
+  return seat.present ? null : "absent";
 }
 
 /** Null for guests and non-members, and while loading. */
@@ -59,5 +70,13 @@ export function useSeat(floor: Floor, id: string | null, hasOnlyLink: boolean): 
     }
     return () => outbox.stop();
   }, []);
+  // A vote keeps the proxies of its opening, which only its electorate has. Other phones need not ask.
+  const hasProxies = !!mine && (mine.holds.length > 0 || mine.proxy !== null);
+  const openId = floor.vote?.phase === "ACTIVE" ? floor.vote.proposalId : null;
+  useEffect(() => {
+    if (hasProxies && openId) {
+      void outbox.loadOnce(openId);
+    }
+  }, [hasProxies, openId, outbox]);
   return mine && id !== null ? { ...mine, id, outbox, apply: (answer) => setWritten(answer.data) } : null;
 }

@@ -15,6 +15,9 @@ export type BallotProposal = WeightScale &
     "id" | "number" | "title" | "body" | "choices" | "system" | "rules" | "endsAt" | "withdrawn"
   >;
 
+/** The question and its options, which an item of a meeting has before its vote. */
+export type Motion = Pick<BallotProposal, "body" | "choices" | "system" | "rules" | "withdrawn">;
+
 /** Whether the tally and the ballots are hidden now. The API answers 423 for them. */
 export function isSealed({ state, rules }: Schemas["Proposal"]): boolean {
   return (
@@ -22,7 +25,7 @@ export function isSealed({ state, rules }: Schemas["Proposal"]): boolean {
   );
 }
 
-export function ballotSpecOf({ system: drafted, rules, choices, body, withdrawn = [] }: BallotProposal): BallotSpec {
+export function ballotSpecOf({ system: drafted, rules, choices, body, withdrawn = [] }: Motion): BallotSpec {
   // Only the rules are in the log, and a choice is encrypted and counted by them.
   const system = rules?.system ?? drafted;
   const profiles = isElection(system, rules ?? {}) ? splitProfiles(body, choices).profiles : [];

@@ -6,7 +6,7 @@ import { orderOf } from "../../../ballots/candidates";
 import { Disclosure } from "../../../components/page/disclosure";
 import { messages } from "../../../i18n/messages";
 import { formatNumber } from "../../../i18n/numbers";
-import { ballotSpecOf, isSealed } from "./ballot-spec";
+import { ballotSpecOf, isSealed, type Motion } from "./ballot-spec";
 
 const text = messages<typeof import("../../../i18n/vote.en.json")>("vote");
 
@@ -14,7 +14,7 @@ interface Props {
   proposal: Schemas["Proposal"];
 }
 
-export function OptionList({ proposal, label }: Props & { label?: string }) {
+export function OptionList({ proposal, label }: { proposal: Motion; label?: string }) {
   const { system, choices, rules, profiles, withdrawn = [] } = ballotSpecOf(proposal);
   return system === "basic" || system === "optimistic" ? null : (
     <>

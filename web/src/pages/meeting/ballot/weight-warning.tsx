@@ -1,0 +1,48 @@
+// Warns before a secret ballot that unequal weights can give a choice away.
+import { useGet } from "../../../api/queries";
+import { Icon } from "../../../components/picture/icon";
+import { messages } from "../../../i18n/messages";
+import { unitWeight } from "../../../i18n/weights";
+import type { BallotProposal } from "../../proposal/vote/ballot-spec";
+import type { Seat } from "../member/seat";
+
+const text = messages<typeof import("../../../i18n/meeting.en.json")>("meeting");
+
+export interface Totals {
+  totalWeight: string;
+  members: number;
+}
+
+/** Whether ballots can differ in weight. Without the totals, they can. */
+export function isWeighted(
+  proposal: BallotProposal,
+  { weight, holds }: Pick<Seat, "weight" | "holds">,
+  totals: Totals | null,
+): boolean {
+  const unit = unitWeight(proposal);
+  const isOneEach =
+    proposal.rules?.oneMemberOneVote ||
+    (totals !== null && BigInt(weight) === unit && BigInt(totals.totalWeight) === BigInt(totals.members) * unit);
+  return !isOneEach || holds.some(({ confirmed }) => confirmed);
+}
+
+interface Props {
+  proposal: BallotProposal;
+  seat: Seat;
+  /** Null in a postal vote, whose floor has none. */
+  totals: Totals | null;
+}
+
+/** An item for the list of `BallotFacts`. */
+export function WeightWarning({ proposal, seat, totals }: Props) {
+  const { id, rules } = proposal;
+  const needsTotals = rules?.secret && !rules.oneMemberOneVote && totals === null;
+  const { data } = useGet(needsTotals ? "/api/v1/proposals/{id}/electorate" : null, { path: { id } });
+  const frozen = data?.totalWeight && data.voters ? { totalWeight: data.totalWeight, members: data.voters } : null;
+  return rules?.secret && isWeighted(proposal, seat, totals ?? frozen) ? (
+    <li>
+      <Icon name="alert" />
+      <strong>{text("secret.weighted")}</strong>
+    </li>
+  ) : null;
+}
