@@ -70,13 +70,13 @@ export function useSeat(floor: Floor, id: string | null, hasOnlyLink: boolean): 
     }
     return () => outbox.stop();
   }, []);
-  // A vote keeps the proxies of its opening, which only its electorate has. Other phones need not ask.
-  const hasProxies = !!mine && (mine.holds.length > 0 || mine.proxy !== null);
-  const openId = floor.vote?.phase === "ACTIVE" ? floor.vote.proposalId : null;
+  // A vote keeps the proxies of its opening. If they change while it is open, only its electorate tells them.
+  const proxies = JSON.stringify([mine?.proxy, mine?.holds]);
+  // biome-ignore lint/correctness/useExhaustiveDependencies: the opening of a vote must cost no request
   useEffect(() => {
-    if (hasProxies && openId) {
-      void outbox.loadOnce(openId);
+    if (mine && floor.vote?.phase === "ACTIVE") {
+      void outbox.loadOnce(floor.vote.proposalId);
     }
-  }, [hasProxies, openId, outbox]);
+  }, [proxies]);
   return mine && id !== null ? { ...mine, id, outbox, apply: (answer) => setWritten(answer.data) } : null;
 }
