@@ -30,9 +30,10 @@ export function lazy<P extends object>(
         (cause) => setProblem(Object.assign(new Error(String(cause)), { code: "no-answer" })),
       );
     }, []);
+    // biome-ignore lint/correctness/useExhaustiveDependencies: it loads once
     useEffect(() => {
       // The URL's fragment may point into this component.
-      if (loaded === null && (isNear || when === "at-once" || location.hash !== "")) {
+      if (Component === null && (isNear || when === "at-once" || location.hash !== "")) {
         begin();
       }
     }, [begin, isNear]);
