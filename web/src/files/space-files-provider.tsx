@@ -1,7 +1,7 @@
 // Tells the pictures and attachments below it which space they belong to, and signs their URLs if it is private.
 import { type ComponentChildren, createContext } from "preact";
 import { useMemo } from "preact/hooks";
-import { account } from "../api/account/session";
+import { account, linkAccess } from "../api/account/session";
 import { api } from "../api/client";
 import type { Schemas } from "../api/types";
 import { FileAccessContext } from "../components/file/file-access";
@@ -24,7 +24,9 @@ const UNKNOWN = new Store<FileUrl | null>(null);
 export function SpaceFilesProvider({ space, canModerate = false, children }: Props) {
   // Guests only see public spaces, so their pictures need not wait for the space.
   const isGuest = useStore(account) === null;
-  const visibility = isGuest ? "PUBLIC" : space?.visibility;
+  // The holder of a mail's link may not read the space, but gets the addresses of its files.
+  const hasLink = useStore(linkAccess) !== null;
+  const visibility = hasLink ? (space?.visibility ?? "PRIVATE") : isGuest ? "PUBLIC" : space?.visibility;
   const access = useMemo(
     () => ({
       addressOf: visibility === undefined ? () => UNKNOWN : visibility === "PRIVATE" ? signedUrlOf : undefined,

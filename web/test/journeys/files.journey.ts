@@ -1,6 +1,7 @@
 // Browser tests of uploading, showing and removing pictures and documents.
 import type { Locator, Page } from "playwright-core";
 import { describe, expect, it } from "vitest";
+import { idOf } from "../mock/data.mjs";
 import { addFile, samplePng } from "../mock/file-store.mjs";
 import { expectAccessible, journey } from "./harness";
 
@@ -283,6 +284,24 @@ describe("a reader", () => {
     expect(await oven.getAttribute("src")).toMatch(/^\/files\/.*-800\?until=\d+&signature=/);
     expect(calls.filter((path) => path.includes("uploads"))).toEqual(["/api/v1/uploads/addresses"]);
     expect(calls.filter((path) => keys.some((key) => path.startsWith(`/images/${key}`)))).toEqual([]);
+  });
+
+  it("gets signed addresses for a guest who has come by the link of a meeting", async () => {
+    const { data } = mock();
+    const bakery = data.spaces.find(({ slug }) => slug === "bakery");
+    const key = addFile(data, bakery?.id, samplePng(300, 200, [60, 90, 90]));
+    data.meeting.items[0].text.body = `![Oven](/images/${key})`;
+    const id = idOf("mei");
+    const json = {
+      ...{ accessToken: id, tokenType: "Bearer", expiresIn: 600, readOnly: false, spaceId: bakery?.id },
+      voter: { id, displayName: "Mei Tanaka", locale: "en" },
+      space: { name: "Bakery", visibility: "PRIVATE" },
+    };
+    const before = (page: Page) => page.route("**/meeting-links", (route) => route.fulfill({ json }));
+    const page = await open(`/m/${data.meeting.id}#${"a".repeat(64)}`, { before });
+    await page.getByText("Welcome").click();
+
+    await soon(() => page.getByRole("img", { name: "Oven" }).getAttribute("src")).toMatch(/signature=/);
   });
 });
 
