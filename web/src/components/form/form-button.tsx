@@ -1,5 +1,6 @@
 // A button that opens a form in a dialog. The dialog's code is loaded on the first press.
 import type { ComponentChildren } from "preact";
+import type { DisplayError } from "../../i18n/errors";
 import { useLazyDialog } from "../overlay/use-lazy-dialog";
 import type { FormValues } from "./form";
 
@@ -17,6 +18,7 @@ interface Props {
   draft?: string;
   /** The dialog closes when it resolves. */
   onSubmit(values: FormValues, all: FormData): Promise<unknown>;
+  errorText?: ((problem: DisplayError) => string | null) | undefined;
   /** An explanation and the fields. */
   children: ComponentChildren;
 }

@@ -1,5 +1,6 @@
 // A form in a modal dialog.
 import type { ComponentChildren } from "preact";
+import type { DisplayError } from "../../i18n/errors";
 import { Dialog } from "../overlay/dialog";
 import { Form, type FormValues } from "./form";
 
@@ -13,18 +14,28 @@ interface Props {
   /** The dialog closes when it resolves. */
   onSubmit(values: FormValues, all: FormData): Promise<unknown>;
   onClose(): void;
+  errorText?: ((problem: DisplayError) => string | null) | undefined;
   /** An explanation and the fields. */
   children: ComponentChildren;
 }
 
-export function FormDialog({ title, action, isDangerous = false, draft, onSubmit, onClose, children }: Props) {
+export function FormDialog({
+  title,
+  action,
+  isDangerous = false,
+  draft,
+  onSubmit,
+  onClose,
+  errorText,
+  children,
+}: Props) {
   const send = async (values: FormValues, all: FormData) => {
     await onSubmit(values, all);
     onClose();
   };
   return (
     <Dialog title={title} onClose={onClose}>
-      <Form action={action} onSubmit={send} isDangerous={isDangerous} {...(draft && { draft })}>
+      <Form action={action} onSubmit={send} isDangerous={isDangerous} errorText={errorText} {...(draft && { draft })}>
         {children}
       </Form>
     </Dialog>

@@ -25,6 +25,8 @@ interface Props {
   secondaryAction?: ComponentChildren;
   /** Whether its first empty field takes the focus, because the form replaces another. */
   takesFocus?: boolean;
+  /** A more exact message for an error that no field shows; null uses the general one. */
+  errorText?: ((problem: DisplayError) => string | null) | undefined;
   children: ComponentChildren;
 }
 
@@ -33,7 +35,16 @@ interface FieldError {
   message: string;
 }
 
-export function Form({ action, onSubmit, draft, isDangerous, secondaryAction, takesFocus, children }: Props) {
+export function Form({
+  action,
+  onSubmit,
+  draft,
+  isDangerous,
+  secondaryAction,
+  takesFocus,
+  errorText,
+  children,
+}: Props) {
   const describeError = useDescribeError();
   const form = useRef<HTMLFormElement>(null);
   const summary = useRef<HTMLDivElement>(null);
@@ -88,7 +99,11 @@ export function Form({ action, onSubmit, draft, isDangerous, secondaryAction, ta
         <div ref={summary} class="notice danger" tabIndex={-1} role="alert">
           <Icon name="alert" />
           <div>
-            <p>{problem ? describeError(problem) : text("form.flaws", { count: errors.length })}</p>
+            <p>
+              {problem
+                ? (errorText?.(problem) ?? describeError(problem))
+                : text("form.flaws", { count: errors.length })}
+            </p>
             {errors.length > 0 && <ErrorLinks of={errors} form={form.current} />}
           </div>
         </div>

@@ -24,7 +24,7 @@ import { useDraftValues } from "./draft/use-draft-values";
 import { effectiveRules, hasOptions, type Rules } from "./draft-rules";
 import { MoreFields } from "./more-fields";
 import { DraftNotice } from "./publish/draft-notice";
-import { proposeRules } from "./publish/electorate-rules";
+import { proposeRules, revealsBallots } from "./publish/electorate-rules";
 import { cannotOpen, describePublishError, publishBlocker } from "./publish/publish-blockers";
 import { PublishFacts } from "./publish/publish-facts";
 import { withdrawOriginal } from "./publish/withdraw-original";
@@ -135,7 +135,6 @@ export default function DraftForm({ space, member, settings, saved, source, corr
   };
 
   const fields = { values, settings, change };
-  const revealsBallots = rules.secret && !token && size?.weightsDiffer && !rules.oneMemberOneVote;
   const otherButtons = (
     <>
       {canPublish && !corrects && (
@@ -158,7 +157,7 @@ export default function DraftForm({ space, member, settings, saved, source, corr
           )}
           <div>
             <FoldedFields title={text("more")}>
-              <MoreFields {...fields} rules={rules} size={size} voters={voters} />
+              <MoreFields {...fields} rules={rules} size={size} voters={voters} scale={space} />
               {mayAct && values.actions.length < MAX_ACTIONS && (
                 <button type="button" class="button small" onClick={() => setAdding(true)}>
                   {text("actions.new")}
@@ -177,7 +176,9 @@ export default function DraftForm({ space, member, settings, saved, source, corr
             refusal={blocker ?? refusal}
             lacksTrustees={lacksTrustees}
             revealsHolders={!!(rules.secret && token)}
-            onOneVote={revealsBallots ? () => change({ rules: { ...values.rules, oneMemberOneVote: true } }) : null}
+            onOneVote={
+              revealsBallots(rules, size) ? () => change({ rules: { ...values.rules, oneMemberOneVote: true } }) : null
+            }
             onUndo={undo}
           />
         </Form>

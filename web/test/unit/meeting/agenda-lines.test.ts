@@ -1,7 +1,92 @@
 // Tests how pasted agendas are read, and that items keep their settings while the lines are edited.
-import { describe, expect, it } from "vitest";
-import { agendaText, parseAgenda } from "../../../src/pages/meeting/agenda/agenda-lines";
-import { withLines } from "../../../src/pages/meeting/agenda/agenda-values";
+import { beforeAll, describe, expect, it } from "vitest";
+import { loadMessages } from "../../../src/i18n/messages";
+import { agendaText, parseAgenda, readAgenda } from "../../../src/pages/meeting/agenda/agenda-lines";
+import { NO_AGENDA, withLines } from "../../../src/pages/meeting/agenda/agenda-values";
+import { kindOf } from "../../../src/pages/meeting/agenda/item-kinds";
+import agendas from "./agendas.json";
+
+const facts = { settings: { defaultRules: {} }, size: null };
+
+beforeAll(() => loadMessages(["write"], "en"));
+
+describe.each(agendas)("an agenda with $name", ({ pasted, titles, numbers, leftOut }) => {
+  it("has its titles and numbers", () => {
+    const agenda = readAgenda(pasted);
+
+    expect(parseAgenda(pasted)).toEqual(titles);
+    expect({ ...agenda, numbers: agenda.entries.map(({ number }) => number) }).toMatchObject({
+      ...(numbers && { numbers }),
+      ...(leftOut && { leftOut }),
+    });
+  });
+
+  it("reads the same from Windows, in a quoted mail, with blanks at the ends, and decomposed", () => {
+    const variants = [
+      `\ufeff${pasted.replace(/\r?\n/g, "\r\n")}\r\n\r\n`,
+      pasted.includes('"') ? pasted : pasted.replace(/^/gm, "> "),
+      pasted.includes('"') ? pasted : `\n${pasted.replace(/$/gm, " ")}`,
+      pasted.normalize("NFD"),
+    ];
+
+    expect(variants.map(parseAgenda)).toEqual(variants.map(() => titles));
+  });
+
+  it("makes an item of each line that it has left out or joined, when asked to", () => {
+    const { leftOut, joined } = readAgenda(pasted);
+
+    for (const line of [...leftOut, ...joined]) {
+      const { entries } = readAgenda(pasted, [line]);
+      expect(entries.filter(({ title }) => title.startsWith(line))).not.toEqual([]);
+      expect(new Set(entries.map(({ number }) => number)).size).toBe(entries.length);
+    }
+  });
+});
+
+it.each([
+  [
+    "Begrüßung|Kassenbericht|Verschiedenes|Treasurer’s report|Questions diverses|Ruegos y preguntas|تقرير المجلس",
+    "heading",
+  ],
+  [
+    "Wahl von zwei Vorstandsmitgliedern|Neuwahlen|Election of auditors|Élection du bureau|Elección de cargos|انتخاب المدققين",
+    "election",
+  ],
+  ["Satzungsänderung § 12|Änderung der Satzung|Amendment of the articles", "three-quarters"],
+  ["Modification des statuts|Reforma de los estatutos|تعديل النظام الأساسي", "two-thirds"],
+  [
+    "Bericht und Entlastung|Approval of the annual report|Aprobación del informe|Auswahl der Farbe|Wahlordnung|Electric boats|Eröffnung eines Kontos",
+    "basic",
+  ],
+])("guesses that %s are of the kind %s", (titles, kind) => {
+  const kinds = titles.split("|").map((title) => kindOf(withLines(NO_AGENDA, title, facts).items[0], facts.settings));
+
+  expect(kinds).toEqual(kinds.map(() => kind));
+});
+
+it("makes a heading of an item with sub-items, which follow its kind", () => {
+  const { items } = withLines(
+    NO_AGENDA,
+    "1. Abschluss\na) Bericht\nb) Beschluss\n2. Wahlen\na) Vorsitz\nb) Kasse",
+    facts,
+  );
+
+  expect(items.map((item) => `${item.number} ${kindOf(item, facts.settings)}`)).toEqual([
+    "1 heading",
+    "1a heading",
+    "1b basic",
+    "2 heading",
+    "2a election",
+    "2b election",
+  ]);
+});
+
+it("guesses anew while a title is typed, until the item is edited", () => {
+  const typed = withLines(withLines(NO_AGENDA, "Wahl", facts), "Wahlordnung", facts);
+  const edited = { ...typed, items: [{ ...typed.items[0], isEdited: true }] };
+
+  expect([typed, withLines(edited, "Wahl", facts)].map(({ items }) => items[0].system)).toEqual(["basic", "basic"]);
+});
 
 it.each([
   "Welcome\nFee\nBoard",
@@ -60,13 +145,14 @@ it("reads a stored agenda back unchanged", () => {
 
 describe("the text of an item", () => {
   const bodiesAfter = (first: string, ...edits: string[]) => {
-    const plain = withLines({ lines: "", items: [], removed: [] }, first);
-    const start = { ...plain, items: plain.items.map((item, i) => ({ ...item, body: `${i + 1}` })) };
-    return edits.reduce((old, lines) => withLines(old, lines), start).items.map(({ body }) => body);
+    const plain = withLines(NO_AGENDA, first, facts);
+    const start = { ...plain, items: plain.items.map((item, i) => ({ ...item, body: `${i + 1}`, isEdited: true })) };
+    return edits.reduce((old, lines) => withLines(old, lines, facts), start).items.map(({ body }) => body);
   };
 
   it.each([
     ["its title is edited", ["Fee\nBoard", "Fees\nBoard"], ["1", "2"]],
+    ["a new version rewords it", ["Fee\nAdopt the accounts", "Roof\nFee\nApprove the accounts"], ["", "1", "2"]],
     ["a line is added above", ["Fee\nBoard", "Welcome\nFee\nBoard"], ["", "1", "2"]],
     ["its line is cut and pasted", ["Fee\nBoard", "Board", "Board\nFee"], ["2", "1"]],
     ["a line between equal titles goes", ["Vote\nFee\nVote", "Vote\nVote"], ["1", "3"]],

@@ -1,89 +1,100 @@
 // Tests the form of a meeting, and the rules that meetings bring to sentences and to the form of a single vote.
 import { beforeAll, describe, expect, it } from "vitest";
 import { loadMessages } from "../../../src/i18n/messages";
-import { withLines } from "../../../src/pages/meeting/agenda/agenda-values";
-import {
-  itemRequest,
-  itemValuesOf,
-  newItem,
-  validateItem,
-  withItemKind,
-} from "../../../src/pages/meeting/agenda/item-values";
-import {
-  daysOfNotice,
-  emptyPlan,
-  planField,
-  planRequest,
-  promisesLateProxies,
-  validatePlan,
-} from "../../../src/pages/meeting/plan/plan-values";
+import { NO_AGENDA, withLines } from "../../../src/pages/meeting/agenda/agenda-values";
+import { kindOf, withItemKind } from "../../../src/pages/meeting/agenda/item-kinds";
+import { itemRequest, itemValuesOf, newItem, validateItem } from "../../../src/pages/meeting/agenda/item-values";
+import { planField } from "../../../src/pages/meeting/plan/plan-errors";
+import { daysOfNotice, promisesLateProxies } from "../../../src/pages/meeting/plan/plan-facts";
+import { allowsPaper, emptyPlan, planRequest, restoredPlan } from "../../../src/pages/meeting/plan/plan-values";
+import { validatePlan } from "../../../src/pages/meeting/plan/validate-plan";
 import { copyValues } from "../../../src/pages/write/draft/copy-values";
 import { effectiveRules, rulesForSystem, withChair, withSecrecy } from "../../../src/pages/write/draft-rules";
+import { withPastedOptions } from "../../../src/pages/write/vote/option-values";
 import { votingSentences } from "../../../src/rules/voting-sentences";
 
 beforeAll(() => loadMessages(["meeting-officers", "meeting-plan", "rules", "write"], "en"));
 
 const settings = { voting: { timeZone: "Europe/Berlin" }, defaultRules: {} };
 const facts = { settings, size: { voters: 10, weightsDiffer: true } };
-const election = (candidates: string, seats = "1") => ({
-  ...withItemKind(newItem("Board"), "election"),
-  candidates,
-  seats,
-});
-const stored = ({ title, body, heading, system, choices = [], rules }) => ({
-  text: { title, body, choices },
-  voting: heading ? null : { system, rules },
-});
+const ofKind = (kind, changed = {}) => ({ ...withItemKind(newItem("Fee"), kind, settings), ...changed });
+const election = (names: string, changed = {}) => ofKind("election", { choices: names.split(" "), ...changed });
 
 describe("an item", () => {
   it("passes with exactly three quarters", () => {
-    expect(itemRequest(withItemKind(newItem("Fee"), "three-quarters"), facts).rules).toEqual({
+    expect(itemRequest(ofKind("three-quarters"), facts).rules).toEqual({
       approval: { base: "FOR_AGAINST", comparison: "GE", numerator: "3", denominator: "4" },
     });
   });
 
-  it("elects in secret, by the weights of the meeting", () => {
-    const { choices, rules } = itemRequest(election("- X\n2. Y\n\nZ. Zorn", "2"), facts);
+  it("shows the majority of its space, and can have a simple one instead", () => {
+    const strict = { defaultRules: itemRequest(ofKind("two-thirds"), facts).rules };
 
-    expect(choices).toEqual(["X", "Y", "Z. Zorn"]);
-    expect(rules).toMatchObject({
+    expect(kindOf(newItem("Fee"), strict)).toBe("two-thirds");
+    expect(withItemKind(newItem("Fee"), "basic", strict).rules.approval).toMatchObject({
+      comparison: "GT",
+      denominator: "2",
+    });
+  });
+
+  it("elects in secret, with one vote each if the weights differ", () => {
+    const item = election("X Y Z", { seats: "2" });
+    const byWeight = { ...item, rules: { oneMemberOneVote: false } };
+    const equal = { ...facts, size: { voters: 10, weightsDiffer: false } };
+
+    expect(itemRequest(item, facts).rules).toMatchObject({
       secret: "belenios-3.3.0",
       leastBallots: "3",
       ties: "RUNOFF",
       method: { seats: "2" },
+      oneMemberOneVote: true,
     });
-    expect(rules.oneMemberOneVote).toBeUndefined();
+    expect(itemRequest(byWeight, facts).rules.oneMemberOneVote).toBe(false);
+    expect(itemRequest(item, equal).rules.oneMemberOneVote).toBeUndefined();
+    expect(itemRequest(ofKind("basic"), facts).rules).toEqual({});
   });
 
   it("offers No against a single candidate, and names one who is there twice", () => {
     expect(itemRequest(election("X"), facts).choices).toEqual(["X", "No"]);
-    expect(validateItem(election("X\nx"), "items[2].")).toMatchObject([
-      { field: "items[2].choices", message: expect.stringMatching(/^x: .*twice/) },
+    expect(validateItem(election("X x"), "items[2].")).toMatchObject([
+      { field: "items[2].choices[1]", message: expect.stringContaining("twice") },
     ]);
   });
 
-  it.each([
-    { ...newItem("Fee"), body: "60 a year" },
-    { ...newItem("Fee"), kind: "two-thirds", secret: true },
-    { ...newItem("Fee"), ofPresent: true },
-    { ...newItem("Welcome"), kind: "heading" },
-    election("X"),
-    { ...election("X\nY\nZ", "2"), needsMajority: true, ofPresent: true },
-  ])("comes back from a draft: %#", (item) => {
-    expect(itemValuesOf(stored(itemRequest(item, facts)), facts)).toEqual(item);
+  it("takes a pasted list of candidates", () => {
+    const paste = (pasted: string) => withPastedOptions({ choices: ["W", ""] }, 0, pasted)?.choices;
+
+    expect([paste("- X\r\n2. Y\n\nZ. Zorn"), paste("X\n")]).toEqual([["W", "X", "Y", "Z. Zorn"], undefined]);
   });
 
-  it("keeps a method that the form does not offer", () => {
-    const request = { title: "Name", body: "", system: "schulze", choices: ["A", "B"], rules: { survey: true } };
+  it("has the profiles and exclusions of its vote, and only its text without one", () => {
+    const item = election("X Y", {
+      body: "[Accounts](/files/a)",
+      profiles: [{ photo: "p", statement: "Hello" }],
+      excluded: ["ada"],
+    });
+    const request = itemRequest(item, facts);
 
-    expect(itemRequest(itemValuesOf(stored(request), facts), facts)).toEqual(request);
+    expect(request).toMatchObject({
+      body: "[Accounts](/files/a)\n\n## X\n\n![](/images/p)\n\nHello",
+      excluded: ["ada"],
+    });
+    expect(itemValuesOf(request, facts)).toMatchObject({
+      body: item.body,
+      profiles: [item.profiles[0], { photo: null }],
+    });
+    expect(itemRequest(withItemKind(item, "heading", settings), facts)).toEqual({
+      title: "Fee",
+      body: item.body,
+      heading: true,
+    });
   });
 });
 
 describe("a meeting", () => {
   const plan = (lines: string, changed = {}) => {
     const empty = emptyPlan("ada", facts);
-    return { ...empty, startsAt: "2027-07-01T19:00", agenda: withLines(empty.agenda, lines), ...changed };
+    return { ...empty, startsAt: "2027-07-01T19:00", agenda: withLines(NO_AGENDA, lines, facts), ...changed };
   };
 
   it("warns of a limit for proxies if a postal vote leaves no time to give them", () => {
@@ -107,6 +118,30 @@ describe("a meeting", () => {
     });
   });
 
+  it("allows paper online only if a member has no address", () => {
+    const online = plan("Fee", { form: "ONLINE", officers: { chairId: "ada", secretaryId: "cem", tellerIds: [] } });
+
+    expect([allowsPaper(online), allowsPaper(online, true)]).toEqual([false, true]);
+  });
+
+  it("sends the secretary's numbers, unless they are the positions", () => {
+    const numbers = (lines: string) => planRequest(plan(lines), facts).items.map(({ number }) => number);
+
+    expect(numbers("1. Fee\n2. Roof\na) Plan\nb) Money\n3. Oars")).toEqual(["1", "2", "2a", "2b", "3"]);
+    expect(numbers("1. Fee\n2. Roof")).toEqual([null, null]);
+  });
+
+  it("opens the input that an older release has kept", () => {
+    const item = { title: "Board", body: "Two years", kind: "election", secret: false, candidates: "X\nY", seats: "1" };
+    const kept = { startsAt: "2027-07-01T19:00", agenda: { lines: "Board", items: [item], removed: [] } };
+    const { agenda, ...details } = restoredPlan(emptyPlan("ada", facts), kept, facts);
+
+    expect(planRequest({ ...details, agenda: withLines(agenda, "Fee\nBoard", facts) }, facts).items[1]).toMatchObject({
+      body: "Two years",
+      choices: ["X", "Y"],
+    });
+  });
+
   it.each([
     ["items", "This one has 51", "Fee\n".repeat(51), {}],
     ["items", "Item 2 has more than 200", `Fee\n${"x".repeat(201)}`, {}],
@@ -122,7 +157,7 @@ describe("a meeting", () => {
   it("shows the server's errors at fields that exist", () => {
     expect(
       ["items[3].title", "items[3].rules.method.seats", "items[3].choices[1]", "tellerIds[2]"].map(planField),
-    ).toEqual(["items[3].system", "items[3].system", "items[3].choices", "officers.tellerIds"]);
+    ).toEqual(["items[3].kind", "items[3].kind", "items[3].choices[1]", "officers.tellerIds"]);
   });
 
   it("counts whole days of notice, by post until the end", () => {

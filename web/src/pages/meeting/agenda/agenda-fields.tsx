@@ -1,41 +1,89 @@
+import { useMemo } from "preact/hooks";
 import { TextArea } from "../../../components/form/field";
+import { Disclosure } from "../../../components/page/disclosure";
+import { Notice } from "../../../components/page/notice";
 import { messages } from "../../../i18n/messages";
-import { type AgendaValues, MAX_ITEMS, withLines } from "./agenda-values";
+import type { Register } from "../register/use-register";
+import { readAgenda } from "./agenda-lines";
+import { type AgendaItem, type AgendaValues, MAX_ITEMS, withLines } from "./agenda-values";
 import { ItemFields } from "./item-fields";
-import type { ItemValues } from "./item-values";
+import { useSpaceFacts } from "./with-space-facts";
 
 const text = messages<typeof import("../../../i18n/meeting-plan.en.json")>("meeting-plan");
 
-/** The agenda as lines, and below it the settings of each item that was read from them. */
-export function AgendaFields({ value, onChange }: { value: AgendaValues; onChange(value: AgendaValues): void }) {
-  const { lines, items, removed } = value;
-  const replace = (at: number, item: ItemValues) =>
-    onChange({ lines, removed, items: items.map((one, i) => (i === at ? item : one)) });
+interface Props {
+  value: AgendaValues;
+  register: Register | undefined;
+  onChange(value: AgendaValues): void;
+}
+
+/** The agenda as lines, those of them that are no items, and the settings of each item. */
+export function AgendaFields({ value, register, onChange }: Props) {
+  const facts = useSpaceFacts();
+  const { lines, taken, items } = value;
+  const { leftOut, joined } = useMemo(() => readAgenda(lines, taken), [lines, taken]);
+  const replace = (item: AgendaItem) =>
+    onChange({ ...value, items: items.map((one) => (one.key === item.key ? item : one)) });
+  const take = (line: string) => onChange(withLines({ ...value, taken: [...taken, line] }, lines, facts));
   return (
     <>
       <TextArea
         name="items"
         label={text("agenda")}
         hint={text("agenda.hint")}
-        rows={8}
+        rows={6}
         value={lines}
         required
-        onInput={({ currentTarget }) => onChange(withLines(value, currentTarget.value))}
+        onInput={({ currentTarget }) => onChange(withLines(value, currentTarget.value, facts))}
       />
+      {leftOut.length > 0 && (
+        <Notice>
+          <p>{text("lines.left-out")}</p>
+          <Lines of={leftOut} onTake={take} />
+        </Notice>
+      )}
+      {joined.length > 0 && (
+        <Disclosure title={text("lines.joined", { number: joined.length })}>
+          {() => <Lines of={joined} onTake={take} />}
+        </Disclosure>
+      )}
       {items.length > 0 && (
-        <ol class="cards">
-          {items.slice(0, MAX_ITEMS).map((item, i) => (
-            <li key={i} class="card">
-              <ItemFields
-                path={`items[${i}].`}
-                label={text("numbered", { number: i + 1, title: item.title })}
-                item={item}
-                onChange={(changed) => replace(i, changed)}
-              />
-            </li>
-          ))}
-        </ol>
+        <div>
+          {items.some(({ stored }) => !stored) && <p class="quiet small">{text("agenda.guessed")}</p>}
+          <ol class="agenda-items">
+            {items.slice(0, MAX_ITEMS).map((item, i) => (
+              <li key={item.key}>
+                <ItemFields
+                  path={`items[${i}].`}
+                  label={text("numbered", { number: item.number, title: item.title })}
+                  {...{ item, register }}
+                  onChange={replace}
+                />
+              </li>
+            ))}
+          </ol>
+        </div>
       )}
     </>
+  );
+}
+
+function Lines({ of, onTake }: { of: readonly string[]; onTake(line: string): void }) {
+  return (
+    <ul class="roll loose-lines">
+      {[...new Set(of)].map((line) => (
+        <li key={line}>
+          <bdi>{line}</bdi>
+          <button
+            type="button"
+            class="button small"
+            aria-label={`${text("lines.take")}: ${line}`}
+            onClick={() => onTake(line)}
+          >
+            {text("lines.take")}
+          </button>
+        </li>
+      ))}
+    </ul>
   );
 }

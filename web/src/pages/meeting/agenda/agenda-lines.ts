@@ -1,87 +1,96 @@
-// Reads the titles of an agenda that was pasted from a word processor, a spreadsheet or a mail.
+// Reads the items of an agenda that was pasted from a word processor, a PDF, a spreadsheet or a mail.
 
-const NUMBER = String.raw`\p{Nd}{1,2}(?:\.\p{Nd}{1,2})*`;
-const ORDINAL = "الأول|الثاني|الثالث|الرابع|الخامس|السادس|السابع|الثامن|التاسع|العاشر";
+import { type AgendaEntry, numbered, type Outlined } from "./reading/agenda-numbers";
+import { withoutEmphasis } from "./reading/line-marks";
+import { type MarkedLine, withMarks } from "./reading/list-marks";
+import { markedRoles } from "./reading/marked-list";
+import { CAPTION, type Line, linesOf, PAGE_NUMBER, type Role, startsLower } from "./reading/pasted-lines";
+import { mainLevel, plainRoles, withPlainTitles } from "./reading/plain-list";
 
-/** Word copies its bullets as characters of the private use area, or as "o" and "§" before a tab. */
-const BULLET = /^(?:[•◦▪▫■□●○‣⁃·►▶➢➤→✓\uf000-\uf0ff]\s*|[-–—*+]+(?:\s+|$)|#+\s+|[-–](?=\p{L})|[o§Øü](?:\t| {2})\s*)/u;
-const LABEL = new RegExp(
-  String.raw`^(?:top|tagesordnungspunkt|traktandum|punkt|(?:agenda )?item|point|punto|(?:ال)?بند)[\s.-]*(?:n[°ºor]\.?\s*|#|رقم )?(?:${NUMBER}(?: ?[a-z](?=\))|[a-z])?|[ivx]{1,5}|${ORDINAL})(?:\s*[.):º°–—-]+(?!\p{Nd})|(?=\s|$))\s*`,
-  "iu",
-);
-const BRACKETED = new RegExp(String.raw`^[(\[]?(?:${NUMBER}[a-z]?|[a-z]|[ivx]{2,5})(?:[.º°]?[)\]]\.?|\.?\t)\s*`, "iu");
+/** Longer texts are no agenda, and would take long to read at each keystroke. */
+const MAX_LINES = 400;
 
-/** These can also begin a title, as in "2. Vorsitzender", "50 years" or "A. Smith". */
-const DOUBTFUL = [
-  new RegExp(
-    String.raw`^(?=(${NUMBER}))(?:${NUMBER}[a-z]?(?:[.:º°/–—-]+|\s+[:–—-])(?!\p{Nd})|\p{Nd}{1,2}\.${NUMBER}(?=\s))\s*(?:[-–—]\s+)?`,
-    "u",
-  ),
-  /^([IVX]{1,5}|[A-Za-z])\.(?:\s+|$)/u,
-  /^(\p{Nd}{1,2})(?:\s+|$)/u,
-];
-const FIRST = /^(?:0?1|١|۱|[AaI])(?:\.|$)/;
-const CAPTION =
-  /^(?:(?:vorläufige |provisional |draft )?(?:agenda|tagesordnung)|traktanden|ordre du jour|orden del día|جدول الأعمال)\s*:?$/i;
-
-interface Line {
-  indent: number;
-  title: string;
-  isMarked: boolean;
+export interface Agenda {
+  entries: AgendaEntry[];
+  /** The lines that are no part of an item. */
+  leftOut: string[];
+  /** The lines that continue the title above them. */
+  joined: string[];
 }
 
-/** One title for each line, without its number or bullet. An indented line without either continues the one above. */
+/** The titles of the items, without their numbers or bullets. */
 export function parseAgenda(pasted: string): string[] {
-  const lines = pasted
-    .normalize()
-    .replace(/[\u00ad\u200b\u200e\u200f\u202a-\u202e\u2066-\u2069\ufeff]/g, "")
-    .replace(/[\v\u2028]/g, " ")
-    .split(/\r\n|[\n\r\f\u2029]/)
-    .map(readLine);
-  const titles: string[] = [];
-  let above: Line | null = null;
-  for (const line of withoutNumbers(lines)) {
-    const title = withoutEmphasis(line.title.replace(/[\s\p{Cc}]+/gu, " ").trim());
-    if (!/[\p{L}\p{N}]/u.test(title) || (titles.length === 0 && !line.isMarked && CAPTION.test(title))) {
-      above = null;
-    } else if (above?.isMarked && !line.isMarked && line.indent > above.indent) {
-      titles.push(`${titles.pop()} ${title}`);
+  return readAgenda(pasted).entries.map(({ title }) => title);
+}
+
+/** `taken` has the lines that are items, however they look. */
+export function readAgenda(pasted: string, taken: readonly string[] = []): Agenda {
+  const all = linesOf(pasted);
+  const { lines, roles } = readList(all.slice(0, MAX_LINES));
+  const items: Outlined[] = [];
+  const agenda: Agenda = { entries: [], leftOut: [], joined: [] };
+  for (const [i, { text, indent }] of all.entries()) {
+    const [role = "out", above] = [roles[i], items.at(-1)];
+    if (taken.includes(tidy(text))) {
+      items.push({ title: text, mark: null, level: null });
+    } else if (role === "out") {
+      agenda.leftOut.push(tidy(text));
+    } else if (role === "joined" && above) {
+      agenda.joined.push(...(above.title === "" ? [] : [tidy(text)]));
+      above.title = join(above.title, text);
     } else {
-      titles.push(title);
-      above = line;
+      const { mark, level } = lines[i] as MarkedLine;
+      const sibling = indent === all[i - 1]?.indent && above?.level;
+      // "Motion 1" is the title, unless one follows on the next line.
+      const isTitle = !mark || (mark.form === "word" && mark.title === "" && roles[i + 1] !== "joined");
+      items.push({
+        title: isTitle ? text : mark.title,
+        mark,
+        level: role === "item" ? null : level || sibling || "unmarked",
+      });
     }
   }
-  return titles;
+  const titled = items.map((item) => ({ ...item, title: tidy(item.title) })).filter(({ title }) => title !== "");
+  return { ...agenda, entries: numbered(titled) };
 }
 
-/** The text that `parseAgenda` reads as exactly these titles. */
-export function agendaText(titles: readonly string[]): string {
-  return titles.map((title, i) => `${i + 1}) ${title}`).join("\n");
+/** The lines with their marks and roles. Numbers of pages have no text there. All down to a caption is the letter. */
+function readList(pasted: readonly Line[]): { lines: MarkedLine[]; roles: Role[] } {
+  const lines = withMarks(pasted.map((line) => (PAGE_NUMBER.test(line.text) ? { ...line, text: "" } : line)));
+  const caption = lines.findIndex(
+    ({ text, followsGap }, i) =>
+      CAPTION.test(text) && (i === 0 || followsGap || text.endsWith(":") || lines[i + 1]?.mark?.count === 1),
+  );
+  const start = lines.some(({ mark }, i) => i < caption && mark?.count === 2) ? 0 : caption + 1;
+  const [letter, list] = [lines.slice(0, start), lines.slice(start)];
+  const level = mainLevel(list);
+  const items = level === null ? withPlainTitles(list) : list;
+  const roles = level === null ? plainRoles(items) : markedRoles(items, level);
+  return { lines: [...letter, ...items], roles: [...letter.map((): Role => "out"), ...roles] };
 }
 
-const withoutEmphasis = (title: string) => title.replace(/^(\*\*?)(\S.*?)\1/, "$2");
-
-function readLine(raw: string): Line {
-  const unquoted = raw.replace(/^(?:> ?)+/, "");
-  const whole = withoutEmphasis(unquoted.trim());
-  const rest = whole.replace(BULLET, "");
-  const title = rest.replace(LABEL.test(rest) ? LABEL : BRACKETED, "");
-  return { indent: unquoted.search(/\S/), title, isMarked: title !== whole };
+/** A text with these titles and numbers. It has numbers only if it needs them, because plain lines are easier to edit. */
+export function agendaText(titles: readonly string[], numbers: readonly (string | null)[] = []): string {
+  const plain = titles.join("\n");
+  const label = (i: number) => (/^(?:\d\d?(?:\.\d\d?)*|\d\d?[a-z])$/.test(numbers[i] ?? "") ? numbers[i] : i + 1);
+  const { entries } = readAgenda(plain);
+  const readsBack =
+    entries.length === titles.length && entries.every(({ title, parent }, i) => title === titles[i] && parent === null);
+  return readsBack && !numbers.some(Boolean) ? plain : titles.map((title, i) => `${label(i)}) ${title}`).join("\n");
 }
 
-/** Removes a doubtful mark only if the list counts in that way, from its first number or letter. */
-function withoutNumbers(lines: readonly Line[]): Line[] {
-  const filled = lines.filter(({ title }) => title !== "");
-  const used = DOUBTFUL.filter((form) => {
-    const marks = lines.flatMap(({ title, isMarked }) => (isMarked ? [] : (form.exec(title)?.[1] ?? [])));
-    const starts = marks.some((mark) => FIRST.test(mark));
-    const isUsual = form === DOUBTFUL[0];
-    return marks.length > 1
-      ? starts || (isUsual && marks.length * 2 > filled.length)
-      : starts && isUsual && form.test(filled[0]?.title ?? "");
-  });
-  return lines.map((line) => {
-    const form = !line.isMarked && used.find((one) => one.test(line.title));
-    return form ? { ...line, title: line.title.replace(form, ""), isMarked: true } : line;
-  });
+const tidy = (title: string) =>
+  withoutEmphasis(
+    title
+      .replaceAll("\u00ad", "")
+      .replace(/[\s\p{Cc}]+/gu, " ")
+      .trim(),
+  );
+
+/** A hyphen at the end of a line goes, unless it belongs to the word: "Covid-Hilfe", "Kassen- und Prüfbericht". */
+function join(above: string, line: string): string {
+  if (!/\p{L}[-\u00ad]$/u.test(above) || /^(?:und|oder|bzw\.|and|or) /.test(line)) {
+    return `${above} ${line}`;
+  }
+  return (startsLower(line) ? above.slice(0, -1) : above) + line;
 }

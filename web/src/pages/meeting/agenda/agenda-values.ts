@@ -1,34 +1,106 @@
 // Keeps the settings of items with their lines while the text of the agenda is edited.
 
-import { canonicalJson } from "../../../crypto/canonical-json";
-import { parseAgenda } from "./agenda-lines";
-import { type ItemValues, newItem } from "./item-values";
+import { agendaText, readAgenda } from "./agenda-lines";
+import { type ItemKind, withItemKind } from "./item-kinds";
+import { type ItemRequest, type ItemValues, itemRequest, itemValuesOf, newItem, type SpaceFacts } from "./item-values";
+import { guessKind } from "./kind-guess";
+import type { AgendaEntry } from "./reading/agenda-numbers";
 
 export const MAX_ITEMS = 50;
 
-export interface AgendaValues {
-  lines: string;
-  items: readonly ItemValues[];
-  /** Items with settings whose lines are gone. A line that is cut and pasted elsewhere gets them back. */
-  removed: readonly ItemValues[];
+export interface AgendaItem extends ItemValues {
+  /** Tells it from the others while the lines move. */
+  key: number;
+  number: string;
+  /** What its line read as last. A stored title or number stays until its line reads differently. */
+  line: Pick<AgendaEntry, "title" | "number">;
 }
 
-/** A line keeps the item of the same title. A line that was edited keeps the item of its place. */
-export function withLines(old: AgendaValues, lines: string): AgendaValues {
-  const titles = parseAgenda(lines);
-  const free = new Set([...old.items, ...old.removed]);
-  const take = (item: ItemValues | undefined) => (item && free.delete(item) ? item : undefined);
-  // Lines before and after the edit keep their items first, because titles can repeat.
-  const shift = old.items.length - titles.length;
-  const at = (i: number, title: string) => (old.items[i]?.title === title ? take(old.items[i]) : undefined);
-  const edited = titles.findIndex((title, i) => old.items[i]?.title !== title);
-  const unmoved = titles.map((title, i) => at(edited < 0 || i < edited ? i : i + shift, title));
-  const isOneEdit = shift === 0 && unmoved.filter((item) => !item).length === 1;
-  const items = titles.map((title, i) => {
-    const item =
-      unmoved[i] ?? take([...free].find((one) => one.title === title)) ?? (isOneEdit ? take(old.items[i]) : undefined);
-    return { ...(item ?? newItem(title)), title };
+export interface AgendaValues {
+  lines: string;
+  /** The lines that were made items by hand. */
+  taken: readonly string[];
+  items: readonly AgendaItem[];
+  /** Items with settings whose lines are gone. A line that is cut and pasted elsewhere gets them back. */
+  removed: readonly AgendaItem[];
+}
+
+export const NO_AGENDA: AgendaValues = { lines: "", taken: [], items: [], removed: [] };
+
+/** The number of an item as the agenda shows it. */
+export const numberAt = ({ number }: { number?: string | null }, i: number) => number ?? String(i + 1);
+
+export function agendaOf(stored: readonly ItemRequest[], facts: SpaceFacts): AgendaValues {
+  const lines = agendaText(
+    stored.map(({ title }) => title),
+    stored.map(({ number }) => number ?? null),
+  );
+  const { entries } = readAgenda(lines);
+  const items = stored.map((item, key) => {
+    const number = numberAt(item, key);
+    const line = (entries.length === stored.length && entries[key]) || { title: item.title, number };
+    return { ...itemValuesOf(item, facts), key, number, line };
   });
-  const hasSettings = (item: ItemValues) => canonicalJson(item) !== canonicalJson(newItem(item.title));
-  return { lines, items, removed: [...free].filter(hasSettings).slice(0, MAX_ITEMS) };
+  return { ...NO_AGENDA, lines, items };
+}
+
+/** Numbers are sent only if one of them differs from its position. */
+export function agendaRequest({ items }: AgendaValues, facts: SpaceFacts): ItemRequest[] {
+  const hasOwnNumbers = items.some(({ number }, i) => number !== String(i + 1));
+  return items.map((item, i) => {
+    const isKept = item.stored && numberAt(item.stored, i) === item.number;
+    const number = isKept ? (item.stored?.number ?? null) : hasOwnNumbers ? item.number : null;
+    return { ...itemRequest(item, facts), number };
+  });
+}
+
+/** A line keeps the item of the same title. A line that was edited keeps the item of its place, or of a similar title. */
+export function withLines(old: AgendaValues, lines: string, { settings }: SpaceFacts): AgendaValues {
+  const { entries } = readAgenda(lines, old.taken);
+  const free = new Set([...old.items, ...old.removed]);
+  let lastKey = Math.max(-1, ...[...free].map(({ key }) => key));
+  const take = (item: AgendaItem | undefined) => (item && free.delete(item) ? item : undefined);
+  // Lines before and after the edit keep their items first, because titles can repeat.
+  const shift = old.items.length - entries.length;
+  const at = (i: number, title: string) => (old.items[i]?.line.title === title ? take(old.items[i]) : undefined);
+  const edited = entries.findIndex(({ title }, i) => old.items[i]?.line.title !== title);
+  const unmoved = entries.map(({ title }, i) => at(edited < 0 || i < edited ? i : i + shift, title));
+  const moved = entries.map(({ title }, i) => unmoved[i] ?? take([...free].find(({ line }) => line.title === title)));
+  const isOneEdit = shift === 0 && moved.filter((item) => !item).length === 1;
+  const items = entries.map(({ title, number }, i): AgendaItem => {
+    const item =
+      moved[i] ??
+      (isOneEdit ? take(old.items[i]) : undefined) ??
+      take(old.items.find((one) => free.has(one) && isReworded(one.title, title)));
+    const line = { title, number };
+    if (item && hasSettings(item)) {
+      return {
+        ...item,
+        line,
+        ...(title !== item.line.title && { title }),
+        ...(number !== item.line.number && { number }),
+      };
+    }
+    const kind = guessedKind(entries, i);
+    const guessed = kind ? withItemKind(newItem(title), kind, settings) : newItem(title);
+    return { ...guessed, key: item?.key ?? ++lastKey, number, line };
+  });
+  return { ...old, lines, items, removed: [...free].filter(hasSettings).slice(0, MAX_ITEMS) };
+}
+
+/** Whether two titles share more than half of their words. */
+function isReworded(one: string, other: string): boolean {
+  const [words, others] = [one.split(" "), other.split(" ")];
+  return words.filter((word) => others.includes(word)).length * 2 > Math.max(words.length, others.length);
+}
+
+const hasSettings = ({ isEdited, stored }: ItemValues) => isEdited || stored !== null;
+
+/** An item with sub-items is a heading. Below "Elections" or "Reports", they are elections or reports. */
+function guessedKind(entries: readonly AgendaEntry[], at: number): ItemKind | null {
+  const { title, parent } = entries[at] as AgendaEntry;
+  const kind =
+    entries[at + 1]?.parent === at ? "heading" : (guessKind(title) ?? guessKind(entries[parent ?? -1]?.title ?? ""));
+  // A motion keeps the majority of its space.
+  return kind === "basic" ? null : kind;
 }

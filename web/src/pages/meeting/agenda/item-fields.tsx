@@ -1,79 +1,54 @@
-import { Checkbox } from "../../../components/form/checkbox";
-import { Field, Select, TextArea } from "../../../components/form/field";
-import { FoldedFields } from "../../../components/form/folded-fields";
+import { useRef } from "preact/hooks";
+import { Select } from "../../../components/form/field";
+import { lazy } from "../../../components/loading/lazy";
 import { messages } from "../../../i18n/messages";
-import { ITEM_KINDS, type ItemValues, withItemKind } from "./item-values";
+import type { Register } from "../register/use-register";
+import { ITEM_KINDS, type ItemKind, kindOf, withItemKind } from "./item-kinds";
+import type { ItemValues } from "./item-values";
+import { useSpaceFacts } from "./with-space-facts";
 
 const text = messages<typeof import("../../../i18n/meeting-plan.en.json")>("meeting-plan");
 const writeText = messages<typeof import("../../../i18n/write.en.json")>("write");
 
-interface Props {
+const ItemDetails = lazy(() => import("./item-details"), ["editor", "meeting-officers", "rules"], null, "at-once");
+
+interface Props<T> {
   /** The beginning of the fields' names. */
   path: string;
   /** The label of the menu. */
   label: string;
-  item: ItemValues;
-  onChange(item: ItemValues): void;
+  item: T;
+  /** With it, people who are only invited can be excluded too. */
+  register?: Register | undefined;
+  onChange(item: T): void;
 }
 
-/** The kind of an item's vote, its candidates, and its folded text and rules. */
-export function ItemFields({ path, label, item, onChange }: Props) {
-  const { kind } = item;
-  const change = (changed: Partial<ItemValues>) => onChange({ ...item, ...changed });
-  const checkbox = (name: "secret" | "ofPresent" | "needsMajority", caption: string) => (
-    <Checkbox name={path + name} label={caption} isOn={item[name]} onChange={(isOn) => change({ [name]: isOn })} />
-  );
-  const elects = kind === "election";
-  const hasRules = kind !== "heading" && kind !== "kept";
+/** The kind of an item's vote, and below it the fields of a single vote. It needs `WithSpaceFacts` above it. */
+export function ItemFields<T extends ItemValues>(props: Props<T>) {
+  const { path, label, item, register } = props;
+  const { settings } = useSpaceFacts();
+  // An upload ends later, when other fields may have changed.
+  const latest = useRef(props);
+  latest.current = props;
+  const change = (changed: Partial<ItemValues>) =>
+    latest.current.onChange({ ...latest.current.item, ...changed, isEdited: true });
+  const kind = kindOf(item, settings);
   return (
-    <div class="stack tight">
+    <div class="stack tight item-fields">
       <Select
-        name={`${path}system`}
+        name={`${path}kind`}
         label={label}
-        value={kind}
-        onChange={({ currentTarget }) => onChange(withItemKind(item, currentTarget.value as ItemValues["kind"]))}
+        value={kind ?? ""}
+        onChange={({ currentTarget }) => change(withItemKind(item, currentTarget.value as ItemKind, settings))}
       >
-        {item.kept && <option value="kept">{writeText("rules.other")}</option>}
+        {kind === null && <option value="">{writeText("rules.other")}</option>}
         {ITEM_KINDS.map((one) => (
           <option key={one} value={one}>
             {text(`kind.${one}`)}
           </option>
         ))}
       </Select>
-      {elects && (
-        <>
-          <TextArea
-            name={`${path}choices`}
-            label={text("candidates")}
-            value={item.candidates}
-            onInput={({ currentTarget }) => change({ candidates: currentTarget.value })}
-          />
-          <Field
-            name={`${path}seats`}
-            label={writeText("seats")}
-            type="number"
-            value={item.seats}
-            onInput={({ currentTarget }) => change({ seats: currentTarget.value })}
-          />
-          {checkbox("secret", writeText("secret.on"))}
-        </>
-      )}
-      <FoldedFields title={hasRules ? text("item.more") : writeText("body.add")}>
-        <TextArea
-          name={`${path}body`}
-          label={writeText("body")}
-          value={item.body}
-          onInput={({ currentTarget }) => change({ body: currentTarget.value })}
-        />
-        {hasRules && (
-          <div class="stack tight">
-            {elects
-              ? checkbox("needsMajority", writeText("election.majority"))
-              : checkbox("secret", writeText("secret.on"))}
-            {(!elects || item.needsMajority) && checkbox("ofPresent", text("of-present"))}
-          </div>
-        )}
-      </FoldedFields>
+      <ItemDetails {...{ path, item, register, change }} />
     </div>
   );
 }

@@ -1,138 +1,117 @@
-// Converts between an item of the agenda and the values of its fields.
+// Converts between an item of the agenda and the values of its fields, which are those of a single vote.
 
 import { type FieldProblem, Problem } from "../../../api/problem";
 import type { Schemas } from "../../../api/types";
-import { canonicalJson } from "../../../crypto/canonical-json";
-import type { Rules } from "../../../rules/presets";
-import { effectiveRules, withSecrecy } from "../../write/draft-rules";
-import { proposeRules } from "../../write/publish/electorate-rules";
-import { rethrowTranslated, TEXT_LIMITS, validateLength } from "../../write/validation";
 import {
-  choicesOf,
-  systemOf,
-  type VoteValues,
-  validateVote,
-  voteValuesOf,
-  withMethod,
-} from "../../write/vote/vote-values";
-import type { Item } from "../core/types";
-import { indexIn } from "../register/officer-input";
+  type MotionValues,
+  motionOf,
+  motionValuesOf,
+  ownRulesOf,
+  validateMotion,
+} from "../../write/draft/draft-values";
+import { effectiveRules, type Rules } from "../../write/draft-rules";
+import { proposeRules } from "../../write/publish/electorate-rules";
+import { rethrowTranslated } from "../../write/validation";
+import { keepStored } from "./keep-stored";
 
-export const ITEM_KINDS = ["basic", "two-thirds", "three-quarters", "election", "heading"] as const;
+export type ItemRequest = Schemas["MeetingItemRequest"];
 
-type ItemRequest = Schemas["MeetingItemRequest"];
-
-export interface ItemValues {
-  title: string;
-  body: string;
-  kind: (typeof ITEM_KINDS)[number] | "kept";
-  secret: boolean;
-  /** Whether the majority is of all who are present or represented. */
-  ofPresent: boolean;
-  /** One on each line. */
-  candidates: string;
-  seats: string;
-  needsMajority: boolean;
-  /** The voting of a draft that a program wrote with more than these fields offer. */
-  kept?: Pick<ItemRequest, "system" | "choices" | "rules">;
+export interface ItemValues extends MotionValues {
+  isHeading: boolean;
+  /** The members who may not vote on it. */
+  excluded: string[];
+  /** Whether any of its fields was used. Until then, its kind follows its title. */
+  isEdited: boolean;
+  /** The item as the server has it. */
+  stored: ItemRequest | null;
 }
 
 /** The facts about a space that an item's rules depend on. */
 export interface SpaceFacts {
+  space: Pick<Schemas["Space"], "id" | "weightDecimals" | "weightUnit">;
   settings: Schemas["SpaceSettings"];
   size: Schemas["ElectorateSize"] | null;
 }
 
-const HALF = { base: "FOR_AGAINST", comparison: "GT", numerator: "1", denominator: "2" } as const;
-const SHARES: Partial<Record<ItemValues["kind"], Rules["approval"]>> = {
-  "two-thirds": { ...HALF, comparison: "GE", numerator: "2", denominator: "3" },
-  "three-quarters": { ...HALF, comparison: "GE", numerator: "3", denominator: "4" },
-};
+/** The facts for the items of a meeting, whose quorum replaces that of the space. */
+export function withQuorum(facts: SpaceFacts, quorum: Rules["quorum"]): SpaceFacts {
+  const { quorum: _, ...defaults } = effectiveRules(null, facts.settings);
+  return { ...facts, settings: { ...facts.settings, defaultRules: { ...defaults, ...(quorum && { quorum }) } } };
+}
 
 export function newItem(title: string): ItemValues {
+  const motion = motionValuesOf(
+    { title, body: "", system: "basic", choices: [], rules: null },
+    {} as SpaceFacts["settings"],
+  );
+  return { ...motion, isHeading: false, excluded: [], isEdited: false, stored: null };
+}
+
+export function itemValuesOf(stored: ItemRequest, { settings }: SpaceFacts): ItemValues {
+  const { title, body, heading = false, system = "basic", choices = [], rules = null, excluded = [] } = stored;
+  const motion = motionValuesOf({ title, body: body ?? "", system, choices, rules }, settings);
+  const { oneMemberOneVote = false, leastBallots = "1" } = effectiveRules(rules, settings);
   return {
-    title,
-    body: "",
-    kind: "basic",
-    secret: false,
-    ofPresent: false,
-    candidates: "",
-    seats: "1",
-    needsMajority: false,
+    ...motion,
+    // A secret vote has decided these, and must not get the defaults of a new one.
+    rules: { ...motion.rules, ...(motion.secret && { oneMemberOneVote, leastBallots }) },
+    isHeading: heading,
+    excluded,
+    isEdited: false,
+    stored,
   };
 }
 
-/** An election starts secret, as in the form of a single vote. */
-export function withItemKind(item: ItemValues, kind: ItemValues["kind"]): ItemValues {
-  return { ...item, kind, secret: kind === "election" || (item.secret && item.kind !== "election") };
+/** The rules as the notice would fix them, and the number of voters. */
+export function itemRules(item: ItemValues, { settings, size }: SpaceFacts): { rules: Rules; voters: number } {
+  const chosen = { ...effectiveRules(ownRulesOf(item, settings), settings), inviteesEligible: true };
+  const { rules, voters } = proposeRules(chosen, size);
+  return { rules: { ...chosen, ...rules }, voters };
 }
 
-function voteOf({ kind, secret, candidates, seats, needsMajority }: ItemValues): VoteValues {
-  const usual = voteValuesOf({ system: "basic", choices: [], rules: null, body: "" });
-  const choices = candidates.split("\n").flatMap((line) => line.replace(/^\s*(?:[-–•*]|\d+[.)])\s+/, "").trim() || []);
-  const switches = needsMajority ? [...usual.switches, "majority"] : usual.switches;
-  return { ...usual, system: kind === "election" ? kind : "basic", secret, choices, seats, switches };
-}
-
-export function itemRequest(item: ItemValues, { settings, size }: SpaceFacts): ItemRequest {
-  const wording = { title: item.title.trim(), body: item.body.trim() };
-  if (item.kind === "heading" || item.kind === "kept") {
-    return { ...wording, ...(item.kind === "kept" ? item.kept : { heading: true }) };
+function built(item: ItemValues, facts: SpaceFacts): ItemRequest {
+  if (item.isHeading) {
+    return { title: item.title.trim(), body: item.body.trim(), heading: true };
   }
-  const vote = voteOf(item);
-  const elects = item.kind === "election";
-  const share = SHARES[item.kind];
-  const usual = (!elects && effectiveRules(null, settings).approval) || HALF;
-  const approval = item.ofPresent ? { ...(share ?? usual), base: "PRESENT_WEIGHT" as const } : share;
-  const rules = withSecrecy(withMethod(approval ? { approval } : {}, vote), item.secret, settings);
-  const { leastBallots } = proposeRules({ ...effectiveRules(rules, settings), inviteesEligible: true }, size).rules;
-  return {
-    ...wording,
-    system: systemOf(vote),
-    ...(elects && { choices: choicesOf(vote) }),
-    rules: { ...rules, ...(leastBallots && { leastBallots }) },
+  const { rules: own, ...motion } = motionOf(item, facts.settings);
+  const { secret, leastBallots, oneMemberOneVote } = itemRules(item, facts).rules;
+  const rules = {
+    ...own,
+    ...(secret && leastBallots && { leastBallots }),
+    ...(secret && oneMemberOneVote && { oneMemberOneVote }),
   };
+  return { ...motion, rules, excluded: item.excluded };
 }
 
-export function itemValuesOf({ text: { title, body, choices }, voting }: Item, facts: SpaceFacts): ItemValues {
-  if (voting === null) {
-    return { ...newItem(title), body, kind: "heading" };
+/** Of a stored item, it changes only what was edited. */
+export function itemRequest(item: ItemValues, facts: SpaceFacts): ItemRequest {
+  const edited = built(item, facts);
+  const { stored } = item;
+  if (stored === null) {
+    return edited;
   }
-  const { system, rules } = voting;
-  const vote = voteValuesOf({ system, rules, choices, body: "" });
-  const approval = rules?.approval;
-  const elects = vote.system === "election";
-  const values: ItemValues = {
-    title,
-    body,
-    kind: elects
-      ? "election"
-      : (ITEM_KINDS.find((kind) => SHARES[kind]?.denominator === approval?.denominator) ?? "basic"),
-    secret: vote.secret,
-    ofPresent: approval?.base === "PRESENT_WEIGHT",
-    candidates: vote.choices.join("\n").trim(),
-    seats: vote.seats,
-    needsMajority: elects && approval !== undefined,
-  };
-  const rebuilt = itemRequest(values, facts);
-  const isSame = rebuilt.system === system && canonicalJson(rebuilt.rules ?? {}) === canonicalJson(rules ?? {});
-  return isSame ? values : { ...values, kind: "kept", kept: { system, choices, rules } };
+  const before = itemValuesOf(stored, facts);
+  const untouched = built(before, facts);
+  if (before.system !== item.system || before.isHeading !== item.isHeading) {
+    return { ...edited, ...(stored.id && { id: stored.id }) };
+  }
+  const rules = stored.rules && keepStored(stored.rules, untouched.rules ?? {}, edited.rules ?? {});
+  return { ...keepStored(stored, untouched, edited), ...(rules && { rules }) };
 }
 
 /** The field that shows an error in this part of an item's request. */
 export function itemField(field: string): string {
-  return field.replace(/choices\[.*/, "choices").replace(/\brules\b.*/, "system");
+  return field
+    .replace(/(?:\brules\b|choices$|number$|\bid$).*/, "kind")
+    .replace(/\bsystem$/, "kind")
+    .replace(/excluded.*/, "excluded");
 }
 
-/** The names of the fields begin with `path`. */
+/** The names of the fields begin with `path`. The server has checked a stored item that was not edited. */
 export function validateItem(item: ItemValues, path: string): FieldProblem[] {
-  const vote = voteOf(item);
-  return [item.body.trim() === "" ? null : validateLength("body", item.body, TEXT_LIMITS.body), ...validateVote(vote)]
-    .filter((error) => error !== null)
-    .map(({ field, rule, message }) => {
-      const candidate = vote.choices[indexIn("choices", field)];
-      return { field: path + itemField(field), rule, message: candidate ? `${candidate}: ${message}` : message };
-    });
+  const errors =
+    item.stored && !item.isEdited ? [] : validateMotion(item.isHeading ? { ...item, system: "basic" } : item);
+  return errors.flatMap((error) => (error ? { ...error, field: path + error.field } : []));
 }
 
 /** Rethrows a refusal with its errors at the fields that `fieldOf` names. */

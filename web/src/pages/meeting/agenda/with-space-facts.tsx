@@ -1,9 +1,15 @@
-import type { ComponentChildren } from "preact";
+import { type ComponentChildren, createContext } from "preact";
+import { useContext } from "preact/hooks";
 import { useGet } from "../../../api/queries";
 import { useRecentSpaceOverview } from "../../../api/space-overview";
 import { Await } from "../../../components/loading/await";
 import { Skeleton } from "../../../components/loading/skeleton";
 import type { SpaceFacts } from "./item-values";
+
+export const SpaceFactsContext = createContext<SpaceFacts | null>(null);
+
+/** For components inside of `WithSpaceFacts`. */
+export const useSpaceFacts = () => useContext(SpaceFactsContext) as SpaceFacts;
 
 /** Loads the settings and the size of a space, from which the rules of items follow. */
 export function WithSpaceFacts({
@@ -20,7 +26,10 @@ export function WithSpaceFacts({
       of={{ ...overview, data: size.data || size.problem ? overview.data : null }}
       fallback={<Skeleton rows={3} lines={1} />}
     >
-      {({ settings }) => children({ settings: settings.settings, size: size.data })}
+      {({ space, settings: { settings } }) => {
+        const facts = { space, settings, size: size.data };
+        return <SpaceFactsContext.Provider value={facts}>{children(facts)}</SpaceFactsContext.Provider>;
+      }}
     </Await>
   );
 }

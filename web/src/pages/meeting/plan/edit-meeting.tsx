@@ -4,8 +4,8 @@ import { lazy } from "../../../components/loading/lazy";
 import { Skeleton } from "../../../components/loading/skeleton";
 import type { PageProps } from "../../../shell/router";
 import { MeetingFrame } from "../core/meeting-frame";
-import type { Meeting } from "../core/types";
 import type { LiveMeeting } from "../core/use-meeting";
+import { draftKey } from "./draft-key";
 import { LazyPlanForm } from "./lazy-plan-form";
 
 const PlanReview = lazy(
@@ -21,30 +21,32 @@ const LaterChanges = lazy(
   "at-once",
 );
 
-/** The page that checks and sends a draft, and has the few changes that a sent notice allows. */
+/** The page that checks and sends a draft, and that corrects, postpones and copies a meeting afterwards. */
 export default function EditMeetingPage({ params: { id = "" } }: PageProps) {
   return (
-    <MeetingFrame id={id} page="edit" narrow>
-      {(live) => (live.meeting.state === "DRAFT" ? <Draft live={live} /> : <LaterChanges live={live} />)}
+    <MeetingFrame key={id} id={id} page="edit" narrow>
+      {(live) => <Editor key={draftKey(live.meeting)} live={live} />}
     </MeetingFrame>
   );
 }
 
-function Draft({ live }: { live: LiveMeeting }) {
+function Editor({ live }: { live: LiveMeeting }) {
   const { meeting } = live;
-  // Unsaved input comes back first, so that the notice is not sent without it.
-  const [isEditing, setEditing] = useState(() => readDraft(`meeting/${meeting.id}`) !== null);
+  const { state, origin, version } = meeting;
+  // Unsaved input comes back first, so that it is not forgotten. A new copy needs its date.
+  const [isEditing, setEditing] = useState(
+    () =>
+      (state === "DRAFT" && !!origin && version === 1) ||
+      ((state === "DRAFT" || state === "NOTICED") && readDraft(draftKey(meeting)) !== null),
+  );
   const show = (edits: boolean) => {
     setEditing(edits);
     document.querySelector<HTMLElement>("main h1")?.focus();
   };
-  const saved = (next: Meeting) => {
-    live.apply(next);
-    show(false);
-  };
+  const Overview = state === "DRAFT" ? PlanReview : LaterChanges;
   return isEditing ? (
-    <LazyPlanForm spaceId={meeting.spaceId} saved={meeting} onSaved={saved} />
+    <LazyPlanForm spaceId={meeting.spaceId} live={live} onDone={() => show(false)} />
   ) : (
-    <PlanReview live={live} onEdit={() => show(true)} />
+    <Overview live={live} onEdit={() => show(true)} />
   );
 }

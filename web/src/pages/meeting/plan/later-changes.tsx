@@ -1,92 +1,135 @@
 import "../../chunks/register";
-import { useState } from "preact/hooks";
+import type { ComponentChildren } from "preact";
 import { api } from "../../../api/client";
-import { Field, TextArea } from "../../../components/form/field";
-import { Form, type FormValues } from "../../../components/form/form";
-import { FormButton } from "../../../components/form/form-button";
-import { toast } from "../../../components/overlay/toast";
+import { ActionButton } from "../../../components/form/action-button";
+import { confirm } from "../../../components/overlay/dialog";
 import { Notice } from "../../../components/page/notice";
 import { Time } from "../../../components/text/time";
 import { messages } from "../../../i18n/messages";
-import { toZonedInput } from "../../write/time/time-zone";
-import { throwIfInvalid } from "../../write/validation";
-import { rethrowAt } from "../agenda/item-values";
+import { navigate } from "../../../shell/router";
+import { WithSpaceFacts } from "../agenda/with-space-facts";
 import { serverNow } from "../core/clock";
 import type { LiveMeeting } from "../core/use-meeting";
-import { requireTime } from "../register/officer-input";
-import { useSpaceZone } from "../register/use-space-zone";
-import { OfficerFields } from "./officer-fields";
-import { type Officers, planField, validateOfficers } from "./plan-values";
+import { CopyButton, CopyDialog, RehearseButton } from "./copy-buttons";
+import { CallOffButton, ExtendButton, PostponeButton } from "./date-buttons";
+import { OfficersForm } from "./officers-form";
+import { isChangeable, isRehearsal, leftUndecided } from "./plan-facts";
 
 const text = messages<typeof import("../../../i18n/meeting-plan.en.json")>("meeting-plan");
 const meetingText = messages<typeof import("../../../i18n/meeting.en.json")>("meeting");
 
-/** The changes that a sent notice allows: other officers, a later end of a postal vote, and calling it off. */
-export default function LaterChanges({ live }: { live: LiveMeeting }) {
-  const { meeting, floor, offices } = live;
-  const { id, state, details } = meeting;
-  const { zone, hint } = useSpaceZone(live);
-  const [edited, setEdited] = useState<Officers | null>(null);
-  if (state === "FINISHED" || state === "CANCELED") {
-    return <Notice>{meetingText(state === "FINISHED" ? "over" : "called-off")}</Notice>;
-  }
-  if (!offices.isChair && !offices.isAdmin) {
-    return <Notice icon="lock">{text("chair-or-admins")}</Notice>;
-  }
-  const officers = edited ?? meeting.officers;
-  const save = async () => {
-    throwIfInvalid(validateOfficers(officers));
-    live.apply(
-      (await api.put("/api/v1/meetings/{id}/officers", { path: { id }, body: officers }).catch(rethrowAt(planField)))
-        .data,
-    );
-    setEdited(null);
-    toast(text("officers.saved"));
-  };
-  const extend = async ({ endsAt = "" }: FormValues) => {
-    const body = { endsAt: requireTime("endsAt", endsAt, zone) };
-    live.applyFloor((await api.post("/api/v1/meetings/{id}/floor/extension", { path: { id }, body })).data);
-  };
-  const callOff = async ({ reason = "" }: FormValues) =>
-    live.apply((await api.post("/api/v1/meetings/{id}/cancel", { path: { id }, body: { reason } })).data);
-  const isPostal = details.form === "POSTAL";
-  const canCallOff =
-    state === "NOTICED" && (isPostal ? Date.parse(details.endsAt) > serverNow() : floor?.votes.length === 0);
+interface Props {
+  live: LiveMeeting;
+  onEdit(): void;
+}
+
+/** What can be done with a meeting once its notice is sent. Each action is shown only while the server allows it. */
+export default function LaterChanges(props: Props) {
+  const { meeting, offices } = props.live;
+  const { state } = meeting;
+  const isOver = state === "FINISHED" || state === "CANCELED";
+  const mayChange = offices.isChair || offices.isAdmin;
   return (
-    <div class="stack officers">
-      {isPostal && (
-        <div class="row">
-          <p>{meetingText.with("until", { time: <Time at={details.endsAt} /> })}</p>
-          {offices.isChair && floor?.votes.some(({ phase }) => phase === "ACTIVE") && (
-            <FormButton label={meetingText("extend")} title={meetingText("extend")} onSubmit={extend}>
-              <Field
-                name="endsAt"
-                label={meetingText("extend.end")}
-                hint={hint}
-                type="datetime-local"
-                dir="ltr"
-                defaultValue={toZonedInput(new Date(details.endsAt), zone)}
-                required
-              />
-            </FormButton>
+    <WithSpaceFacts spaceId={meeting.spaceId}>
+      {() => (
+        <div class="stack officers">
+          {isOver ? (
+            <Notice>{meetingText(state === "FINISHED" ? "over" : "called-off")}</Notice>
+          ) : (
+            !mayChange && <Notice icon="lock">{text("chair-or-admins")}</Notice>
           )}
+          <Actions {...props} />
+          {!isOver && mayChange && <OfficersForm live={props.live} />}
         </div>
       )}
-      <Form action={text("officers.save")} onSubmit={save}>
-        <OfficerFields spaceId={meeting.spaceId} value={officers} onChange={setEdited} />
-      </Form>
-      {canCallOff && (
-        <FormButton
-          label={text("call-off")}
-          title={text("call-off")}
-          kind="danger"
-          isDangerous
-          draft={`call-off/${id}`}
-          onSubmit={callOff}
-        >
-          <TextArea name="reason" label={text("call-off.reason")} required />
-        </FormButton>
+    </WithSpaceFacts>
+  );
+}
+
+function Actions({ live, onEdit }: Props) {
+  const { meeting, floor, offices } = live;
+  const { state, details } = meeting;
+  const { isChair, isSecretary, isAdmin } = offices;
+  const isPostal = details.form === "POSTAL";
+  const isReal = !isRehearsal(meeting);
+  const canChange = (isChair || isAdmin) && isChangeable(meeting, serverNow());
+  const undecided = isAdmin ? leftUndecided(meeting, serverNow()) : [];
+  return (
+    <ul class="roll">
+      {!isReal && (
+        <Action hint={text("rehearsal.hint")}>
+          {(isChair || isSecretary || isAdmin) && <DeleteRehearsal live={live} />}
+        </Action>
       )}
-    </div>
+      {canChange ? (
+        <Action hint={text("correct.hint")}>
+          <button type="button" class="button" onClick={onEdit}>
+            {text("correct")}
+          </button>
+        </Action>
+      ) : (
+        state === "NOTICED" && !isPostal && (isChair || isAdmin) && <Action hint={text("correct.late")}>{null}</Action>
+      )}
+      {canChange && !isPostal && (
+        <Action hint={text.with("postpone.hint", { time: <Time at={details.startsAt} /> })}>
+          <PostponeButton live={live} />
+        </Action>
+      )}
+      {isPostal && state === "NOTICED" && (
+        <Action hint={meetingText.with("until", { time: <Time at={details.endsAt} /> })}>
+          {isChair && floor?.votes.some(({ phase }) => phase === "ACTIVE") && <ExtendButton live={live} />}
+        </Action>
+      )}
+      {isReal && state === "NOTICED" && (isChair || isSecretary || isAdmin) && (
+        <Action hint={text("rehearse.hint")}>
+          <RehearseButton live={live} />
+        </Action>
+      )}
+      {undecided.length > 0 && (
+        <Action hint={text("second.hint", { number: undecided.length })}>
+          <CopyDialog live={live} kind="SECOND_MEETING" items={undecided} />
+        </Action>
+      )}
+      {isReal && isAdmin && (
+        <Action hint={text("copy.hint")}>
+          <CopyButton live={live} />
+        </Action>
+      )}
+      {isReal && canChange && (
+        <Action hint={text("call-off.hint")}>
+          <CallOffButton live={live} />
+        </Action>
+      )}
+    </ul>
+  );
+}
+
+function Action({ hint, children }: { hint: ComponentChildren; children: ComponentChildren }) {
+  return (
+    <li>
+      <p>{hint}</p>
+      {children}
+    </li>
+  );
+}
+
+function DeleteRehearsal({ live: { meeting, space } }: Pick<Props, "live">) {
+  const remove = async () => {
+    if (
+      await confirm({
+        title: text("rehearsal.delete"),
+        body: text("rehearsal.delete.hint"),
+        action: text("rehearsal.delete"),
+        isDangerous: true,
+      })
+    ) {
+      await api.delete("/api/v1/meetings/{id}", { path: { id: meeting.id } });
+      await navigate(`/s/${space?.slug}/meetings`, { replace: true });
+    }
+  };
+  return (
+    <ActionButton kind="danger" onPress={remove}>
+      {text("rehearsal.delete")}
+    </ActionButton>
   );
 }

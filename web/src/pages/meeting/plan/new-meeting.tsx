@@ -4,6 +4,7 @@ import { Await } from "../../../components/loading/await";
 import { Skeleton } from "../../../components/loading/skeleton";
 import { Notice } from "../../../components/page/notice";
 import { Page } from "../../../components/page/page";
+import { SpaceFilesProvider } from "../../../files/space-files-provider";
 import { messages } from "../../../i18n/messages";
 import { canManage } from "../../../rules/roles";
 import { navigate, type PageProps } from "../../../shell/router";
@@ -28,7 +29,9 @@ function NewMeeting({ slug }: { slug: string }) {
       <Await of={overview} fallback={<Skeleton rows={3} lines={1} />}>
         {({ space, membership }) =>
           canManage(membership?.role) ? (
-            <LazyPlanForm spaceId={space.id} onSaved={({ id }) => navigate(`/m/${id}/edit`, { replace: true })} />
+            <SpaceFilesProvider space={space}>
+              <LazyPlanForm spaceId={space.id} onDone={({ id }) => navigate(`/m/${id}/edit`, { replace: true })} />
+            </SpaceFilesProvider>
           ) : (
             <Notice icon="lock">{text("admins-only")}</Notice>
           )

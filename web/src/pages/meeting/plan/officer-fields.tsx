@@ -1,8 +1,7 @@
-import { api } from "../../../api/client";
 import { messages } from "../../../i18n/messages";
-import { withDistinctNames } from "../register/people-search";
+import { findMembers } from "../agenda/find-members";
 import { PersonPicker } from "../register/person-picker";
-import type { Officers } from "./plan-values";
+import type { Officers } from "./plan-facts";
 
 const text = messages<typeof import("../../../i18n/meeting-plan.en.json")>("meeting-plan");
 
@@ -16,19 +15,9 @@ export function OfficerFields({
   value: Officers;
   onChange(officers: Officers): void;
 }) {
-  const find = async (q: string) => {
-    const { data } = await api.get("/api/v1/spaces/{idOrSlug}/members", {
-      path: { idOrSlug: spaceId },
-      query: { q, limit: 20 },
-    });
-    return withDistinctNames(
-      data.items.flatMap(({ userId: id, displayName: name, handle, addressless }) =>
-        addressless ? [] : { id, name, handle },
-      ),
-    );
-  };
+  const find = (q: string) => findMembers(spaceId, q, "signing-in");
   return (
-    <>
+    <div class="officer-fields">
       {(["chairId", "secretaryId"] as const).map((office) => (
         <PersonPicker
           key={office}
@@ -47,6 +36,6 @@ export function OfficerFields({
         value={value.tellerIds}
         onChange={(tellerIds) => onChange({ ...value, tellerIds })}
       />
-    </>
+    </div>
   );
 }

@@ -2,145 +2,157 @@ import "../../chunks/register";
 import { useState } from "preact/hooks";
 import { account } from "../../../api/account/session";
 import { api } from "../../../api/client";
+import { useGet } from "../../../api/queries";
 import { useIdempotencyKey } from "../../../api/use-idempotency-key";
-import { Checkbox } from "../../../components/form/checkbox";
 import { useDraft } from "../../../components/form/drafts";
-import { Field, Select, TextArea } from "../../../components/form/field";
-import { FoldedFields } from "../../../components/form/folded-fields";
+import { TextArea } from "../../../components/form/field";
 import { Form } from "../../../components/form/form";
 import { ignoreEnter } from "../../../components/form/ignore-enter";
-import { formatZone, localZone } from "../../../i18n/dates";
+import { lazy } from "../../../components/loading/lazy";
+import { confirm } from "../../../components/overlay/dialog";
+import { toast } from "../../../components/overlay/toast";
 import { messages } from "../../../i18n/messages";
-import { zoneOf } from "../../write/draft/draft-values";
-import { TEXT_LIMITS, throwIfInvalid } from "../../write/validation";
-import { AgendaFields } from "../agenda/agenda-fields";
-import { rethrowAt, type SpaceFacts } from "../agenda/item-values";
-import { WithSpaceFacts } from "../agenda/with-space-facts";
+import { throwIfInvalid } from "../../write/validation";
+import { rethrowAt } from "../agenda/item-values";
+import { isSame } from "../agenda/keep-stored";
+import { useSpaceFacts, WithSpaceFacts } from "../agenda/with-space-facts";
 import type { Meeting } from "../core/types";
-import { OfficerFields } from "./officer-fields";
-import {
-  allowsPaper,
-  emptyPlan,
-  hasPlace,
-  isOnline,
-  type PlanValues,
-  planField,
-  planOf,
-  planRequest,
-  validatePlan,
-} from "./plan-values";
-import { QuorumField } from "./quorum-field";
+import type { LiveMeeting } from "../core/use-meeting";
+import type { Register } from "../register/use-register";
+import { WithRegister } from "../register/with-register";
+import { draftKey } from "./draft-key";
+import { changesNotice, changesOf } from "./plan-changes";
+import { explainRefusal, planField } from "./plan-errors";
+import { PlanFields } from "./plan-fields";
+import { allowsPaper, emptyPlan, planOf, planRequest, restoredPlan } from "./plan-values";
+import { announceCorrection, Consequences, savePlan } from "./save-plan";
+import { type Plan, storedPlan } from "./stored-plan";
+import { validateCorrection, validatePlan } from "./validate-plan";
 
 const text = messages<typeof import("../../../i18n/meeting-plan.en.json")>("meeting-plan");
-const writeText = messages<typeof import("../../../i18n/write.en.json")>("write");
 
-const FORMS = ["HALL", "ONLINE", "HYBRID", "POSTAL"] as const;
+const ChangeList = lazy(() => import("./change-list"), [], null, "at-once");
 
 interface Props {
   spaceId: string;
-  /** The draft, if it is on the server. */
-  saved?: Meeting;
-  onSaved(meeting: Meeting): unknown;
+  /** The draft or the notice, if it is on the server. */
+  live?: LiveMeeting;
+  /** Called when the input is saved or discarded. */
+  onDone(meeting: Meeting): unknown;
 }
 
-/** The one form of a meeting. The device keeps its input until the server has it. */
+/** The one form of a meeting, for its draft and for corrections. The device keeps its input until the server has it. */
 export default function PlanForm(props: Props) {
-  return <WithSpaceFacts spaceId={props.spaceId}>{(facts) => <LoadedForm {...props} facts={facts} />}</WithSpaceFacts>;
+  const { spaceId, live } = props;
+  return (
+    <WithSpaceFacts spaceId={spaceId}>
+      {() =>
+        live ? (
+          <WithRegister live={live}>{(register) => <LoadedForm {...props} register={register} />}</WithRegister>
+        ) : (
+          <LoadedForm {...props} />
+        )
+      }
+    </WithSpaceFacts>
+  );
 }
 
-function LoadedForm({ spaceId, saved, onSaved, facts }: Props & { facts: SpaceFacts }) {
+function LoadedForm({ spaceId, live, register, onDone }: Props & { register?: Register }) {
+  const facts = useSpaceFacts();
   const keyOf = useIdempotencyKey();
-  const [initial] = useState(() => (saved ? planOf(saved, facts) : emptyPlan(account.value?.id ?? "", facts)));
-  const [values, setValues, clear] = useDraft(`meeting/${saved?.id ?? spaceId}`, initial);
-  const change = (changed: Partial<PlanValues>) => setValues({ ...values, ...changed });
-  const submit = async () => {
-    throwIfInvalid(validatePlan(values));
-    const body = { ...planRequest(values, facts), spaceId };
-    const { data } = await (saved
-      ? api.put("/api/v1/meetings/{id}", { path: { id: saved.id }, body, ifMatch: `"${saved.version}"` })
-      : api.post("/api/v1/meetings", { body, key: keyOf(body) })
-    ).catch(rethrowAt(planField));
-    clear();
-    await onSaved(data);
+  const meeting = live?.meeting;
+  const sent = meeting?.state === "DRAFT" ? undefined : meeting;
+  const [initial] = useState(() =>
+    meeting ? planOf(storedPlan(meeting, facts), facts) : emptyPlan(account.value?.id ?? "", facts),
+  );
+  const [kept, setValues, clear] = useDraft(draftKey(meeting, spaceId), initial);
+  const typed = restoredPlan(initial, kept, facts);
+  const hasAddressless = useHasAddressless(spaceId, typed.form === "ONLINE" && typed.paper === null && !meeting);
+  const values = hasAddressless ? { ...typed, paper: allowsPaper(typed, true) } : typed;
+
+  const save = (plan: Plan) =>
+    live
+      ? savePlan(live, plan, values.reason)
+      : api.post("/api/v1/meetings", { body: { ...plan, spaceId }, key: keyOf(plan) }).then(({ data }) => data);
+  /** Asks before it sends a correction, and before it replaces what another officer has saved. */
+  const isConfirmed = (after: Plan, before: Plan, { scale }: LiveMeeting) => {
+    const isOutdated = !isSame(values.stored, before);
+    const body = (
+      <>
+        {isOutdated && <p role="alert">{text("changes.meanwhile")}</p>}
+        <ChangeList {...{ before: sent ? before : withIdsOf(values.stored, before), after, facts, scale, register }} />
+        {sent && changesNotice(changesOf(before, after)) && <Consequences meeting={sent} register={register} />}
+      </>
+    );
+    return (
+      (!sent && !isOutdated) ||
+      confirm({ title: text("changes"), body, action: text(sent ? "correct.send" : "changes.replace") })
+    );
   };
-  const cancel = saved && (
-    <button
-      type="button"
-      class="button"
-      onClick={() => {
-        clear();
-        onSaved(saved);
-      }}
-    >
+  const submit = async () => {
+    throwIfInvalid([...validatePlan(values), ...(sent ? validateCorrection(values, sent) : [])]);
+    const plan = planRequest(values, facts);
+    if (live && values.stored && isSame(plan, values.stored)) {
+      if (sent) {
+        toast(text("changes.none"));
+      }
+      return leave(live.meeting);
+    }
+    const before = meeting && storedPlan(meeting, facts);
+    if (!live || !before || (await isConfirmed(plan, before, live))) {
+      const saved = await save(plan).catch(rethrowAt(planField));
+      await leave(saved);
+      if (sent && before) {
+        await announceCorrection(saved, changesNotice(changesOf(before, plan)) ? register : undefined);
+      }
+    }
+  };
+  const leave = (saved: Meeting) => {
+    clear();
+    return onDone(saved);
+  };
+  const cancel = meeting && (
+    <button type="button" class="button" onClick={() => leave(meeting)}>
       {text("discard-changes")}
     </button>
   );
-  const bound = (name: "title" | "startsAt" | "endsAt" | "place" | "joining" | "proxyLimit") => ({
-    name,
-    value: values[name],
-    onInput: ({ currentTarget }: { currentTarget: { value: string } }) => change({ [name]: currentTarget.value }),
-  });
-  const zone = zoneOf(facts.settings);
-  const time = { type: "datetime-local", dir: "ltr", hint: zone !== localZone() && formatZone(zone) } as const;
-  const isPostal = values.form === "POSTAL";
-  const start = (
-    <Field
-      {...bound("startsAt")}
-      {...time}
-      label={isPostal ? writeText("start") : text("start")}
-      required={!isPostal}
-    />
-  );
-  const end = <Field {...bound("endsAt")} {...time} label={writeText("end")} required={isPostal} />;
-  // The start of a live meeting would stay behind as the late start of a postal one.
-  const chooseForm = (form: PlanValues["form"]) =>
-    change({
-      form,
-      ...((form === "POSTAL") !== isPostal &&
-        (isPostal ? { startsAt: values.endsAt, endsAt: "" } : { startsAt: "", endsAt: values.startsAt })),
-    });
+  const change = (changed: Partial<typeof values>) => setValues({ ...typed, ...changed });
   return (
     <div class="draft officers" onKeyDownCapture={ignoreEnter}>
-      <Form action={text("next")} onSubmit={submit} secondaryAction={cancel}>
-        <Field {...bound("title")} label={writeText("title")} maxLength={TEXT_LIMITS.title} required />
-        <div class="field-grid">
-          <Select
-            name="form"
-            label={text("form")}
-            value={values.form}
-            onChange={({ currentTarget }) => chooseForm(currentTarget.value as PlanValues["form"])}
-          >
-            {FORMS.map((form) => (
-              <option key={form} value={form}>
-                {text(`form.${form}`)}
-              </option>
-            ))}
-          </Select>
-          {isPostal ? end : start}
-        </div>
-        {hasPlace(values.form) && <Field {...bound("place")} label={text("place")} required />}
-        {isOnline(values.form) && <TextArea {...bound("joining")} label={text("joining")} required />}
-        <AgendaFields value={values.agenda} onChange={(agenda) => change({ agenda })} />
-        <OfficerFields spaceId={spaceId} value={values.officers} onChange={(officers) => change({ officers })} />
-        <div class="field-grid">
-          <QuorumField value={values.quorum} onChange={(quorum) => change({ quorum })} />
-          <Field
-            {...bound("proxyLimit")}
-            label={text("proxies")}
-            type="number"
-            placeholder={text("proxies.any")}
-            hint={isPostal && values.startsAt === "" && text("proxies.start")}
+      <Form action={text("next")} onSubmit={submit} secondaryAction={cancel} errorText={explainRefusal(meeting)}>
+        {meeting?.origin && !sent && (
+          <p class="quiet">{text(meeting.origin.kind === "COPY" ? "copy.check" : "second.check")}</p>
+        )}
+        <PlanFields {...{ values, sent, register, change }} />
+        {sent && (
+          <TextArea
+            name="reason"
+            label={text("reason")}
+            rows={2}
+            maxLength={5000}
+            value={values.reason}
+            onInput={({ currentTarget }) => change({ reason: currentTarget.value })}
           />
-        </div>
-        <Checkbox
-          name="paper"
-          label={text("paper")}
-          isOn={allowsPaper(values)}
-          onChange={(paper) => change({ paper })}
-        />
-        {isPostal && allowsPaper(values) && <Field {...bound("place")} label={text("return-address")} />}
-        {isPostal ? start : <FoldedFields title={writeText("more")}>{end}</FoldedFields>}
+        )}
       </Form>
     </div>
   );
+}
+
+/** A draft's items get new ids at each save, so they are compared by their titles. */
+function withIdsOf(read: Plan | null, plan: Plan): Plan {
+  const items = plan.items.map((item) => ({
+    ...item,
+    id: read?.items.find(({ title }) => title === item.title)?.id ?? "",
+  }));
+  return { ...plan, items };
+}
+
+/** It looks at the first members only. The check of the draft looks at all of them. */
+function useHasAddressless(spaceId: string, isNeeded: boolean): boolean {
+  const members = useGet(isNeeded ? "/api/v1/spaces/{idOrSlug}/members" : null, {
+    path: { idOrSlug: spaceId },
+    query: { limit: 100 },
+  });
+  return isNeeded && !!members.data?.items.some(({ addressless }) => addressless);
 }

@@ -5,20 +5,27 @@ import { formatList, formatNumber } from "../../../i18n/numbers";
 import { quorumSentence } from "../../../rules/voting-sentences";
 import { zoneOf } from "../../write/draft/draft-values";
 import { effectiveRules } from "../../write/draft-rules";
-import { itemValuesOf, type SpaceFacts } from "../agenda/item-values";
+import { kindOf } from "../agenda/item-kinds";
+import { itemMarks } from "../agenda/item-marks";
+import { type ItemRequest, itemValuesOf } from "../agenda/item-values";
+import { useSpaceFacts } from "../agenda/with-space-facts";
 import { SubjectText } from "../core/subject-view";
 import type { OfficerProps } from "../register/with-register";
+import { storedPlan } from "./stored-plan";
 
 const text = messages<typeof import("../../../i18n/meeting-plan.en.json")>("meeting-plan");
 const writeText = messages<typeof import("../../../i18n/write.en.json")>("write");
 
-/** A draft meeting as its notice will fix it. */
-export function PlanSummary({ live: { meeting, scale }, register, facts }: OfficerProps & { facts: SpaceFacts }) {
-  const { form, startsAt, endsAt, place, joining, proxyLimit, paper, quorum } = meeting.details;
+/** A draft meeting as its notice will have it. */
+export function PlanSummary({ live: { meeting, scale }, register }: OfficerProps) {
+  const facts = useSpaceFacts();
+  const { form, startsAt, endsAt, place, joining, proxyLimit, paper, quorum, convener, message } = meeting.details;
   const { chairId, secretaryId, tellerIds } = meeting.officers;
   const zone = zoneOf(facts.settings);
+  const stored = storedPlan(meeting, facts).items;
   const names = (ids: string[]) => formatList(ids.map((id) => register.byId.get(id)?.name ?? "…"));
   const rows: [string, ComponentChildren][] = [
+    [text("convener"), convener],
     [text("form"), text(`form.${form}`)],
     [
       text("start"),
@@ -46,22 +53,28 @@ export function PlanSummary({ live: { meeting, scale }, register, facts }: Offic
         )}
         <p>
           {quorumSentence(quorum ?? effectiveRules(null, facts.settings).quorum, scale)}{" "}
-          {text(paper ? "paper.yes" : "paper.no")}
+          {text(paper ? "paper.yes" : "paper.no")} {meeting.origin?.proxies && text("copy.proxies.yes")}
         </p>
       </div>
+      {message && (
+        <p class="covering-text" dir="auto">
+          {message}
+        </p>
+      )}
       <ol class="roll">
         {meeting.items.map((item, i) => {
-          const { title, kind, secret, ofPresent, seats } = itemValuesOf(item, facts);
+          const values = itemValuesOf(stored[i] as ItemRequest, facts);
+          const kind = kindOf(values, facts.settings);
           const marks = [
-            kind !== "kept" && text(`kind.${kind}`),
-            kind === "election" && `${writeText("seats")}: ${seats}`,
-            secret && writeText("secret.on"),
-            ofPresent && text("of-present"),
+            kind && text(`kind.${kind}`),
+            kind === "election" && `${writeText("seats")}: ${values.seats}`,
+            ...itemMarks({ ...values, excluded: [] }, facts),
+            item.excluded.length > 0 && `${text("excluded")}: ${names(item.excluded)}`,
           ];
           return (
             <li key={item.id}>
               <div>
-                <strong>{text("numbered", { number: i + 1, title })}</strong>
+                <strong>{text("numbered", { number: item.number ?? String(i + 1), title: item.text.title })}</strong>
                 <p class="quiet small">{marks.filter(Boolean).join(" · ")}</p>
                 <SubjectText subject={{ item, amendment: null }} />
               </div>

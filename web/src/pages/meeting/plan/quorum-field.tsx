@@ -1,7 +1,10 @@
 import { Field, Select } from "../../../components/form/field";
-import { canonicalJson } from "../../../crypto/canonical-json";
 import { messages } from "../../../i18n/messages";
+import type { WeightScale } from "../../../i18n/weights";
+import { quorumSentence } from "../../../rules/voting-sentences";
+import { isSame } from "../agenda/keep-stored";
 import type { PlanValues } from "./plan-values";
+import { NO_QUORUM } from "./stored-plan";
 
 const text = messages<typeof import("../../../i18n/meeting-plan.en.json")>("meeting-plan");
 const writeText = messages<typeof import("../../../i18n/write.en.json")>("write");
@@ -21,25 +24,36 @@ function quorumOptions(): [Quorum, string][] {
     }),
   );
   return [
-    [null, writeText("rules.usual")],
-    [{ base: "CAST", comparison: "GE", amount: "0" }, text("quorum.none")],
+    [NO_QUORUM, text("quorum.none")],
     [{ base: "PRESENT", comparison: "GE", amount: "" }, text("quorum.number")],
     ...shares,
   ];
 }
 
-/** The quorum of all items: the space's, or a share or number of those who are present or represented. */
-export function QuorumField({ value, onChange }: { value: Quorum; onChange(quorum: Quorum): void }) {
-  const options = quorumOptions();
-  const isNumber = value?.base === "PRESENT" && value.amount !== undefined;
-  const chosen = options.findIndex(
-    ([one]) => canonicalJson(one) === canonicalJson(isNumber ? { ...value, amount: "" } : value),
-  );
+interface Props {
+  value: Quorum;
+  /** The quorum that null stands for. */
+  usual: NonNullable<Quorum>;
+  scale: WeightScale;
+  onChange(quorum: Quorum): void;
+}
+
+/** The quorum of all items: the usual one, or a share or number of those who are present or represented. */
+export function QuorumField({ value, usual, scale, onChange }: Props) {
+  const offered = quorumOptions();
+  const what = offered.find(([one]) => isSame(one, usual))?.[1];
+  const options = [
+    [null, what ? writeText("rules.usual.is", { what }) : writeText("rules.usual")] as const,
+    ...offered,
+  ];
+  const isNumber = value?.base === "PRESENT" && value.comparison === "GE" && value.amount !== undefined;
+  const chosen = options.findIndex(([one]) => isSame(one, isNumber ? { ...value, amount: "" } : value));
   return (
     <>
       <Select
         name="quorum"
         label={writeText("field.quorum")}
+        hint={(chosen < 0 || (chosen === 0 && !what)) && quorumSentence(value ?? usual, scale)}
         value={chosen}
         onChange={({ currentTarget }) => onChange(options[Number(currentTarget.value)]?.[0] ?? null)}
       >

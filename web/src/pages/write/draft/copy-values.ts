@@ -2,11 +2,11 @@ import type { Schemas } from "../../../api/types";
 import { withDefaultRules } from "../../../count/defaults";
 import { canonicalJson } from "../../../crypto/canonical-json";
 import type { WeightScale } from "../../../i18n/weights";
-import { unitWeight } from "../../../i18n/weights";
 import type { Rules, System } from "../draft-rules";
 import { effectiveRules } from "../draft-rules";
 import type { DraftValues } from "./draft-values";
 import { emptyValues, valuesOf } from "./draft-values";
+import { rescaled } from "./rescaled";
 
 /** A new draft from a published proposal. A correction keeps its dates and voters; a copy gets today's. */
 export function copyValues(
@@ -59,17 +59,4 @@ function outsideMeeting({ paper: _, ending: __, delegation: ___, quorum, approva
     }),
     ...(approval && { approval: { ...approval, base: byBallots(approval.base) } }),
   };
-}
-
-/** Converts the weights in rules or actions, if the space has changed its decimals since. */
-function rescaled<T>(value: T, from: WeightScale, to: WeightScale): T {
-  return JSON.parse(JSON.stringify(value), function (name, one) {
-    const countsPeople = this.base === "TURNOUT" || this.base === "PRESENT_OR_REPRESENTED";
-    if ((name !== "amount" && name !== "threshold") || typeof one !== "string" || countsPeople) {
-      return one;
-    }
-    // In whole weights, at least 2.5 is at least 3, and more than 2.5 is more than 2.
-    const up = this.comparison === "GE" || name === "threshold" ? unitWeight(from) - 1n : 0n;
-    return String((BigInt(one) * unitWeight(to) + up) / unitWeight(from));
-  });
 }

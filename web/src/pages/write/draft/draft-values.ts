@@ -21,14 +21,26 @@ const text = messages<typeof import("../../../i18n/write.en.json")>("write");
 type Settings = Schemas["SpaceSettings"];
 export type DraftContent = Omit<Schemas["DraftRequest"], "spaceId">;
 
-export interface DraftValues extends VoteValues, Times {
+/** All that a single vote and an item of a meeting share. */
+export interface MotionValues extends VoteValues {
   title: string;
   /** Without the candidates' profiles. */
   body: string;
-  /** As people type them: "garden, money". */
-  labels: string;
   /** The author's overrides. Secrecy and the method come from the other values. */
   rules: Rules;
+}
+
+export interface MotionFieldsProps {
+  /** The beginning of the fields' names, in a form that has several votes. */
+  path?: string;
+  values: MotionValues;
+  settings: Settings;
+  change(changed: Partial<MotionValues>): void;
+}
+
+export interface DraftValues extends MotionValues, Times {
+  /** As people type them: "garden, money". */
+  labels: string;
   actions: Schemas["Action"][];
   timelock: Schemas["TimelockWish"];
 }
@@ -57,27 +69,37 @@ export function emptyValues(settings: Settings): DraftValues {
   };
 }
 
-export function valuesOf(proposal: Schemas["Proposal"], settings: Settings): DraftValues {
-  const { title, body, choices, labels, rules, actions, timelock } = proposal;
-  const vote = voteValuesOf(proposal);
-  const { delaySeconds, predecessorId } = timelock ?? {};
+export function motionValuesOf(
+  motion: Pick<Schemas["Proposal"], "title" | "body" | "system" | "choices" | "rules">,
+  settings: Settings,
+): MotionValues {
+  const { title, body, choices, rules } = motion;
+  const vote = voteValuesOf(motion);
   return {
     ...vote,
-    ...timesOf(proposal, readDuration(proposal), zoneOf(settings)),
     title,
     body: vote.system === "election" ? splitProfiles(body, choices).intro : body,
-    labels: labels.join(", "),
     rules: {
       ...withSecrecy(rules ?? {}, false, settings),
       ...(rules?.leastBallots && { leastBallots: rules.leastBallots }),
     },
+  };
+}
+
+export function valuesOf(proposal: Schemas["Proposal"], settings: Settings): DraftValues {
+  const { labels, actions, timelock } = proposal;
+  const { delaySeconds, predecessorId } = timelock ?? {};
+  return {
+    ...motionValuesOf(proposal, settings),
+    ...timesOf(proposal, readDuration(proposal), zoneOf(settings)),
+    labels: labels.join(", "),
     actions,
     timelock: timelock && { ...(delaySeconds != null && { delaySeconds }), ...(predecessorId && { predecessorId }) },
   };
 }
 
 /** The values for another kind of vote. An election starts secret, and with a title. */
-export function withKind(values: DraftValues, system: Kind, settings: Settings): DraftValues {
+export function withKind<T extends MotionValues>(values: T, system: Kind, settings: Settings): T {
   const elects = system === "election";
   const next = { ...values, system };
   const isUntitled = ["", text("board.title")].includes(values.title);
@@ -90,38 +112,48 @@ export function withKind(values: DraftValues, system: Kind, settings: Settings):
   };
 }
 
-export function ownRulesOf(values: DraftValues, settings: Settings): Rules {
+export function ownRulesOf(values: MotionValues, settings: Settings): Rules {
   return withSecrecy(withMethod(values.rules, values), isSecret(values), settings);
 }
 
-function bodyOf(values: DraftValues): string {
+function bodyOf(values: MotionValues): string {
   const { choices, profiles } = filledRows(values);
   return (values.system === "election" ? joinProfiles(values.body, choices, profiles) : values.body).trim();
 }
 
-/** The request for valid values. */
-export function contentOf(values: DraftValues, settings: Settings): DraftContent {
-  const { title, labels, actions, timelock } = values;
+export function motionOf(values: MotionValues, settings: Settings) {
   const rules = ownRulesOf(values, settings);
   return {
-    title: title.trim(),
+    title: values.title.trim(),
     body: bodyOf(values),
-    labels: parseLabels(labels),
     system: systemOf(values),
     ...(hasOptions(values.system) && { choices: choicesOf(values) }),
     ...(Object.keys(rules).length > 0 && { rules }),
+  };
+}
+
+/** The request for valid values. */
+export function contentOf(values: DraftValues, settings: Settings): DraftContent {
+  const { labels, actions, timelock } = values;
+  return {
+    ...motionOf(values, settings),
+    labels: parseLabels(labels),
     ...windowOf(values, zoneOf(settings)),
     // A timelock without actions would be refused.
     ...(actions.length > 0 && { actions, ...(timelock && { timelock }) }),
   };
 }
 
-export function validateDraft(values: DraftValues, settings: Settings) {
+/** The errors in the text and the options. */
+export function validateMotion(values: MotionValues) {
   const body = bodyOf(values);
+  return [body === "" ? null : validateLength("body", body, TEXT_LIMITS.body), ...validateVote(values)];
+}
+
+export function validateDraft(values: DraftValues, settings: Settings) {
   return [
     validateLength("title", values.title, TEXT_LIMITS.title),
-    body === "" ? null : validateLength("body", body, TEXT_LIMITS.body),
-    ...validateVote(values),
+    ...validateMotion(values),
     validateTimes(values, zoneOf(settings)),
   ].filter((error) => error !== null);
 }

@@ -16,13 +16,23 @@ interface Props {
   onUndo: (() => void) | null;
 }
 
+const button = (label: string, onClick: () => void) => (
+  <button type="button" class="button small" onClick={onClick}>
+    {label}
+  </button>
+);
+
+/** Says that different weights can give secret ballots away, and offers the remedy. */
+export function WeightsWarning({ onOneVote }: { onOneVote(): void }) {
+  return (
+    <Notice tone="danger" remedy={button(text("voters.one-vote"), onOneVote)}>
+      {text("secret.weights")}
+    </Notice>
+  );
+}
+
 /** The most urgent notice about a draft, with its remedy. */
 export function DraftNotice({ slug, refusal, lacksTrustees, revealsHolders, onOneVote, onUndo }: Props) {
-  const button = (label: string, onClick: () => void) => (
-    <button type="button" class="button small" onClick={onClick}>
-      {label}
-    </button>
-  );
   if (lacksTrustees) {
     const link = (
       <a class="button small" href={`/s/${slug}/settings/trustees`}>
@@ -46,11 +56,7 @@ export function DraftNotice({ slug, refusal, lacksTrustees, revealsHolders, onOn
     return <Notice tone="danger">{text("secret.holders")}</Notice>;
   }
   if (onOneVote) {
-    return (
-      <Notice tone="danger" remedy={button(text("voters.one-vote"), onOneVote)}>
-        {text("secret.weights")}
-      </Notice>
-    );
+    return <WeightsWarning onOneVote={onOneVote} />;
   }
   return (
     onUndo && (

@@ -26,3 +26,11 @@ export function proposeRules(
     !set.token && (set.oneMemberOneVote ?? (!!set.secret && (startsLater || size?.weightsDiffer === true)));
   return { voters, rules: { inviteesEligible, oneMemberOneVote, ...(set.secret && { leastBallots }) } };
 }
+
+/** Whether the totals of a secret vote can give ballots away, and one vote for each member would prevent it. */
+export function revealsBallots(
+  { secret, token, oneMemberOneVote }: Rules,
+  size: Schemas["ElectorateSize"] | null,
+): boolean {
+  return !!secret && !token && !!size?.weightsDiffer && !oneMemberOneVote;
+}

@@ -31,21 +31,35 @@ export function KindFields({ values, settings, change }: DraftFieldsProps) {
           </label>
         ))}
       </fieldset>
-      {other && (
-        <Select
-          name="system"
-          label={text("system")}
-          hint={text(`example.${other}`)}
-          value={other}
-          onChange={({ currentTarget }) => choose(currentTarget.value as Kind)}
-        >
-          {OTHER_SYSTEMS.map((system) => (
-            <option key={system} value={system}>
-              {rulesText(`system.${system}`)}
-            </option>
-          ))}
-        </Select>
-      )}
+      <SystemField system={values.system} onChange={choose} />
     </>
   );
+}
+
+/** Picks among the other voting systems. It is absent for yes or no, and for an election. */
+export function SystemField({
+  path = "",
+  system,
+  onChange,
+}: {
+  path?: string;
+  system: Kind;
+  onChange(system: Kind): void;
+}) {
+  const other = OTHER_SYSTEMS.find((one) => one === system);
+  return other ? (
+    <Select
+      name={`${path}system`}
+      label={text("system")}
+      hint={text(`example.${other}`)}
+      value={other}
+      onChange={({ currentTarget }) => onChange(currentTarget.value as Kind)}
+    >
+      {OTHER_SYSTEMS.map((one) => (
+        <option key={one} value={one}>
+          {rulesText(`system.${one}`)}
+        </option>
+      ))}
+    </Select>
+  ) : null;
 }

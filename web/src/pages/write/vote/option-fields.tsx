@@ -6,7 +6,7 @@ import { Disclosure } from "../../../components/page/disclosure";
 import { Icon } from "../../../components/picture/icon";
 import { messages } from "../../../i18n/messages";
 import { TEXT_LIMITS } from "../validation";
-import type { Kind, OptionValues } from "./option-values";
+import { type Kind, type OptionValues, withPastedOptions } from "./option-values";
 
 const text = messages<typeof import("../../../i18n/write.en.json")>("write");
 
@@ -15,12 +15,14 @@ const ProfileFields = lazy(() => import("./profile-fields"), ["files"], null, "a
 const NO_PROFILE: Profile = { photo: null, statement: "" };
 
 interface Props {
+  /** The beginning of the fields' names. */
+  path?: string;
   system: Kind;
   value: OptionValues;
   onChange(value: OptionValues): void;
 }
 
-export function OptionFields({ system, value, onChange }: Props) {
+export function OptionFields({ path = "", system, value, onChange }: Props) {
   const { choices, costs, profiles } = value;
   const isElection = system === "election";
   // An upload ends later, when other fields may have changed.
@@ -39,9 +41,9 @@ export function OptionFields({ system, value, onChange }: Props) {
   useEffect(() => {
     if (added.current) {
       added.current = false;
-      root.current?.querySelector<HTMLElement>(`[name="choices[${choices.length - 1}]"]`)?.focus();
+      root.current?.querySelector<HTMLElement>(`[name="${path}choices[${choices.length - 1}]"]`)?.focus();
     }
-  }, [choices.length]);
+  }, [choices.length, path]);
   const add = () => {
     added.current = true;
     onChange({ ...value, choices: [...choices, ""] });
@@ -59,15 +61,23 @@ export function OptionFields({ system, value, onChange }: Props) {
   const focusNext = (event: KeyboardEvent, at: number) => {
     if (event.key === "Enter" && !event.isComposing) {
       event.preventDefault();
-      const next = root.current?.querySelector<HTMLElement>(`[name="choices[${at + 1}]"]`);
+      const next = root.current?.querySelector<HTMLElement>(`[name="${path}choices[${at + 1}]"]`);
       next ? next.focus() : add();
+    }
+  };
+  /** A pasted list becomes one option for each line. */
+  const pasteLines = (event: ClipboardEvent, at: number) => {
+    const next = withPastedOptions(value, at, event.clipboardData?.getData("text") ?? "");
+    if (next !== null) {
+      event.preventDefault();
+      onChange(next);
     }
   };
   return (
     <div class="stack tight option-fields" ref={root}>
       {(system === "stv" || isElection) && (
         <Field
-          name="seats"
+          name={`${path}seats`}
           label={text("seats")}
           type="number"
           value={value.seats}
@@ -77,7 +87,7 @@ export function OptionFields({ system, value, onChange }: Props) {
       )}
       {system === "budget" && (
         <Field
-          name="budget"
+          name={`${path}budget`}
           label={text("budget")}
           inputMode="numeric"
           value={value.budget}
@@ -90,16 +100,17 @@ export function OptionFields({ system, value, onChange }: Props) {
         <div key={i}>
           <div class="option-row">
             <Field
-              name={`choices[${i}]`}
+              name={`${path}choices[${i}]`}
               label={text(isElection ? "candidate" : "option", { number: i + 1 })}
               value={choice}
               maxLength={TEXT_LIMITS.choice}
               onInput={({ currentTarget }) => set("choices", i, currentTarget.value)}
               onKeyDown={(event) => focusNext(event, i)}
+              onPaste={(event) => pasteLines(event, i)}
             />
             {system === "budget" && (
               <Field
-                name={`costs[${i}]`}
+                name={`${path}costs[${i}]`}
                 label={text("cost")}
                 inputMode="numeric"
                 value={costs[i] ?? ""}
@@ -122,7 +133,7 @@ export function OptionFields({ system, value, onChange }: Props) {
               {() => (
                 <ProfileFields
                   name={choice || text("candidate", { number: i + 1 })}
-                  index={i}
+                  field={`${path}statements[${i}]`}
                   value={profiles[i] ?? NO_PROFILE}
                   onChange={(changed) => setProfile(i, changed)}
                 />

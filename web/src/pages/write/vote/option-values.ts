@@ -43,6 +43,16 @@ export function filledRows(values: OptionValues) {
   };
 }
 
+/** Fills the empty rows from `at` with pasted lines, and adds rows for the rest. Null if there are not several lines. */
+export function withPastedOptions<T extends OptionValues>(values: T, at: number, pasted: string): T | null {
+  const names = pasted.split(/[\r\n]/).flatMap((line) => line.replace(/^\s*(?:[-–•*]|\d+[.)])\s+/, "").trim() || []);
+  if (names.length < 2) {
+    return null;
+  }
+  const choices = values.choices.map((choice, i) => (i >= at && choice.trim() === "" ? (names.shift() ?? "") : choice));
+  return { ...values, choices: [...choices, ...names] };
+}
+
 export function validateOptions(system: Kind, values: OptionValues): (FieldProblem | null)[] {
   const { choices, costs, budget, seats, most } = values;
   const filled = filledIndexes(values);

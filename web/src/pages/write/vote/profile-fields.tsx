@@ -11,12 +11,13 @@ const text = messages<typeof import("../../../i18n/write.en.json")>("write");
 
 export default function ProfileFields({
   name,
-  index,
+  field,
   value,
   onChange,
 }: {
   name: string;
-  index: number;
+  /** The name of the statement's field. */
+  field: string;
   value: Profile;
   onChange(changed: Partial<Profile>): void;
 }) {
@@ -36,7 +37,7 @@ export default function ProfileFields({
         )}
       </PictureField>
       <TextArea
-        name={`statements[${index}]`}
+        name={field}
         label={text("profile.statement", { name })}
         rows={4}
         maxLength={2000}

@@ -1,8 +1,11 @@
 // Lets the author override the common voting rules.
 import type { Schemas } from "../../../api/types";
 import { Select } from "../../../components/form/field";
+import { canonicalJson } from "../../../crypto/canonical-json";
 import { messages } from "../../../i18n/messages";
 import { formatShare } from "../../../i18n/numbers";
+import type { WeightScale } from "../../../i18n/weights";
+import { quorumSentence } from "../../../rules/voting-sentences";
 import type { Rules } from "../draft-rules";
 
 const text = messages<typeof import("../../../i18n/write.en.json")>("write");
@@ -10,30 +13,33 @@ const text = messages<typeof import("../../../i18n/write.en.json")>("write");
 /** The defaults where neither the author nor the space has set a rule. */
 export const DEFAULTS: Rules = { changeOfVote: "UNTIL_CLOSE", survey: false, visibility: "PUBLIC_LIVE" };
 
-type Name = "quorum" | "approval" | "visibility" | "changeOfVote" | "survey";
+export type RuleName = "quorum" | "approval" | "visibility" | "changeOfVote" | "survey";
 
 interface Props {
   system: string;
   /** The author's overrides. */
   own: Rules;
   settings: Schemas["SpaceSettings"];
-  isSecret: boolean;
+  scale: WeightScale;
+  path: string;
+  /** The rules that are decided elsewhere. */
+  without: readonly RuleName[];
   onChange(own: Rules): void;
 }
 
-export function RuleFields({ system, own, settings, isSecret, onChange }: Props) {
-  const set = (name: Name, value: string) => {
+export function RuleFields({ system, own, settings, scale, path, without, onChange }: Props) {
+  const set = (name: RuleName, value: string) => {
     const { [name]: _, ...rest } = own;
     onChange(value === "" ? rest : { ...rest, [name]: JSON.parse(value) });
   };
   return (
     <div class="field-grid">
       {fieldsOf(system, !!settings.token)
-        .filter(([name]) => !(isSecret && name === "visibility"))
+        .filter(([name]) => !without.includes(name))
         .map(([name, options]) => (
           <RuleSelect
             key={name}
-            name={name}
+            {...{ name, path, scale }}
             own={own[name]}
             defaultValue={{ ...DEFAULTS, ...settings.defaultRules }[name]}
             options={options}
@@ -47,7 +53,9 @@ export function RuleFields({ system, own, settings, isSecret, onChange }: Props)
 type Options = readonly [value: unknown, label: string][];
 
 interface SelectProps {
-  name: Name;
+  name: RuleName;
+  path: string;
+  scale: WeightScale;
   own: unknown;
   /** The value without an override. */
   defaultValue: unknown;
@@ -55,16 +63,18 @@ interface SelectProps {
   onChange(value: string): void;
 }
 
-function RuleSelect({ name, own, defaultValue, options, onChange }: SelectProps) {
-  const current = own === undefined ? "" : JSON.stringify(own);
-  const all = options.map(([value, label]) => [JSON.stringify(value), label] as const);
-  const [, what] = all.find(([value]) => value === JSON.stringify(defaultValue)) ?? [];
+function RuleSelect({ name, path, scale, own, defaultValue, options, onChange }: SelectProps) {
+  const current = own === undefined ? "" : canonicalJson(own);
+  const all = options.map(([value, label]) => [canonicalJson(value), label] as const);
+  const [, what] = all.find(([value]) => value === canonicalJson(defaultValue ?? null)) ?? [];
   // Drafts can come from programs, which know more rules than this page offers.
   const isKnown = current === "" || all.some(([value]) => value === current);
+  const isUnnamed = current === "" ? what === undefined : !isKnown;
   return (
     <Select
-      name={name}
+      name={path + name}
       label={text(`field.${name}`)}
+      hint={name === "quorum" && isUnnamed && quorumSentence((own ?? defaultValue) as Rules["quorum"], scale)}
       value={current}
       onChange={({ currentTarget }) => onChange(currentTarget.value)}
     >
@@ -81,7 +91,6 @@ function RuleSelect({ name, own, defaultValue, options, onChange }: SelectProps)
   );
 }
 
-/** Keys are in the API's order, because values are compared as JSON text. */
 const quorum = (base: string, percent: number) => ({
   base,
   comparison: "GE",
@@ -95,7 +104,7 @@ const approval = (numerator: string, denominator: string) => ({
   numerator,
 });
 
-function fieldsOf(system: string, hasToken: boolean): [Name, Options][] {
+function fieldsOf(system: string, hasToken: boolean): [RuleName, Options][] {
   const sharesOf = (base: string, label: "quorum.members" | "quorum.share"): Options =>
     [10, 20, 25, 33, 50].map((percent) => [
       quorum(base, percent),
@@ -111,8 +120,8 @@ function fieldsOf(system: string, hasToken: boolean): [Name, Options][] {
     [approval("3", "4"), text("approval.three-quarters")],
   ];
   return [
-    ...(system === "optimistic" ? [] : [["quorum", shares] as [Name, Options]]),
-    ...(system === "basic" ? [["approval", majorities] as [Name, Options]] : []),
+    ...(system === "optimistic" ? [] : [["quorum", shares] as [RuleName, Options]]),
+    ...(system === "basic" ? [["approval", majorities] as [RuleName, Options]] : []),
     [
       "visibility",
       [

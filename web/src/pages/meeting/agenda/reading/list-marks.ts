@@ -1,0 +1,194 @@
+// Decides which lines of a pasted text have a number or bullet: those that continue the count and form of a list.
+
+import { type Mark, marksOf } from "./line-marks";
+import { breaksOff, type Line } from "./pasted-lines";
+
+export interface MarkedLine extends Line {
+  mark: Mark | null;
+  /** Marks with the same level are siblings. */
+  level: string;
+}
+
+interface Candidate extends Mark {
+  at: number;
+}
+
+const NUMBERED = "number";
+/** The level of numbers inside a list that has numbers itself. */
+export const INNER = "inner";
+
+export function withMarks(lines: readonly Line[]): MarkedLine[] {
+  const all = lines.flatMap(({ text }, at) => marksOf(text).map((mark) => ({ ...mark, at })));
+  const marked = lines.map((line): MarkedLine => ({ ...line, mark: null, level: "" }));
+  const free = (...forms: Mark["form"][]) => all.filter(({ at, form }) => forms.includes(form) && !marked[at]?.mark);
+  const accept = (marks: readonly Candidate[], levelOf: (mark: Mark, line: Line) => string) => {
+    for (const mark of marks) {
+      const line = lines[mark.at] as Line;
+      marked[mark.at] = { ...line, mark, level: levelOf(mark, line) };
+    }
+  };
+  // A single heading of Markdown is the title of the text.
+  const hasOneHeading = free("bullet").filter(({ style }) => style === "#").length === 1;
+  accept(
+    free("bullet").filter(({ style }) => style !== "#" || !hasOneHeading),
+    ({ style }, { indent }) => `bullet ${style}${indent}`,
+  );
+  accept(free("label"), () => NUMBERED);
+  accept(letters(free("letter"), lines), ({ style }) => style);
+  const digits = digitsAmong(free("digit"), free("bare"), lines.length);
+  if (!digits.some(({ count }) => count === 2) && !marked.some(({ level }) => level === NUMBERED)) {
+    accept(repeatedWords(free("word"), lines.length), () => NUMBERED);
+    accept(ordinals(free("ordinal"), lines.length), () => NUMBERED);
+  }
+  const { outer, inner } = splitCounts(digits, marked);
+  accept(outer, () => NUMBERED);
+  accept(inner, () => INNER);
+  accept(dotted(free("dotted"), marked), ({ number }) => `dotted ${number.split(".").length}`);
+  const times = free("time");
+  accept(times.length > 1 && times.length > marked.filter(({ mark }) => mark).length ? times : [], () => "time");
+  return withoutSecondNumbers(marked);
+}
+
+/** A letter or Roman number must continue a count, or begin one. A single "A." is an initial. */
+function letters(marks: readonly Candidate[], lines: readonly Line[]): Candidate[] {
+  const last = new Map<string, number>();
+  return [...new Set(marks.map(({ at }) => at))].flatMap((at) => {
+    const readings = marks.filter((one) => one.at === at);
+    const step = ({ style, count }: Mark) => count - (last.get(style) ?? Number.NaN);
+    const goesOn = ({ style, count }: Mark) =>
+      marks.some((next) => next.at > at && next.style === style && next.count === count + 1);
+    const isLoneSubItem = ({ number }: Mark) => /^[ai]$/.test(number) && (at > 0 || !!lines[at]?.indent);
+    const mark =
+      readings.find((one) => step(one) === 1) ??
+      readings.find((one) => one.count === 1 && (goesOn(one) || last.has(one.style) || isLoneSubItem(one))) ??
+      readings.find((one) => step(one) === 2 || (one.isCertain && marks.some((other) => other.at !== at)));
+    last.set(mark?.style ?? "", mark?.count ?? 0);
+    return mark ?? [];
+  });
+}
+
+/** Numbers without a point count only if they begin with 1 and 2, and are the list's usual form. */
+function digitsAmong(pointed: readonly Candidate[], bare: readonly Candidate[], lines: number): Candidate[] {
+  const has = (marks: readonly Mark[], wanted: number) => marks.some(({ count }) => count === wanted);
+  const onlyBare = bare.filter(({ at }) => !pointed.some((one) => one.at === at));
+  const isBare = has(onlyBare, 1) && has(onlyBare, 2) && onlyBare.length > pointed.length;
+  const marks = [...pointed, ...(isBare ? onlyBare : [])].sort((a, b) => a.at - b.at);
+  const counts =
+    marks.length > 1
+      ? has(marks, 1) || (marks.length * 2 > lines && marks.some(({ count }) => has(marks, count + 1)))
+      : has(marks, 1) && (marks[0]?.at === 0 || lines === 2);
+  return marks.filter(({ isCertain }) => counts || isCertain);
+}
+
+/** "Résolution n° 1", "Résolution n° 2": the same words before numbers that count from 1. */
+function repeatedWords(marks: readonly Candidate[], lines: number): Candidate[] {
+  const lists = marks.map((first) => marks.filter(({ style }) => style === first.style));
+  const counting = lists.filter(
+    (list) => list[0]?.count === 1 && list.some(({ count }) => count === 2) && list.some(({ title }) => title !== ""),
+  );
+  const onOwnLines = lists.filter((list) => list.length > 2 && list.every(({ count }, i) => count === i + 1));
+  return [...counting, ...onOwnLines].find(({ length }) => length > 1 && length * 3 > lines) ?? [];
+}
+
+/**
+ * Numbers in words are all different, and end alike. Before a colon, as in "Roof: repair", only the endings of
+ * ordinals tell them from a subject.
+ */
+function ordinals(marks: readonly Candidate[], lines: number): Candidate[] {
+  const endings = [
+    /^\S+\s?\.\s?[-–—]$/,
+    /^\S+(?:اً|ا| عشر)\s?\P{L}$/u,
+    /^\S+(?:o|ens|ment|i[eè][rm]e(?: \S+)?)\s?[:.–—-]$/,
+    /^\p{L}+[.)]$/u,
+  ];
+  const lists = endings.map((ending) => marks.filter(({ style }) => ending.test(style)));
+  const fits = (list: Candidate[], i: number) =>
+    list.length > (i < 2 ? 1 : 2) &&
+    list.length * (i === 0 ? 4 : 2) > lines &&
+    list.every(({ title }) => i === 0 || title !== "") &&
+    new Set(list.map(({ style }) => style)).size === list.length;
+  return (lists.find(fits) ?? []).map((mark, i) => ({ ...mark, count: i + 1, number: String(i + 1) }));
+}
+
+/**
+ * Tells the list's own count from one that begins anew inside an item, and drops numbers that belong to neither, such
+ * as a wrapped date. Gaps, moved lines and repeated numbers are usual after editing, so they stay in the count.
+ */
+function splitCounts(digits: readonly Candidate[], lines: readonly MarkedLine[]) {
+  const labels = lines.flatMap(({ mark, level }, at) => (mark && level === NUMBERED ? { ...mark, at } : []));
+  const all = [...digits, ...labels].sort((a, b) => a.at - b.at);
+  const outer: Candidate[] = [];
+  const inner: Candidate[] = [];
+  let [last, lastInner] = [undefined as Candidate | undefined, 0];
+  for (const [i, mark] of all.entries()) {
+    const { at, count } = mark;
+    const [line, above] = [lines[at] as MarkedLine, lines[at - 1]];
+    const expected = (last?.count ?? 0) + 1;
+    const resumes = all.slice(i + 1).some((one) => one.count === expected);
+    const isDeeper = !!last && line.indent > (lines[last.at]?.indent ?? 0) + 1;
+    const restarts =
+      count === 1 && !mark.number.match(/\D/) && outer.concat(labels).some((one) => one.at < at && one.count === 1);
+    const isSection = !resumes && (line.followsGap || (!above?.mark && all[i - 1]?.at !== at - 1));
+    const isInner =
+      (lastInner > 0 && count === lastInner + 1 && (count !== expected || resumes || isDeeper)) ||
+      (count === 1 &&
+        (isDeeper || last?.form === "label" || (restarts && !isSection && all.some((one) => one.count > 1))));
+    const isFar = count > expected + 2 && count > all.length + 2 && all[i + 1]?.count !== count + 1;
+    const isTaken = count !== last?.count && all.some((one) => one !== mark && one.number === mark.number);
+    const wraps = breaksOff(above?.text ?? "") && !line.followsGap;
+    const isStray =
+      count === expected
+        ? all[i + 1]?.number === mark.number &&
+          (wraps || (!last && all[i + 1]?.at !== at + 1 && all[i + 2]?.count === 2))
+        : (isFar && all.length > 1) || (resumes && (isTaken || wraps));
+    if (labels.includes(mark) || !(isInner || (isStray && !mark.isCertain))) {
+      [last, lastInner] = [mark, 0];
+      outer.push(mark);
+    } else if (isInner) {
+      lastInner = count;
+      inner.push(mark);
+    }
+  }
+  // "1. Vorsitzender" and "2. Vorsitzender" are offices, unless an indent or a bracket makes them a list.
+  const isOffice = (mark: Candidate) =>
+    inner.some((one) => Math.abs(one.at - mark.at) === 1 && one.title === mark.title) ||
+    (!mark.isCertain && (lines[mark.at]?.indent ?? 0) <= (lines[outer[0]?.at ?? 0]?.indent ?? 0));
+  return {
+    outer,
+    inner: inner.map((mark) => (isOffice(mark) ? { ...mark, title: lines[mark.at]?.text ?? "" } : mark)),
+  };
+}
+
+/** "2.1" follows item 2 or begins a count, and "2.2" follows it. "18.00" and "2.5 million" do neither. */
+function dotted(marks: readonly Candidate[], lines: readonly MarkedLine[]): Candidate[] {
+  const last = new Map<string, number>();
+  return marks.filter(({ number, count, at }) => {
+    const parent = number.replace(/\.\d+$/, "");
+    const step = count - (last.get(parent) ?? 0);
+    const hasFamily =
+      marks.length > 1 || lines.slice(0, at).some(({ mark }) => mark?.number === parent && mark.form !== "bullet");
+    const fits = hasFamily && !/\.0/.test(number) && (step === 1 || (step === 2 && count < 10));
+    last.set(fits ? parent : "", count);
+    return fits;
+  });
+}
+
+/** Word puts its own "1." or bullet before a typed "TOP 1:". */
+function withoutSecondNumbers(lines: readonly MarkedLine[]): MarkedLine[] {
+  const level = lines.find(({ level }) => level === NUMBERED)?.level ?? lines.find(({ mark }) => mark)?.level;
+  const items = lines.filter((line) => line.mark && line.level === level);
+  const seconds = items.map(({ mark }, i) =>
+    marksOf(mark?.title ?? "").find(
+      ({ form, style, count, title }) =>
+        title !== "" &&
+        (form === "label" || (count === i + 1 && (form === "digit" || (form === "word" && /\P{L}/u.test(style))))),
+    ),
+  );
+  const found = seconds.flatMap((mark) => mark ?? []);
+  const isList =
+    seconds[0]?.count === 1 &&
+    (found.every(({ form }) => form === "label")
+      ? found.length * 2 > items.length
+      : items.length > 1 && new Set(found.map(({ title }) => title)).size === items.length);
+  return lines.map((line) => ({ ...line, mark: (isList && seconds[items.indexOf(line)]) || line.mark }));
+}

@@ -1,0 +1,59 @@
+// Splits a pasted text into lines, and tells from the shape of a line what it can be.
+
+import { withoutEmphasis } from "./line-marks";
+
+const AGENDA =
+  "(?:vorläufige |provisional |draft )?(?:agenda|tagesordnung)|traktanden|ordre du jour|orden del día|جدول (?:ال)?أعمال";
+/** The bare word for an agenda. */
+export const CAPTION = new RegExp(`^[# ]*(?:${AGENDA})\\s*:?$`, "i");
+export const TITLE_LINE = new RegExp(`^(?:${AGENDA})\\s|[\\s:–—-](?:${AGENDA})\\s*:$|[:–—-]\\s*(?:${AGENDA})$`, "i");
+export const PAGE_NUMBER =
+  /^(?:\p{L}+\.? \p{Nd}{1,2} \p{L}{2,3} \p{Nd}{1,2}|(?:\p{L}+\.? )?\p{Nd}{1,2} ?\/ ?\p{Nd}{1,2}|[-–] ?\p{Nd}{1,2} ?[-–])$/u;
+/** A line that was wrapped has at least this many characters. */
+export const FULL_LINE = 40;
+/** The indent of a tab. */
+export const TAB = 8;
+
+export interface Line {
+  text: string;
+  indent: number;
+  /** Whether an empty line, a rule or a page break stands above it. */
+  followsGap: boolean;
+}
+
+/** What a line is in the agenda. */
+export type Role = "item" | "sub-item" | "joined" | "out";
+
+/** Whether a line breaks off in the middle of a word or sentence. */
+export const breaksOff = (text: string) =>
+  /(?:\p{L}[-\u00ad]|[,&])$/u.test(text) || (text.length >= 18 && /\s\p{Ll}{1,3}$/u.test(text));
+
+export const startsLower = (text: string) => /^[("“„«]?\p{Ll}/u.test(text);
+export const isSentence = (text: string) => /[,.!?،]$/.test(text);
+
+/** The lines that have a letter or digit, without the quoting of mails and spreadsheets. */
+export function linesOf(pasted: string): Line[] {
+  const rows = pasted
+    .normalize()
+    .replace(/[\ufb00-\ufb06\ufb50-\ufdff\ufe70-\ufefc]/g, (ligature) => ligature.normalize("NFKC"))
+    .replace(/[①-⑳]|\d\ufe0f?\u20e3/g, (circled) => `${Number.parseInt(circled.normalize("NFKC"), 10)})`)
+    .replace(/[\u061c\u200b\u200e\u200f\u202a-\u202e\u2066-\u2069\ufeff]/g, "")
+    // A spreadsheet quotes a cell that has line breaks or quotes.
+    .replace(/(^|[\t;,])"((?:[^"\t]|"")*)"(?=[\t;,]|$)/gm, (whole, before: string, cell: string) =>
+      /[\r\n]|""|^\d+$/.test(cell) || before !== "" ? before + cell.replace(/\s+/g, " ").replaceAll('""', '"') : whole,
+    )
+    .replaceAll("\f", "\n\n")
+    .split(/\r\n|[\n\r\v\u0085\u2028\u2029]/)
+    .map((row) =>
+      row
+        .replace(/^(?:> ?)+/, "")
+        .replace(/^\|\s*(.*?)\s*\|\s*$/, (_, cells: string) => cells.replace(/\s*\|\s*/g, "\t")),
+    );
+  const hasText = (row = "") => /[\p{L}\p{N}]/u.test(row);
+  return rows.flatMap((row, i) => {
+    const indent = (/^\s*/.exec(row)?.[0] ?? "").replaceAll("\t", " ".repeat(TAB)).length;
+    return hasText(row)
+      ? { text: withoutEmphasis(row.trim()), indent, followsGap: i > 0 && !hasText(rows[i - 1]) }
+      : [];
+  });
+}

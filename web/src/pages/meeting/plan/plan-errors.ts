@@ -1,0 +1,42 @@
+// Checks the officers, and explains the server's refusals with their remedies.
+
+import type { FieldProblem } from "../../../api/problem";
+import type { DisplayError } from "../../../i18n/errors";
+import { messages } from "../../../i18n/messages";
+import { errorIf } from "../../write/validation";
+import { itemField } from "../agenda/item-values";
+import type { Meeting } from "../core/types";
+import { causeOf, indexIn } from "../register/officer-input";
+import type { Officers } from "./plan-facts";
+
+const text = messages<typeof import("../../../i18n/meeting-plan.en.json")>("meeting-plan");
+
+export function validateOfficers({ chairId, secretaryId }: Officers): (FieldProblem | null)[] {
+  return [
+    errorIf(!chairId, "officers.chairId", text("flaw.officer")),
+    errorIf(!secretaryId, "officers.secretaryId", text("flaw.officer")),
+  ];
+}
+
+/** The field of the form that shows an error in this part of the request. */
+export function planField(field: string): string {
+  return itemField(field.replace(/^meeting\./, ""))
+    .replace(/\]\.title$/, "].kind")
+    .replace(/^quorum\..*/, "quorum")
+    .replace(/^(?:officers\.)?(chairId|secretaryId|tellerIds).*/, "officers.$1");
+}
+
+/** The `errorText` of all that writes a meeting. Errors of fields that the page lacks name their item or office. */
+export function explainRefusal(meeting?: Meeting): (problem: DisplayError) => string | null {
+  const subject = (field: string) =>
+    meeting?.items[indexIn("items", field)]?.text.title ??
+    text.find(planField(field).replace("officers.", "")) ??
+    undefined;
+  return (problem) => {
+    const cause = causeOf(problem, subject);
+    return (
+      text.find(`refusal.${problem.code}`) ??
+      (cause && `${cause} ${text(meeting?.state === "DRAFT" ? "refusal.in-draft" : "refusal.in-notice")}`)
+    );
+  };
+}

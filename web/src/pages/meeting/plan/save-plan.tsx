@@ -1,0 +1,66 @@
+// Replaces the plan of a draft or a notice, and tells what a correction entails.
+
+import { api } from "../../../api/client";
+import { toast } from "../../../components/overlay/toast";
+import { messages } from "../../../i18n/messages";
+import { navigate } from "../../../shell/router";
+import type { Meeting } from "../core/types";
+import type { LiveMeeting } from "../core/use-meeting";
+import type { Register } from "../register/use-register";
+import { isRehearsal } from "./plan-facts";
+import type { Plan } from "./stored-plan";
+
+const text = messages<typeof import("../../../i18n/meeting-plan.en.json")>("meeting-plan");
+
+/** After a refusal the meeting is loaded again, so that the page shows why. */
+export function reloading({ reload }: LiveMeeting): (problem: unknown) => never {
+  return (problem) => {
+    reload();
+    throw problem;
+  };
+}
+
+/** Fails unless the server still has the meeting as `live` has it. */
+export async function savePlan(live: LiveMeeting, plan: Plan, reason = ""): Promise<Meeting> {
+  const { id, state, items } = live.meeting;
+  const request = { path: { id }, ifMatch: live.etag };
+  // An item that another officer has removed comes back as a new one.
+  const known = plan.items.map(({ id, ...item }) =>
+    id && items.some((one) => one.id === id) ? { ...item, id } : item,
+  );
+  const meeting = { ...plan, items: known };
+  const { data } = await (state === "DRAFT"
+    ? api.put("/api/v1/meetings/{id}", { ...request, body: meeting })
+    : api.post("/api/v1/meetings/{id}/corrections", { ...request, body: { meeting, reason } })
+  ).catch(reloading(live));
+  live.apply(data);
+  return data;
+}
+
+interface Props {
+  meeting: Meeting;
+  register: Register | undefined;
+}
+
+const lettersOf = ({ meeting, register }: Props) =>
+  isRehearsal(meeting) ? 0 : (register?.people.filter(({ byMail }) => !byMail).length ?? 0);
+
+/** Says before a correction who gets a mail, and how many need a new letter. */
+export function Consequences(props: Props) {
+  const letters = lettersOf(props);
+  return (
+    <p>
+      <strong>{text(isRehearsal(props.meeting) ? "rehearsal.hint" : "correct.mail")}</strong>{" "}
+      {letters > 0 && text("correct.letters", { number: letters })}
+    </p>
+  );
+}
+
+/** Leads to the letters if some must be printed again. */
+export async function announceCorrection(meeting: Meeting, register: Register | undefined): Promise<void> {
+  const hasLetters = lettersOf({ meeting, register }) > 0;
+  toast(text(hasLetters ? "correct.print" : "correct.done"));
+  if (hasLetters) {
+    await navigate(`/m/${meeting.id}/letters`);
+  }
+}

@@ -1,0 +1,60 @@
+// The request that writes a meeting again as it is. Forms, postponing and remedies change single fields of it.
+
+import type { Schemas } from "../../../api/types";
+import { rescaled } from "../../write/draft/rescaled";
+import { effectiveRules, hasOptions, type Rules } from "../../write/draft-rules";
+import type { ItemRequest, SpaceFacts } from "../agenda/item-values";
+import { isSame } from "../agenda/keep-stored";
+import type { Item, Meeting } from "../core/types";
+
+export type Plan = Schemas["MeetingRequest"];
+
+export const NO_QUORUM = { base: "CAST", comparison: "GE", amount: "0" } as const;
+
+/** The amounts of a draft are in the present decimals of its space, and those of a notice in its own. */
+export function storedPlan(meeting: Meeting, { space, settings }: Pick<SpaceFacts, "space" | "settings">): Plan {
+  const { quorum, ...details } = meeting.details;
+  const isDraft = meeting.state === "DRAFT";
+  const defaults = effectiveRules(null, settings);
+  const usual = quorum ?? ((isDraft && defaults.quorum) || NO_QUORUM);
+  const plan = {
+    ...details,
+    ...(quorum && { quorum }),
+    officers: meeting.officers,
+    items: meeting.items.map((item) => storedItem(item, usual, defaults)),
+  };
+  return isDraft ? rescaled(plan, meeting, space) : plan;
+}
+
+function storedItem(
+  { id, number, text, voting, excluded }: Item,
+  usual: Rules["quorum"],
+  defaults: Rules,
+): ItemRequest {
+  const { title, body, choices } = text;
+  if (voting === null) {
+    return { id, number, title, body, heading: true };
+  }
+  const { system } = voting;
+  const rules = voting.rules?.system ? ownPart(voting.rules, usual, defaults) : (voting.rules ?? {});
+  return { id, number, title, body, system, ...(hasOptions(system) && { choices }), rules, excluded };
+}
+
+/**
+ * Complete rules repeat the meeting's quorum, which would then not follow a change. And they leave out what is switched
+ * off, which the defaults of the space would switch on.
+ */
+function ownPart({ quorum, ...rules }: Rules, usual: Rules["quorum"], defaults: Rules): Rules {
+  return {
+    ...(defaults.oneMemberOneVote && { oneMemberOneVote: false }),
+    ...(defaults.survey && { survey: false }),
+    ...rules,
+    ...(quorum && !isSame(quorum, usual) && { quorum }),
+  };
+}
+
+/** The plan at another start, with the same length. */
+export function postponed(plan: Plan, startsAt: string): Plan {
+  const length = Date.parse(plan.endsAt ?? "") - Date.parse(plan.startsAt ?? "");
+  return { ...plan, startsAt, endsAt: new Date(Date.parse(startsAt) + length).toISOString() };
+}

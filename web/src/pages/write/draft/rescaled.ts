@@ -1,0 +1,14 @@
+import { unitWeight, type WeightScale } from "../../../i18n/weights";
+
+/** Converts the weights in rules or actions, if the space has changed its decimals since. */
+export function rescaled<T>(value: T, from: WeightScale, to: WeightScale): T {
+  return JSON.parse(JSON.stringify(value), function (name, one) {
+    const countsPeople = ["TURNOUT", "PRESENT_OR_REPRESENTED", "PRESENT"].includes(this.base);
+    if ((name !== "amount" && name !== "threshold") || typeof one !== "string" || countsPeople) {
+      return one;
+    }
+    // In whole weights, at least 2.5 is at least 3, and more than 2.5 is more than 2.
+    const up = this.comparison === "GE" || name === "threshold" ? unitWeight(from) - 1n : 0n;
+    return String((BigInt(one) * unitWeight(to) + up) / unitWeight(from));
+  });
+}
