@@ -23,7 +23,7 @@ export function VoteCard({ authorId, summary: given, ...vote }: Props) {
   return <VoteCardView {...vote} author={author} summary={summary} />;
 }
 
-function useSummary({ id, state }: VoteCardProps, isNeeded: boolean): Summary | null {
+export function useSummary({ id, state }: VoteCardProps, isNeeded: boolean): Summary | null {
   const userId = useStore(account)?.id;
   const [summary, setSummary] = useState<Summary | null>(null);
   // biome-ignore lint/correctness/useExhaustiveDependencies: the response depends on the user

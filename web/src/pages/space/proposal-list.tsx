@@ -8,6 +8,7 @@ import { usePreviousWhileLoading } from "../../components/loading/await";
 import { Menu } from "../../components/overlay/menu";
 import { Icon } from "../../components/picture/icon";
 import { type ApiState, shownState } from "../../components/text/badge";
+import { MeetingVoteCard } from "../../connected/lazy-meeting-vote-card";
 import { VoteCard } from "../../connected/vote-card";
 import { messages } from "../../i18n/messages";
 import { useUrlFilters } from "../../shell/use-url-filters";
@@ -69,19 +70,23 @@ export function ProposalList({ context, query }: { context: SpaceContext; query:
           )
         }
       >
-        {(vote) => (
-          <VoteCard
-            id={vote.id}
-            title={vote.title}
-            authorId={vote.authorId}
-            state={vote.state}
-            system={vote.system}
-            startsAt={vote.startsAt}
-            endsAt={vote.endsAt}
-          >
-            {vote.labels.length > 0 && <span dir="auto">{vote.labels.join(" · ")}</span>}
-          </VoteCard>
-        )}
+        {(vote) =>
+          vote.meeting ? (
+            <MeetingVoteCard id={vote.id} vote={vote} among={found.data ?? []} />
+          ) : (
+            <VoteCard
+              id={vote.id}
+              title={vote.title}
+              authorId={vote.authorId}
+              state={vote.state}
+              system={vote.system}
+              startsAt={vote.startsAt}
+              endsAt={vote.endsAt}
+            >
+              {vote.labels.length > 0 && <span dir="auto">{vote.labels.join(" · ")}</span>}
+            </VoteCard>
+          )
+        }
       </PagedList>
     </section>
   );

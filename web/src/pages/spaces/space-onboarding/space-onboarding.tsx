@@ -21,7 +21,7 @@ const TokenCard = lazy(
   "at-once",
 );
 
-/** The page with the first steps in a new space: invite people, write a proposal, read the rules. */
+/** The page with the first steps in a new space: invite people, write a proposal or call a meeting, read the rules. */
 export default function SpaceOnboardingPage({ params: { slug = "" } }: PageProps) {
   return <RequireSignIn title={text("guest")}>{() => <Onboarding slug={slug} />}</RequireSignIn>;
 }
@@ -46,6 +46,7 @@ function Steps({ space }: { space: Schemas["Space"] }) {
   if (!isKnown) {
     return <Skeleton rows={6} lines={3} />;
   }
+  const holdsMeetings = !space.token && canManage(member?.role);
   return (
     <ol class="steps below">
       {space.token && (
@@ -81,11 +82,16 @@ function Steps({ space }: { space: Schemas["Space"] }) {
         </li>
       )}
       <li>
-        <h2>{text("write")}</h2>
+        <h2>{text(holdsMeetings ? "write-or-meet" : "write")}</h2>
         <p class="row">
           <a class="button" href={`/write?space=${space.slug}`}>
             {text("write.action")}
           </a>
+          {holdsMeetings && (
+            <a class="button" href={`/s/${space.slug}/meetings/new`}>
+              {text("meeting.action")}
+            </a>
+          )}
         </p>
       </li>
       <li>
