@@ -2286,6 +2286,71 @@ components:
       properties:
         endsAt:
           $ref: "#/components/schemas/Instant"
+    MeetingForm:
+      type: string
+      enum:
+      - HALL
+      - ONLINE
+      - HYBRID
+      - POSTAL
+    MeetingPart:
+      type: object
+      required:
+      - meetingId
+      - itemId
+      - amendmentId
+      - kind
+      - form
+      - inNotice
+      - heldAt
+      - excluded
+      - meetingTitle
+      - withdrawn
+      - rehearsal
+      properties:
+        meetingId:
+          $ref: "#/components/schemas/UUID"
+        itemId:
+          $ref: "#/components/schemas/UUID"
+        amendmentId:
+          anyOf:
+          - $ref: "#/components/schemas/UUID"
+          - type: "null"
+        kind:
+          $ref: "#/components/schemas/VoteKind"
+        form:
+          $ref: "#/components/schemas/MeetingForm"
+        inNotice:
+          type: boolean
+          description: False if the item was added after the notice.
+        heldAt:
+          description: "When the vote was held, if it was entered afterwards."
+          anyOf:
+          - $ref: "#/components/schemas/Instant"
+            type: string
+          - type: "null"
+        excluded:
+          type: array
+          items:
+            type: string
+            format: uuid
+            pattern: "[a-fA-F0-9]{8}-[a-fA-F0-9]{4}-[a-fA-F0-9]{4}-[a-fA-F0-9]{4}-[a-fA-F0-9]{12}"
+          description: The members who may not vote in it.
+        meetingTitle:
+          type:
+          - string
+          - "null"
+          description: The title of the meeting when the vote was opened.
+        withdrawn:
+          type: array
+          items:
+            type: integer
+            format: int32
+          description: "The candidates who have withdrawn before it, by their numbers\
+            \ from 1."
+        rehearsal:
+          type: boolean
+          description: "Whether the meeting is a rehearsal, which decides nothing."
     MeetingRecord:
       type: object
       required:
@@ -2553,6 +2618,10 @@ components:
           $ref: "#/components/schemas/VoteState"
         endsAt:
           $ref: "#/components/schemas/Instant"
+        meeting:
+          $ref: "#/components/schemas/MeetingPart"
+          type: object
+          description: Its place in a meeting. Missing in other votes.
     OpenVoteRequest:
       type: object
       required:

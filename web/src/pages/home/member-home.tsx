@@ -5,6 +5,7 @@ import { EmptyState } from "../../components/list/empty-state";
 import { PagedList } from "../../components/list/paged-list";
 import { lazy } from "../../components/loading/lazy";
 import { Page, Section } from "../../components/page/page";
+import { MeetingVoteCard } from "../../connected/lazy-meeting-vote-card";
 import { VoteCard } from "../../connected/vote-card";
 import { messages } from "../../i18n/messages";
 
@@ -109,15 +110,17 @@ function VoteList({ votes, summaryOf }: VotesProps) {
     <ul class="cards">
       {votes.map((vote) => (
         <li key={vote.proposalId}>
-          <VoteCard
-            id={vote.proposalId}
-            title={vote.title}
-            state={vote.state}
-            system={summaryOf(vote.proposalId)?.system}
-            hidesState={vote.state === "ACTIVE"}
-            endsAt={vote.endsAt}
-            summary={summaryOf(vote.proposalId)}
-          />
+          {vote.meeting ? (
+            <MeetingVoteCard id={vote.proposalId} vote={vote} among={votes} />
+          ) : (
+            <VoteCard
+              {...vote}
+              id={vote.proposalId}
+              system={summaryOf(vote.proposalId)?.system}
+              hidesState={vote.state === "ACTIVE"}
+              summary={summaryOf(vote.proposalId)}
+            />
+          )}
         </li>
       ))}
     </ul>

@@ -2,6 +2,7 @@ package com.rechain.dao.voting.overview.myvotes;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonRawValue;
+import com.rechain.dao.platform.domain.meeting.MeetingPart;
 import java.time.Instant;
 import java.util.UUID;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
@@ -19,4 +20,7 @@ public record MyVote(
                 String choiceText,
         @Schema(description = "When you first voted on it") Instant firstCastAt,
         @Schema(ref = "VoteState") String state,
-        Instant endsAt) {}
+        Instant endsAt,
+        @Schema(description = "Its place in a meeting. Missing in other votes.")
+                @JsonInclude(JsonInclude.Include.NON_NULL)
+                @Nullable MeetingPart meeting) {}

@@ -21,6 +21,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
@@ -105,22 +106,21 @@ public class MyVotes {
 
     /** The start page shows a meeting in place of such votes. */
     boolean isOpenInAMeeting(MyVote vote) {
-        return vote.state().equals(Phase.ACTIVE.name())
-                && boxes.find(vote.proposalId()).map(Box::meeting).isPresent();
+        return vote.state().equals(Phase.ACTIVE.name()) && vote.meeting() != null;
     }
 
-    private MyVote view(Cast cast, @Nullable String found, Instant now) {
+    private MyVote view(Cast cast, @Nullable String title, Instant now) {
+        Optional<Box> found = boxes.find(cast.proposalId());
         return new MyVote(
                 cast.proposalId(),
                 cast.spaceId(),
-                cast.title() == null ? found : cast.title(),
+                cast.title() == null ? title : cast.title(),
                 cast.choice(),
-                boxes.find(cast.proposalId())
-                        .map(box -> ChoiceText.of(box, cast.choice()))
-                        .orElse(cast.choice()),
+                found.map(box -> ChoiceText.of(box, cast.choice())).orElse(cast.choice()),
                 cast.firstCastAt(),
                 cast.box().nameAt(now),
-                cast.box().endsAt());
+                cast.box().endsAt(),
+                found.map(Box::meeting).orElse(null));
     }
 
     private static Cast cast(ResultSet row) throws SQLException {

@@ -150,6 +150,10 @@ class VoteEndIT {
                 .then()
                 .body("voted", equalTo(List.of()))
                 .body("pending.items", equalTo(List.of()));
+        admin.with()
+                .get("/api/v1/users/me/votes")
+                .then()
+                .body("items[0].meeting.form", equalTo("POSTAL"));
 
         Instant later = Instant.now().plus(Duration.ofDays(7)).truncatedTo(ChronoUnit.SECONDS);
         Hall.move(post.chair, all.getFirst(), "close", Map.of())
