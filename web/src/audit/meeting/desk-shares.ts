@@ -3,13 +3,18 @@ import { weigh, withGivers, without } from "../statement/officer-shares";
 import type { DeskMembers, DeskShares } from "../statement/statement";
 import type { MeetingVote } from "../verify/attendance";
 import { microsOf, textsOf } from "../verify/records";
-import { inOrder, type Journal, periodOf, replay } from "./journal";
+import { holding, inOrder, type Journal, type JournalLine, periodOf, replay } from "./journal";
 
 export function deskShares(vote: MeetingVote, journal: Journal): DeskMembers {
   const { records, own, flows, voters } = vote;
   const [start, end] = periodOf(vote);
-  const known = (kind: string) => journal.slice(0, Number(records.first(kind).journalLines));
-  const proxies = lastLines(known("ELECTORATE"), start, ["PROXY", "PROXY_ENDED"]);
+  const known = (kind: string, isMade?: (line: JournalLine) => boolean) =>
+    holding(journal.slice(0, Number(records.first(kind).journalLines)), isMade);
+  const proxies = lastLines(
+    known("ELECTORATE", ({ carriedFrom }) => !carriedFrom),
+    start,
+    ["PROXY", "PROXY_ENDED"],
+  );
   const door = lastLines(known("ATTENDED"), end, ["IN", "OUT"]);
   const inPerson = new Set(textsOf(records.first("ATTENDED").inPerson));
   const holders = replay(known("ELECTORATE"), start).proxies;
@@ -24,17 +29,26 @@ export function deskShares(vote: MeetingVote, journal: Journal): DeskMembers {
       ),
       counted,
     );
+  const isNoUndo = ({ undoes, postponed }: JournalLine) => undoes === undefined || !!postponed;
+  const otherHolders = replay(known("ELECTORATE", isNoUndo), start).proxies;
+  const otherIn = replay(known("ATTENDED", isNoUndo), start, end).there;
+  const isIn = replay(known("ATTENDED"), start, end).there;
+  const undone = without(own.keys(), voters).filter(
+    (id) => isIn.has(id) !== otherIn.has(id) || holders.get(id) !== otherHolders.get(id),
+  );
   const parts = [
     ["entered", without(byOfficers(proxies, "PROXY"), voters).filter((id) => holders.has(id))],
+    ["carried", without(holders.keys(), [...voters, ...proxies.map(({ memberId }) => memberId)])],
     ["ended", without(byOfficers(proxies, "PROXY_ENDED"), voters)],
     ["lapsed", without(lapsed, ofExcludedHolders)],
     ["idle", silent("IN")],
     ["out", silent("OUT")],
+    ["undone", [...withGivers(vote, undone)]],
   ] as const;
 
   const online = without(voters, textsOf(records.first("PAPER").voters));
   const there = (lines: Journal) => [...online, ...replay(lines, start, end).there].filter((id) => own.has(id));
-  const atEnd = there(known("ATTENDED").filter(({ at }) => microsOf(at) <= end));
+  const atEnd = there(known("ATTENDED", ({ at }) => microsOf(at) <= end));
   const now = there(known("ATTENDED"));
   const late = [...without(atEnd, now), ...without(now, atEnd)];
   const present = (people: readonly string[]) => weigh(vote, withGivers(vote, people));

@@ -1,4 +1,4 @@
-// Checks who has entered the journal's lines, and that each vote has its attendance and proxies.
+// Replays a journal, and checks that each vote has its attendance and proxies.
 import { type MeetingVote, namesExactly } from "../verify/attendance";
 import type { Findings } from "../verify/findings";
 import { microsOf, textsOf } from "../verify/records";
@@ -7,16 +7,35 @@ import { microsOf, textsOf } from "../verify/records";
 export const CLOCK_ERROR = 60e6;
 
 export interface JournalLine {
-  kind: string;
+  kind: "IN" | "OUT" | "PROXY" | "PROXY_ENDED";
   memberId: string;
   holderId: string | null;
   at: string;
   heldAt: string | null;
   by: string;
   confirmedBy: string | null;
+  /** The number, from 1, of the earlier line that this one repeats and takes back. */
+  undoes?: number;
+  /** A postponement has taken that line back, and not an officer. */
+  postponed?: true;
+  /** The earlier meeting in which a proxy was given. */
+  carriedFrom?: string;
 }
 
 export type Journal = readonly JournalLine[];
+
+/** The lines of the file that hold, or would hold if only some had been entered. */
+export function holding(file: Journal, isMade: (line: JournalLine) => boolean = () => true): Journal {
+  const undone = new Set(file.filter(isMade).map(({ undoes }) => undoes));
+  return file.filter((line, index) => line.undoes === undefined && !undone.has(index + 1) && isMade(line));
+}
+
+/** The lines of the file as the API shows them. */
+export function shownLines(file: Journal) {
+  const holds = new Set(holding(file));
+  const absent = { undoes: null, postponed: false, carriedFrom: null };
+  return file.map((line, index) => ({ ...absent, ...line, number: index + 1, undone: !holds.has(line) }));
+}
 
 const timeOf = ({ at, heldAt }: JournalLine) => microsOf(heldAt ?? at);
 
@@ -50,16 +69,6 @@ export function replay(
   return { there, proxies };
 }
 
-export function checkLines(journal: Journal, form: unknown, officers: ReadonlySet<unknown>, findings: Findings): void {
-  for (const { kind, memberId, holderId, by, confirmedBy } of journal) {
-    findings.require(kind !== "PROXY" || (holderId !== null && holderId !== memberId), "proxies", memberId);
-    const isOwn = by === memberId && (kind !== "IN" || form === "ONLINE" || form === "HYBRID");
-    const isOfOfficers = officers.has(by) && (kind !== "PROXY" || (officers.has(confirmedBy) && confirmedBy !== by));
-    findings.require(isOwn || isOfOfficers, "officers", memberId);
-    findings.require(kind !== "IN" || form !== "POSTAL", "attendance", memberId);
-  }
-}
-
 /** The start and the end of a vote in the hall. */
 export function periodOf({ records, shown: { result } }: MeetingVote): [number, number] {
   const { heldAt } = records.first("PUBLISHED");
@@ -76,17 +85,19 @@ export function checkAgainstJournal(vote: MeetingVote, journal: Journal, isPosta
     findings.require(size >= 0 && size <= journal.length && isAll, "attendance");
     return journal.slice(0, size);
   };
-  const { proxies } = replay(known("ELECTORATE", start), start);
+  const { proxies } = replay(holding(known("ELECTORATE", start)), start);
   const atEnd = known("ATTENDED", end);
-  const { there } = replay(atEnd, start, end);
+  const { there } = replay(holding(atEnd), start, end);
   checkProxies(vote, proxies, isPostal, findings);
   findings.require(
     namesExactly(records.first("ATTENDED").inPerson, new Set([...there, ...voters].filter((id) => own.has(id)))),
     "attendance",
   );
-  // A departure can be entered after the member's own ballot, for a time before it.
+  // After a member's own ballot, their arrival can be undone or a departure be dated back.
   const plausible = replay(
-    atEnd.filter(({ kind, heldAt }) => kind === "IN" || !heldAt),
+    holding(atEnd, ({ kind, at, heldAt, undoes }) =>
+      undoes === undefined ? kind === "IN" || !heldAt : kind !== "IN" || microsOf(at) < start - CLOCK_ERROR,
+    ),
     start - CLOCK_ERROR,
     end + CLOCK_ERROR,
   ).there;
@@ -94,9 +105,11 @@ export function checkAgainstJournal(vote: MeetingVote, journal: Journal, isPosta
   for (const id of isPostal ? [] : voters) {
     findings.require((onPaper.has(id) ? there : plausible).has(id), "attendance", id);
   }
+  // A postponement does not correct the votes before it.
+  const last = holding(journal, ({ postponed, at }) => !postponed || microsOf(at) <= end);
   if (
-    !namesExactly([...there], replay(journal, start, end).there) ||
-    !namesExactly([...proxies], [...replay(journal, start).proxies].map(String))
+    !namesExactly([...there], replay(last, start, end).there) ||
+    !namesExactly([...proxies], [...replay(last, start).proxies].map(String))
   ) {
     vote.notes.add("corrected");
   }

@@ -62,7 +62,10 @@ public record Journal(List<JournalLine> lines) {
         return proxies;
     }
 
-    /** The file in the meeting's archive. */
+    /**
+     * The file in the meeting's archive, if nothing was undone or carried over: {@link
+     * JournalFile}.
+     */
     public String text() {
         return lines.stream().map(line -> line.canonical() + "\n").collect(Collectors.joining());
     }

@@ -1,6 +1,7 @@
 package com.rechain.dao.tally.meeting;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.rechain.dao.tally.json.CanonicalJson;
 import java.time.Instant;
 import java.util.Objects;
@@ -44,15 +45,18 @@ public record JournalLine(
 
     /** The RFC 8785 text. */
     public String canonical() {
-        return CanonicalJson.text(
-                JsonNodeFactory.instance
-                        .objectNode()
-                        .put("kind", kind.name())
-                        .put("memberId", memberId.toString())
-                        .put("holderId", Objects.toString(holderId, null))
-                        .put("at", at.toString())
-                        .put("heldAt", Objects.toString(heldAt, null))
-                        .put("by", by.toString())
-                        .put("confirmedBy", Objects.toString(confirmedBy, null)));
+        return CanonicalJson.text(json());
+    }
+
+    ObjectNode json() {
+        return JsonNodeFactory.instance
+                .objectNode()
+                .put("kind", kind.name())
+                .put("memberId", memberId.toString())
+                .put("holderId", Objects.toString(holderId, null))
+                .put("at", at.toString())
+                .put("heldAt", Objects.toString(heldAt, null))
+                .put("by", by.toString())
+                .put("confirmedBy", Objects.toString(confirmedBy, null));
     }
 }

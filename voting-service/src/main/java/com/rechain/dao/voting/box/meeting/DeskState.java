@@ -1,7 +1,9 @@
 package com.rechain.dao.voting.box.meeting;
 
 import com.rechain.dao.tally.meeting.Journal;
+import com.rechain.dao.tally.meeting.JournalFile;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.Collections;
@@ -11,8 +13,10 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.UUID;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -28,6 +32,8 @@ public final class DeskState {
     public static final DeskState EMPTY = new DeskState(List.of());
 
     private final List<JournalEntry> entries;
+    private final Set<Integer> undone;
+    private final JournalFile file;
     private final Journal journal;
     private final Set<UUID> present;
     private final Map<UUID, UUID> holders;
@@ -37,15 +43,35 @@ public final class DeskState {
 
     private DeskState(List<JournalEntry> entries) {
         this.entries = entries;
-        journal =
-                new Journal(
-                        entries.stream()
-                                .filter(entry -> !entry.isPending())
-                                .map(JournalEntry::line)
-                                .toList());
+        undone =
+                entries.stream()
+                        .filter(JournalEntry::isUndo)
+                        .map(entry -> Objects.requireNonNull(entry.undoes()))
+                        .collect(Collectors.toSet());
+        file = fileOf(entries);
+        journal = file.journal();
         present = Set.copyOf(journal.inAt(Instant.MAX));
         holders = Map.copyOf(journal.proxiesAt(Instant.MAX));
-        entries.forEach(this::apply);
+        entries.stream().filter(entry -> !isUndone(entry.number())).forEach(this::apply);
+    }
+
+    /** The file leaves out the pending entries, so its lines have other numbers. */
+    private static JournalFile fileOf(List<JournalEntry> entries) {
+        List<JournalFile.Entry> lines = new ArrayList<>();
+        Map<Integer, Integer> positions = new HashMap<>();
+        for (JournalEntry entry : entries) {
+            if (!entry.isPending()) {
+                Integer undoes = entry.undoes();
+                lines.add(
+                        new JournalFile.Entry(
+                                entry.line(),
+                                undoes == null ? null : positions.get(undoes),
+                                entry.isPostponed(),
+                                entry.carriedFrom()));
+                positions.put(entry.number(), lines.size());
+            }
+        }
+        return new JournalFile(lines);
     }
 
     private void apply(JournalEntry entry) {
@@ -53,7 +79,7 @@ public final class DeskState {
             corrections.put(entry.number(), entry);
         } else if (entry.correction() != null) {
             corrections.remove(entry.correction());
-        } else {
+        } else if (!entry.isUndo()) {
             applyToProxies(entry);
         }
     }
@@ -84,7 +110,21 @@ public final class DeskState {
         return entries.size();
     }
 
-    /** The journal of the minutes, without the pending entries. */
+    public boolean isUndone(int number) {
+        return undone.contains(number);
+    }
+
+    /** Whether an entry is neither undone, nor an undo or the request for one. */
+    public boolean stands(JournalEntry entry) {
+        return entry.undoes() == null && !isUndone(entry.number());
+    }
+
+    /** The journal of the archive. Records of the log give its size. */
+    public JournalFile file() {
+        return file;
+    }
+
+    /** The lines that hold: those that are neither pending nor undone. */
     public Journal journal() {
         return journal;
     }
@@ -116,23 +156,27 @@ public final class DeskState {
     }
 
     /**
-     * For each mark, the last entry about one of its members, or about a member who has given them
-     * a proxy.
+     * For each mark, the last entry about one of its members, or about the giver or the holder of
+     * their proxies.
      */
     public List<Integer> marks() {
         int[] marks = new int[MARKS];
         Map<UUID, Set<Integer>> concerned = new HashMap<>();
         for (JournalEntry entry : entries) {
-            Set<Integer> touched =
-                    concerned.computeIfAbsent(
-                            entry.line().memberId(),
-                            member -> new HashSet<>(Set.of(markOf(member))));
+            Set<Integer> touched = concerned.computeIfAbsent(entry.memberId(), DeskState::ownMark);
             if (entry.isProxy()) {
                 touched.add(markOf(entry.holderId()));
+                concerned
+                        .computeIfAbsent(entry.holderId(), DeskState::ownMark)
+                        .add(markOf(entry.memberId()));
             }
             touched.forEach(mark -> marks[mark] = entry.number());
         }
         return Arrays.stream(marks).boxed().toList();
+    }
+
+    private static Set<Integer> ownMark(UUID memberId) {
+        return new HashSet<>(Set.of(markOf(memberId)));
     }
 
     /** A member's index in {@link #marks}. */

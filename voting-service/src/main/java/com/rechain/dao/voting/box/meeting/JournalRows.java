@@ -11,6 +11,7 @@ import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
+import org.jspecify.annotations.Nullable;
 
 /** The SQL of the journals of meetings. */
 public final class JournalRows {
@@ -18,7 +19,7 @@ public final class JournalRows {
     static final int PAGE = 1_000;
 
     private static final String COLUMNS =
-            "meeting_id, entry_no, pending, kind, member_id, holder_id, entered_at, held_at, entered_by, confirmed_by, correction_no";
+            "meeting_id, entry_no, pending, kind, member_id, holder_id, entered_at, held_at, entered_by, confirmed_by, correction_no, undoes_no, postponed, carried_from";
     private static final String INSERT = "INSERT INTO meeting_journal (" + COLUMNS + ") VALUES ";
     private static final String AFTER =
             "SELECT "
@@ -32,10 +33,16 @@ public final class JournalRows {
     private JournalRows() {}
 
     /** An entry in the download of a person's data. */
-    public record PersonalEntry(UUID meetingId, int number, boolean pending, JournalLine line) {}
+    public record PersonalEntry(
+            UUID meetingId,
+            int number,
+            boolean pending,
+            JournalLine line,
+            @Nullable Integer undoes,
+            @Nullable UUID carriedFrom) {}
 
     /** Appends one or more entries. The transaction must hold the meeting's lock. */
-    public static void append(Connection connection, UUID meetingId, List<JournalEntry> entries)
+    static void append(Connection connection, UUID meetingId, List<JournalEntry> entries)
             throws SQLException {
         Sql.of(INSERT)
                 .rows(
@@ -53,7 +60,10 @@ public final class JournalRows {
                                     line.heldAt(),
                                     line.by(),
                                     line.confirmedBy(),
-                                    entry.correction());
+                                    entry.correction(),
+                                    entry.undoes(),
+                                    entry.isPostponed(),
+                                    entry.carriedFrom());
                         })
                 .update(connection);
         MeetingRows.countEntries(connection, meetingId, entries.getLast().number());
@@ -74,7 +84,10 @@ public final class JournalRows {
                                                     row.getInt(2),
                                                     row.getBoolean(3),
                                                     line(row),
-                                                    row.getObject(11, Integer.class)));
+                                                    row.getObject(11, Integer.class),
+                                                    row.getObject(12, Integer.class),
+                                                    row.getBoolean(13),
+                                                    Columns.idOrNull(row, 14)));
             all.addAll(page);
         } while (page.size() == PAGE);
         return all;
@@ -100,7 +113,9 @@ public final class JournalRows {
                                             Columns.id(row, 1),
                                             row.getInt(2),
                                             row.getBoolean(3),
-                                            line(row)));
+                                            line(row),
+                                            row.getObject(12, Integer.class),
+                                            Columns.idOrNull(row, 14)));
         };
     }
 

@@ -94,7 +94,7 @@ public class MeetingArchives {
                 "{\"format\":%s,\"meetingId\":\"%s\"}"
                         .formatted(ArchiveFile.MEETING_FORMAT, meeting.id()));
         zip.writeLog();
-        zip.file(ArchiveFile.JOURNAL, content.floor().journal().text());
+        zip.file(ArchiveFile.JOURNAL, content.floor().desk().file().text());
         zip.file(ArchiveFile.NOTES, notes(meeting));
         zip.file(
                 ArchiveFile.PAGE,

@@ -3,7 +3,7 @@ package com.rechain.dao.voting.counting.closing;
 import com.rechain.dao.platform.background.event.outbox.Outbox;
 import com.rechain.dao.platform.cache.Invalidations;
 import com.rechain.dao.tally.meeting.Attendance;
-import com.rechain.dao.tally.meeting.Journal;
+import com.rechain.dao.tally.meeting.JournalFile;
 import com.rechain.dao.tally.record.MeetingRecords;
 import com.rechain.dao.voting.box.Box;
 import com.rechain.dao.voting.box.BoxCancellation;
@@ -48,13 +48,13 @@ public class MeetingClosing {
      * The journal of the vote's meeting, if it has one. It is in another shard, so this must not
      * run in the vote's transaction.
      */
-    Optional<Journal> journal(Box box) {
+    Optional<JournalFile> journal(Box box) {
         return Optional.ofNullable(box.meeting())
-                .map(part -> floors.read(part.meetingId()).orElseThrow().journal());
+                .map(part -> floors.read(part.meetingId()).orElseThrow().desk().file());
     }
 
     /** Ends an open box. The transaction must hold its lock. */
-    boolean end(Connection connection, Box box, BoxStatus status, Journal journal)
+    boolean end(Connection connection, Box box, BoxStatus status, JournalFile journal)
             throws SQLException {
         UUID waivedBy = null;
         if (box.rules().allowsPaper()) {
@@ -76,10 +76,11 @@ public class MeetingClosing {
             Connection connection,
             Box box,
             BoxStatus status,
-            Journal journal,
+            JournalFile journal,
             UncountedPaper uncounted)
             throws SQLException {
-        Attendance attendance = VoteRoll.read(connection, box).attendance(journal, status);
+        Attendance attendance =
+                VoteRoll.read(connection, box).attendance(journal.journal(), status);
         LogRecordRows.append(
                 connection,
                 MeetingRecords.attended(

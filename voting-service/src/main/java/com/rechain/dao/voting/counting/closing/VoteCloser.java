@@ -2,7 +2,7 @@ package com.rechain.dao.voting.counting.closing;
 
 import com.rechain.dao.platform.storage.sql.Primary;
 import com.rechain.dao.tally.ballot.Tally;
-import com.rechain.dao.tally.meeting.Journal;
+import com.rechain.dao.tally.meeting.JournalFile;
 import com.rechain.dao.tally.outcome.Ruling;
 import com.rechain.dao.voting.box.Box;
 import com.rechain.dao.voting.box.BoxRows;
@@ -133,7 +133,7 @@ public class VoteCloser {
     }
 
     private void end(Box box, Instant endedBy) {
-        Optional<Journal> journal = meetings.journal(box);
+        Optional<JournalFile> journal = meetings.journal(box);
         // A signed ballot of the last second may still wait for a node.
         Instant settledBy =
                 box.rules().token() == null ? endedBy : endedBy.minus(signatures.deadline());

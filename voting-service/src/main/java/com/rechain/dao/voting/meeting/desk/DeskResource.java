@@ -73,7 +73,7 @@ public class DeskResource {
     @Problems("not-found: no such meeting, or you may not see it")
     public Response journal(@PathParam("id") UUID meetingId) {
         access.member(meetingId);
-        return FloorResponses.of(JournalView.of(floors.read(meetingId).orElseThrow().journal()));
+        return FloorResponses.of(JournalView.of(floors.read(meetingId).orElseThrow().desk()));
     }
 
     @POST
@@ -81,16 +81,17 @@ public class DeskResource {
     @Consumes(MediaType.APPLICATION_JSON)
     @Operation(
             operationId = "enterInJournal",
-            summary = "Checks a member in or out, or enters or ends a proxy",
+            summary = "Checks a member in or out, enters or ends a proxy, or undoes an entry",
             description =
-                    "Checking in ends the member's proxy. A proxy counts once a second officer has confirmed it, and then checks its giver out. A line with heldAt that would change the attendance or the proxies of a vote needs a second officer too: with mayWait it waits as a correction, and otherwise it is refused. Repeating a request changes nothing.")
+                    "Checking in ends the member's proxy. A proxy counts once a second officer has confirmed it, and then checks its giver out. A line with heldAt that would change the attendance or the proxies of a vote needs a second officer too: with mayWait it waits as a correction, and otherwise it is refused. An undo takes back all that one request or confirmation has entered about the member, and needs a second officer in the same way. A proxy that this had ended comes back, unless it no longer fits. Repeating a request changes nothing.")
     @APIResponseSchema(value = DeskView.class, responseDescription = "The desk")
-    @Problems("forbidden: you are no officer")
+    @Problems("forbidden: you are no officer, or only its author can undo the entry")
     @Problems("second-officer-needed: the line would change a vote, and mayWait is missing")
     @Problems("not-found: no such meeting, or you may not see it")
     @Problems("meeting-state: it is over or postal, or has ended and heldAt is missing")
     @Problems("proxy-limit, with limit")
-    @Problems("proxy-chain")
+    @Problems("proxy-chain, with held if the giver holds proxies")
+    @Problems("proxy-changed: the entry to undo has waited, and later ones follow it")
     @Problems("journal-full")
     public Response enter(@PathParam("id") UUID meetingId, @NotNull @Valid JournalRequest request) {
         return FloorResponses.of(
@@ -110,6 +111,7 @@ public class DeskResource {
     @Problems("not-found: no such meeting, or you may not see it")
     @Problems("meeting-state: it is over")
     @Problems("proxy-changed")
+    @Problems("proxy-chain, with held if the giver holds proxies")
     @Problems("proxy-limit, with limit")
     @Problems("journal-full")
     public Response confirm(

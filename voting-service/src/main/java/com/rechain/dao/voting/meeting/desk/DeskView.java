@@ -16,15 +16,47 @@ public record DeskView(
         List<UUID> present,
         List<DeskProxy> proxies,
         @Nullable FloorAttendance attendance,
-        List<DeskCorrection> corrections) {
+        List<DeskCorrection> corrections,
+        @Schema(
+                        description =
+                                "The last act for each of the members whom entries have concerned last")
+                List<DeskLastAct> recent,
+        @Schema(description = "Null unless a vote of a live meeting waits for its outcome")
+                @Nullable DeskLatecomers latecomers) {
 
-    /** A line for an earlier time that would change a vote, and so waits for a second officer. */
+    /** The members who have come or given a proxy during a vote, and do not count in it. */
+    public record DeskLatecomers(UUID proposalId, List<UUID> memberIds) {}
+
+    /** The entries that one request has made about a member. */
+    public record DeskLastAct(
+            @Schema(description = "Names it in an undo") int number,
+            JournalKind kind,
+            UUID memberId,
+            @Schema(description = "The only person who can undo it; null if any officer can")
+                    @Nullable UUID onlyBy) {
+        static DeskLastAct of(DeskAct act) {
+            JournalEntry main = act.main();
+            return new DeskLastAct(
+                    main.number(),
+                    JournalKind.valueOf(main.line().kind().name()),
+                    act.memberId(),
+                    act.onlyBy());
+        }
+    }
+
+    /**
+     * A line for an earlier time, or an undo, that would change a vote, and so waits for a second
+     * officer.
+     */
     public record DeskCorrection(
             @Schema(description = "Names it in a confirmation") int number,
             JournalKind kind,
             UUID memberId,
             Instant heldAt,
-            UUID enteredBy) {
+            UUID enteredBy,
+            @Nullable UUID holderId,
+            @Schema(description = "The number of the entry that it would undo")
+                    @Nullable Integer undoes) {
         static DeskCorrection of(JournalEntry entry) {
             JournalLine line = entry.line();
             return new DeskCorrection(
@@ -32,7 +64,9 @@ public record DeskView(
                     JournalKind.valueOf(line.kind().name()),
                     line.memberId(),
                     line.effectiveAt(),
-                    line.by());
+                    line.by(),
+                    line.holderId(),
+                    entry.undoes());
         }
     }
 

@@ -7,9 +7,11 @@ import com.rechain.dao.voting.box.meeting.JournalEntry;
 import com.rechain.dao.voting.meeting.floor.Registers;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -17,9 +19,14 @@ import org.jspecify.annotations.Nullable;
 /** Shows a journal to the desk, and to one member. */
 @ApplicationScoped
 class DeskViews {
-    private final Registers registers;
+    /** Keeps the answer small in a large hall. Older acts are in the journal's view. */
+    private static final int RECENT = 200;
 
-    DeskViews(Registers registers) {
+    private final Registers registers;
+    private final Latecomers latecomers;
+
+    DeskViews(Registers registers, Latecomers latecomers) {
+        this.latecomers = latecomers;
         this.registers = registers;
     }
 
@@ -30,7 +37,22 @@ class DeskViews {
                 desk.present().stream().sorted().toList(),
                 desk.proxies().stream().map(DeskView.DeskProxy::of).toList(),
                 registers.attendance(floor),
-                desk.corrections().stream().map(DeskView.DeskCorrection::of).toList());
+                desk.corrections().stream().map(DeskView.DeskCorrection::of).toList(),
+                recent(desk),
+                VotePeriod.undecided(floor)
+                        .map(vote ->
+                                new DeskView.DeskLatecomers(
+                                        vote.proposalId(), latecomers.of(desk, vote)))
+                        .orElse(null));
+    }
+
+    private static List<DeskView.DeskLastAct> recent(DeskState desk) {
+        Set<UUID> seen = new HashSet<>();
+        return DeskAct.allOf(desk).reversed().stream()
+                .filter(act -> seen.add(act.memberId()))
+                .limit(RECENT)
+                .map(DeskView.DeskLastAct::of)
+                .toList();
     }
 
     /**
@@ -66,7 +88,8 @@ class DeskViews {
                 holder,
                 givers,
                 desk.size(),
-                DeskState.markOf(memberId));
+                DeskState.markOf(memberId),
+                UncountedProxy.of(floor, memberId, people.keySet()).orElse(null));
     }
 
     private static Stream<UUID> parties(JournalEntry proxy) {

@@ -8,15 +8,19 @@ import com.rechain.dao.voting.VotingProblem;
 import com.rechain.dao.voting.box.meeting.DeskState;
 import com.rechain.dao.voting.box.meeting.FloorState;
 import com.rechain.dao.voting.box.meeting.JournalEntry;
+import com.rechain.dao.voting.box.meeting.NoticeEntries;
 import com.rechain.dao.voting.meeting.floor.FieldProblems;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -24,8 +28,8 @@ import org.jspecify.annotations.Nullable;
  * Decides which entries one request adds to a journal. A request that changes nothing adds none,
  * and a refusal is thrown as a problem. Pure.
  *
- * <p>One officer never changes a vote by dating a line back. Such a request is kept as a
- * correction, and is carried out when a second officer confirms it.
+ * <p>One officer never changes a vote by dating a line back or undoing one. Such a request is kept
+ * as a correction, and is carried out when a second officer confirms it.
  */
 final class JournalChange {
     /** Keeps one member from filling the journal. The desk can still enter lines about them. */
@@ -43,7 +47,7 @@ final class JournalChange {
 
     /**
      * @param heldAt when it happened, if it is entered afterwards
-     * @param ends of the votes that have ended; only read with {@code heldAt}
+     * @param ends of the votes that have ended; only read with {@code heldAt}, and for an undo
      */
     JournalChange(
             FloorState floor,
@@ -118,8 +122,9 @@ final class JournalChange {
             return;
         }
         JournalLine proxy = line(JournalLine.Kind.PROXY, member, holder);
-        ProxyLimit.checkNotHandedOn(floor, proxy);
-        ProxyLimit.check(floor, proxy);
+        // The desk learns of a conflict with a waiting proxy at once. That never blocks a member's
+        // own proxy, because one officer can enter it.
+        requireFit(proxy, waits ? desk.waiting().values() : List.of());
         if (!waits) {
             carryOut(proxy, null);
             return;
@@ -142,7 +147,9 @@ final class JournalChange {
     /** Confirms the waiting proxy or correction with this number. */
     void confirm(int number) {
         requireNotOver();
-        if (number <= desk.size() && wasConfirmed(desk.entries().get(number - 1))) {
+        if (waiting(number).isEmpty()
+                && number <= desk.size()
+                && wasConfirmed(desk.entries().get(number - 1))) {
             return;
         }
         JournalEntry entry =
@@ -168,13 +175,58 @@ final class JournalChange {
                         entered.heldAt(),
                         entered.by(),
                         by);
-        if (entry.isProxy()) {
-            ProxyLimit.check(floor, confirmed);
+        Integer undoes = entry.undoes();
+        if (undoes != null) {
+            confirmUndo(number, undoes, confirmed);
+        } else if (entry.isProxy()) {
+            requireFit(confirmed, List.of());
             carryOut(confirmed, null);
         } else if (!carryOut(confirmed, number)
                 && correctionsOf(entered.memberId()).getFirst().equals(entry)) {
             // It changes nothing now, and no earlier correction waits on which it could build.
             add(true, confirmed, number);
+        }
+    }
+
+    private void confirmUndo(int request, int number, JournalLine confirmed) {
+        DeskState current = desk.with(added);
+        if (current.isUndone(number)) {
+            add(true, confirmed, request);
+        } else {
+            new Undo(current, number)
+                    .entries(rules(List.of()), now, confirmed.by(), by, request)
+                    .forEach(this::add);
+        }
+    }
+
+    /** Takes back the act that has the entry with this number. */
+    void undo(int number) {
+        requireNotOver();
+        if (desk.isUndone(number)) {
+            return;
+        }
+        Undo undo = new Undo(desk, number);
+        undo.requireAllowed(by);
+        UUID member = undo.act().memberId();
+        List<JournalEntry> entries = undo.entries(rules(List.of()), now, by, null, null);
+        MemberJournal after = MemberJournal.of(member, holding(entries));
+        if (!journalOf(member).differsIn(VotePeriod.allOf(floor, ends), after)) {
+            entries.forEach(this::add);
+        } else if (correctionsOf(member).stream().noneMatch(one -> undo.act().has(one.undoes()))) {
+            JournalEntry main = undo.act().main();
+            JournalLine line = main.line();
+            JournalLine request =
+                    new JournalLine(
+                            line.kind(),
+                            member,
+                            line.holderId(),
+                            now,
+                            line.effectiveAt(),
+                            by,
+                            null);
+            add(
+                    new JournalEntry(
+                            nextNumber(), true, request, nextNumber(), main.number(), false, null));
         }
     }
 
@@ -186,7 +238,13 @@ final class JournalChange {
                     if (entry.isProxy()) {
                         withdrawWaiting(entry.line().memberId());
                     } else {
-                        add(true, line(entry.line().kind(), entry.line().memberId(), null), number);
+                        add(
+                                true,
+                                line(
+                                        entry.line().kind(),
+                                        entry.memberId(),
+                                        entry.line().holderId()),
+                                number);
                     }
                 });
     }
@@ -198,7 +256,10 @@ final class JournalChange {
     }
 
     private boolean wasConfirmed(JournalEntry entry) {
-        Stream<JournalEntry> since = desk.entries().stream().skip(entry.number());
+        Stream<JournalEntry> since =
+                desk.entries().stream()
+                        .skip(entry.number())
+                        .filter(later -> !desk.isUndone(later.number()));
         if (entry.isCorrection()) {
             return since.anyMatch(later ->
                     Objects.equals(entry.correction(), later.correction())
@@ -219,10 +280,11 @@ final class JournalChange {
     private void enter(JournalLine.Kind kind, UUID member) {
         JournalLine request = line(kind, member, null);
         MemberJournal known = journalOf(member);
-        List<JournalEntry> earlier = correctionsOf(member);
+        List<JournalEntry> earlier =
+                correctionsOf(member).stream().filter(entry -> entry.undoes() == null).toList();
         if (heldAt == null
                 || (earlier.isEmpty()
-                        && !known.changesAny(VotePeriod.allOf(floor, ends), request))) {
+                        && !known.differsIn(VotePeriod.allOf(floor, ends), known.after(request)))) {
             carryOut(request, null);
             return;
         }
@@ -241,12 +303,34 @@ final class JournalChange {
         return !lines.isEmpty();
     }
 
+    private void requireFit(JournalLine proxy, Collection<JournalEntry> waiting) {
+        MemberJournal before = journalOf(proxy.memberId());
+        rules(waiting).check(before, before.after(proxy));
+    }
+
+    private ProxyRules rules(Collection<JournalEntry> waiting) {
+        return new ProxyRules(
+                floor.meeting().details().proxyLimit(),
+                Stream.concat(holding(added), waiting.stream().map(JournalEntry::line)).toList());
+    }
+
     private MemberJournal journalOf(UUID member) {
-        return MemberJournal.of(
-                member,
-                Stream.concat(desk.entries().stream(), added.stream())
-                        .filter(entry -> !entry.isPending())
-                        .map(JournalEntry::line));
+        return MemberJournal.of(member, holding(added));
+    }
+
+    /** The lines that hold with some new entries. It is cheaper than a new {@link DeskState}. */
+    private Stream<JournalLine> holding(List<JournalEntry> more) {
+        Set<Integer> undone =
+                more.stream()
+                        .filter(JournalEntry::isUndo)
+                        .map(entry -> Objects.requireNonNull(entry.undoes()))
+                        .collect(Collectors.toSet());
+        return Stream.concat(desk.entries().stream(), more.stream())
+                .filter(entry ->
+                        !entry.isPending()
+                                && desk.stands(entry)
+                                && !undone.contains(entry.number()))
+                .map(JournalEntry::line);
     }
 
     /** The member's corrections that still wait. */
@@ -269,6 +353,16 @@ final class JournalChange {
             throw floor.refusal("A postal meeting records no attendance.");
         }
         requireOpen();
+        Instant postponedAt =
+                NoticeEntries.lastPostponement(floor.meeting().steps())
+                        .map(MeetingStep::at)
+                        .orElse(Instant.MIN);
+        if (heldAt != null && heldAt.isBefore(postponedAt)) {
+            throw FieldProblems.of(
+                    "heldAt",
+                    "held-at",
+                    "Send a time between the postponement, at %s, and now.".formatted(postponedAt));
+        }
     }
 
     private void requireOpen() {
@@ -305,14 +399,18 @@ final class JournalChange {
     }
 
     private void add(boolean isPending, JournalLine line, @Nullable Integer correction) {
+        add(new JournalEntry(nextNumber(), isPending, line, correction));
+    }
+
+    private void add(JournalEntry entry) {
         if (desk.size() >= MAX_ENTRIES
-                || (line.memberId().equals(by) && ownEntries() >= MAX_OWN_ENTRIES)) {
+                || (entry.memberId().equals(by) && ownEntries() >= MAX_OWN_ENTRIES)) {
             throw new ProblemException(
                     VotingProblem.JOURNAL_FULL.with(
                             "A journal takes %d entries, and %d that members make about themselves. Ask the desk."
                                     .formatted(MAX_ENTRIES, MAX_OWN_ENTRIES)));
         }
-        added.add(new JournalEntry(nextNumber(), isPending, line, correction));
+        added.add(entry);
     }
 
     private int nextNumber() {

@@ -9,7 +9,7 @@ import com.rechain.dao.voting.box.electorate.invitee.InviteeService;
 import com.rechain.dao.voting.box.meeting.FloorState;
 import com.rechain.dao.voting.box.meeting.Floors;
 import com.rechain.dao.voting.box.meeting.JournalEntry;
-import com.rechain.dao.voting.box.meeting.JournalRows;
+import com.rechain.dao.voting.box.meeting.JournalWriter;
 import com.rechain.dao.voting.meeting.floor.FieldProblems;
 import com.rechain.dao.voting.meeting.floor.FloorMetrics;
 import com.rechain.dao.voting.meeting.floor.FloorReads;
@@ -46,6 +46,7 @@ class JournalService {
             Stream.generate(() -> new ReentrantLock(true)).limit(LOCKS).toList();
 
     private final Floors floors;
+    private final JournalWriter writer;
     private final FloorReads reads;
     private final Registers registers;
     private final InviteeService invitees;
@@ -57,6 +58,7 @@ class JournalService {
 
     JournalService(
             Floors floors,
+            JournalWriter writer,
             FloorReads reads,
             Registers registers,
             InviteeService invitees,
@@ -66,6 +68,7 @@ class JournalService {
             FloorMetrics metrics,
             Clock clock) {
         this.floors = floors;
+        this.writer = writer;
         this.reads = reads;
         this.registers = registers;
         this.invitees = invitees;
@@ -78,32 +81,57 @@ class JournalService {
 
     FloorState join(FloorState floor, UUID memberId) {
         admit(floor, memberId);
-        return write(floor, memberId, null, JournalChange::join);
+        return write(floor, memberId, null, Map.of(), JournalChange::join);
     }
 
     FloorState enter(FloorState floor, UUID by, JournalRequest request) {
-        UUID member = request.memberId();
-        Consumer<JournalChange> act =
-                switch (request.kind()) {
-                    case IN -> {
-                        admit(floor, member);
-                        yield change -> change.checkIn(member);
-                    }
-                    case PROXY -> {
-                        UUID holder = holder(floor, request);
-                        yield change -> change.giveProxy(member, holder);
-                    }
-                    case OUT -> change -> change.checkOut(member);
-                    case PROXY_ENDED -> change -> change.endProxy(member);
-                };
+        Integer undoes = request.undoes();
         Instant heldAt = request.heldAt();
+        Consumer<JournalChange> act = undoes == null ? line(floor, request) : undo(request, undoes);
         return write(
                 floor,
                 by,
                 heldAt == null ? null : heldAt.truncatedTo(ChronoUnit.MICROS),
+                // The boxes may be in other shards than the journal.
+                heldAt == null && undoes == null
+                        ? Map.of()
+                        : VotePeriod.ends(reads.progress(floor)),
                 Boolean.TRUE.equals(request.mayWait())
                         ? act
                         : act.andThen(JournalChange::requireNoCorrection));
+    }
+
+    private Consumer<JournalChange> line(FloorState floor, JournalRequest request) {
+        JournalKind kind = required("kind", request.kind());
+        UUID member = required("memberId", request.memberId());
+        return switch (kind) {
+            case IN -> {
+                admit(floor, member);
+                yield change -> change.checkIn(member);
+            }
+            case PROXY -> {
+                UUID holder = holder(floor, member, request.holderId());
+                yield change -> change.giveProxy(member, holder);
+            }
+            case OUT -> change -> change.checkOut(member);
+            case PROXY_ENDED -> change -> change.endProxy(member);
+        };
+    }
+
+    private static Consumer<JournalChange> undo(JournalRequest request, int number) {
+        if (!request.equals(
+                new JournalRequest(null, null, null, null, request.mayWait(), number))) {
+            throw FieldProblems.of(
+                    "undoes", "alone", "Leave out kind, memberId, holderId and heldAt in an undo.");
+        }
+        return change -> change.undo(number);
+    }
+
+    private static <T> T required(String field, @Nullable T value) {
+        if (value == null) {
+            throw FieldProblems.of(field, "not-null", "must not be null");
+        }
+        return value;
     }
 
     /** Confirms all of these entries in their order, or none. */
@@ -112,12 +140,17 @@ class JournalService {
                 floor,
                 by,
                 null,
+                Map.of(),
                 change -> numbers.stream().distinct().sorted().forEach(change::confirm));
     }
 
     FloorState discard(FloorState floor, UUID by, List<Integer> numbers) {
         return write(
-                floor, by, null, change -> numbers.stream().distinct().forEach(change::discard));
+                floor,
+                by,
+                null,
+                Map.of(),
+                change -> numbers.stream().distinct().forEach(change::discard));
     }
 
     /**
@@ -133,12 +166,11 @@ class JournalService {
                 .ifPresent(box -> invitees.admit(memberId, box));
     }
 
-    private UUID holder(FloorState floor, JournalRequest request) {
-        UUID holderId = request.holderId();
+    private UUID holder(FloorState floor, UUID giverId, @Nullable UUID holderId) {
         if (holderId == null) {
             throw FieldProblems.of("holderId", "required", "Name the holder of the proxy.");
         }
-        if (registers.require(floor, "memberId", List.of(request.memberId())).values().stream()
+        if (registers.require(floor, "memberId", List.of(giverId)).values().stream()
                 .anyMatch(giver -> giver.weight().equals("0"))) {
             throw FieldProblems.of(
                     "memberId", "weight", "This member has no weight, and so no vote to give.");
@@ -148,10 +180,11 @@ class JournalService {
     }
 
     private FloorState write(
-            FloorState known, UUID by, @Nullable Instant heldAt, Consumer<JournalChange> act) {
-        // The boxes may be in other shards than the journal.
-        Map<UUID, Instant> ends =
-                heldAt == null ? Map.of() : VotePeriod.ends(reads.progress(known));
+            FloorState known,
+            UUID by,
+            @Nullable Instant heldAt,
+            Map<UUID, Instant> ends,
+            Consumer<JournalChange> act) {
         ReentrantLock turn = turn(known.id());
         try {
             return primary.transact(connection -> {
@@ -174,11 +207,13 @@ class JournalService {
     private FloorState append(Connection connection, FloorState floor, List<JournalEntry> entries)
             throws SQLException {
         if (!entries.isEmpty()) {
-            JournalRows.append(connection, floor.id(), entries);
             invalidations.afterCommit(List.of(Floors.tag(floor.id())));
             metrics.entered(entries.size());
         }
-        return new FloorState(floor.meeting(), floor.subjectId(), floor.desk().with(entries));
+        return new FloorState(
+                floor.meeting(),
+                floor.subjectId(),
+                writer.append(connection, floor.meeting(), floor.desk(), entries));
     }
 
     private ReentrantLock turn(UUID meetingId) {

@@ -1,7 +1,8 @@
 package com.rechain.dao.voting.meeting.desk;
 
-import com.rechain.dao.tally.meeting.Journal;
 import com.rechain.dao.tally.meeting.JournalLine;
+import com.rechain.dao.voting.box.meeting.DeskState;
+import com.rechain.dao.voting.box.meeting.JournalEntry;
 import java.time.Instant;
 import java.util.List;
 import java.util.UUID;
@@ -11,8 +12,12 @@ import org.jspecify.annotations.Nullable;
 /** The journal of a meeting, in the order of entry. */
 @Schema(name = "FloorJournal")
 public record JournalView(List<Line> lines) {
-    static JournalView of(Journal journal) {
-        return new JournalView(journal.lines().stream().map(Line::of).toList());
+    static JournalView of(DeskState desk) {
+        return new JournalView(
+                desk.entries().stream()
+                        .filter(entry -> !entry.isPending())
+                        .map(entry -> Line.of(entry, !desk.stands(entry)))
+                        .toList());
     }
 
     /** A member has come or left, or a proxy has begun or ended. */
@@ -25,8 +30,18 @@ public record JournalView(List<Line> lines) {
             @Schema(description = "When it happened, if it was entered afterwards")
                     @Nullable Instant heldAt,
             UUID by,
-            @Nullable UUID confirmedBy) {
-        static Line of(JournalLine line) {
+            @Nullable UUID confirmedBy,
+            @Schema(description = "Names it in an undo") int number,
+            @Schema(description = "The line does not count: it was undone, or undoes another")
+                    boolean undone,
+            @Schema(description = "The number of the line that this one repeats and takes back")
+                    @Nullable Integer undoes,
+            @Schema(description = "A postponement has taken that line back, and not an officer")
+                    boolean postponed,
+            @Schema(description = "The earlier meeting in which this proxy was given")
+                    @Nullable UUID carriedFrom) {
+        static Line of(JournalEntry entry, boolean isUndone) {
+            JournalLine line = entry.line();
             return new Line(
                     JournalKind.valueOf(line.kind().name()),
                     line.memberId(),
@@ -34,7 +49,12 @@ public record JournalView(List<Line> lines) {
                     line.at(),
                     line.heldAt(),
                     line.by(),
-                    line.confirmedBy());
+                    line.confirmedBy(),
+                    entry.number(),
+                    isUndone,
+                    entry.undoes(),
+                    entry.isPostponed(),
+                    entry.carriedFrom());
         }
     }
 }

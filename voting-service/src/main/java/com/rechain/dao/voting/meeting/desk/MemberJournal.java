@@ -3,7 +3,9 @@ package com.rechain.dao.voting.meeting.desk;
 import com.rechain.dao.tally.meeting.Journal;
 import com.rechain.dao.tally.meeting.JournalLine;
 import com.rechain.dao.tally.meeting.JournalLine.Kind;
+import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.UUID;
 import java.util.stream.Stream;
@@ -40,22 +42,69 @@ record MemberJournal(UUID memberId, Journal journal) {
         if (isNew) {
             lines.add(request);
         }
+        if (isNew && request.kind() == Kind.IN) {
+            lines.addAll(with(lines).missingDepartures(request));
+        }
         return lines;
     }
 
     MemberJournal after(JournalLine request) {
-        return of(memberId, Stream.concat(journal.lines().stream(), effectOf(request).stream()));
+        return with(effectOf(request));
     }
 
-    /** Whether a request would change the attendance or the proxies of one of these votes. */
-    boolean changesAny(List<VotePeriod> votes, JournalLine request) {
-        Journal next = after(request).journal();
+    MemberJournal with(List<JournalLine> more) {
+        return of(memberId, Stream.concat(journal.lines().stream(), more.stream()));
+    }
+
+    /**
+     * A proxy checks its giver out. These lines do that where a later entry has left the member in.
+     *
+     * @param cause gives the lines their officers and their time of entry
+     */
+    List<JournalLine> missingDepartures(JournalLine cause) {
+        List<JournalLine> lines = new ArrayList<>();
+        for (ProxyPeriod proxy : proxies()) {
+            if (with(lines).journal.inAt(proxy.from()).contains(memberId)) {
+                lines.add(dated(cause, Kind.OUT, proxy.from()));
+            }
+        }
+        return lines;
+    }
+
+    /** The periods of the member's proxies, in the order of time. None is empty. */
+    List<ProxyPeriod> proxies() {
+        List<JournalLine> changes =
+                journal.lines().stream()
+                        .filter(line -> line.kind() != Kind.OUT)
+                        .sorted(Comparator.comparing(JournalLine::effectiveAt))
+                        .toList();
+        List<ProxyPeriod> periods = new ArrayList<>();
+        for (int i = 0; i < changes.size(); i++) {
+            JournalLine line = changes.get(i);
+            UUID holder = line.holderId();
+            Instant until = i + 1 < changes.size() ? changes.get(i + 1).effectiveAt() : Instant.MAX;
+            if (holder != null && line.effectiveAt().isBefore(until)) {
+                periods.add(new ProxyPeriod(memberId, holder, line.effectiveAt(), until));
+            }
+        }
+        return periods;
+    }
+
+    /** Whether other lines give one of these votes another attendance or other proxies. */
+    boolean differsIn(List<VotePeriod> votes, MemberJournal other) {
+        Journal next = other.journal;
         return votes.stream()
                 .anyMatch(vote ->
                         !journal.inDuring(vote.start(), vote.end())
                                         .equals(next.inDuring(vote.start(), vote.end()))
                                 || !journal.proxiesAt(vote.start())
                                         .equals(next.proxiesAt(vote.start())));
+    }
+
+    /** A line for another time, by the officers of {@code cause}. */
+    JournalLine dated(JournalLine cause, Kind kind, Instant heldAt) {
+        return new JournalLine(
+                kind, memberId, null, cause.at(), heldAt, cause.by(), cause.confirmedBy());
     }
 
     private JournalLine like(JournalLine request, Kind kind) {

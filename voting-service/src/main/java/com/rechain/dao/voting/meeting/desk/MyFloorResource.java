@@ -101,7 +101,7 @@ public class MyFloorResource {
     @Problems("not-found: no such meeting, or you may not see it")
     @Problems("meeting-state: it has ended, or is postal and has begun")
     @Problems("proxy-limit, with limit")
-    @Problems("proxy-chain")
+    @Problems("proxy-chain, with held if you hold proxies")
     @Problems("journal-full")
     public Response giveProxy(
             @PathParam("id") UUID meetingId, @NotNull @Valid ProxyRequest request) {
@@ -126,7 +126,7 @@ public class MyFloorResource {
                 journal.enter(
                         access.member(meetingId),
                         memberId,
-                        new JournalRequest(kind, memberId, holderId, null, null)));
+                        new JournalRequest(kind, memberId, holderId, null, null, null)));
     }
 
     private Response response(FloorState floor) {

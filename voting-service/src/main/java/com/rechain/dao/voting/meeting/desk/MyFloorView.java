@@ -17,7 +17,9 @@ public record MyFloorView(
         @Schema(
                         description =
                                 "Read this again when the floor's marks[mark] is greater than journal")
-                int mark) {
+                int mark,
+        @Schema(description = "Why the proxy that the member has given does not count now")
+                @Nullable UncountedProxy uncounted) {
 
     /** The other side of a proxy. */
     public record ProxyPartner(

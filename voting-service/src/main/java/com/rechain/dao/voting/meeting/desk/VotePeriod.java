@@ -8,6 +8,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.stream.Collectors;
 
@@ -28,6 +29,14 @@ record VotePeriod(Instant start, Instant end) {
                                 Objects.requireNonNullElse(vote.heldAt(), vote.openedAt()),
                                 ends.getOrDefault(vote.proposalId(), Instant.MAX)))
                 .toList();
+    }
+
+    /** The vote of a live meeting that has been opened last, unless it has its outcome. */
+    static Optional<MeetingVote> undecided(FloorState floor) {
+        return floor.meeting().votes().reversed().stream()
+                .filter(vote -> !floor.isPostal() && vote.heldAt() == null)
+                .findFirst()
+                .filter(vote -> vote.outcome() == null);
     }
 
     static Map<UUID, Instant> ends(FloorProgress progress) {

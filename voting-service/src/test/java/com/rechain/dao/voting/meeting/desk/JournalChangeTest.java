@@ -1,47 +1,23 @@
 package com.rechain.dao.voting.meeting.desk;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import com.rechain.dao.platform.domain.meeting.Meeting;
-import com.rechain.dao.platform.domain.meeting.MeetingDetails;
 import com.rechain.dao.platform.domain.meeting.MeetingForm;
-import com.rechain.dao.platform.domain.meeting.MeetingItem;
-import com.rechain.dao.platform.domain.meeting.MeetingOfficers;
 import com.rechain.dao.platform.domain.meeting.MeetingState;
-import com.rechain.dao.platform.domain.meeting.MeetingStep;
-import com.rechain.dao.platform.domain.meeting.MeetingVote;
-import com.rechain.dao.platform.id.Ids;
 import com.rechain.dao.platform.problem.ProblemException;
 import com.rechain.dao.voting.box.meeting.DeskState;
-import com.rechain.dao.voting.box.meeting.FloorState;
-import java.time.Instant;
-import java.util.ArrayList;
-import java.util.HashMap;
+import com.rechain.dao.voting.meeting.desk.UncountedProxy.Cause;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Random;
+import java.util.Set;
 import java.util.UUID;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-class JournalChangeTest {
-    private static final Instant NOTICED = Instant.parse("2027-03-01T09:00:00Z");
-    private static final Instant START = Instant.parse("2027-04-01T19:00:00Z");
-    private static final UUID CHAIR = new UUID(0, 1);
-    private static final UUID SECRETARY = new UUID(0, 2);
-    private static final UUID ADA = new UUID(0, 3);
-    private static final UUID GUS = new UUID(0, 4);
-    private static final UUID HANA = new UUID(0, 5);
-
-    private final List<MeetingVote> votes = new ArrayList<>();
-    private final Map<UUID, Instant> ends = new HashMap<>();
-    private DeskState desk = DeskState.EMPTY;
-    private MeetingForm form = MeetingForm.HYBRID;
-    private MeetingState state = MeetingState.NOTICED;
-    private Instant now = START.plusSeconds(3_600);
-
+class JournalChangeTest extends DeskScenario {
     @Test
     void aRepeatedRequestAddsNothing() {
         for (Consumer<JournalChange> act :
@@ -100,6 +76,42 @@ class JournalChangeTest {
 
         assertRefused("proxy-chain", () -> as(HANA, change -> change.giveProxy(HANA, GUS)));
         assertRefused("malformed-request", () -> as(HANA, change -> change.giveProxy(HANA, HANA)));
+    }
+
+    @Test
+    void aHolderHandsNoProxyOnInAnyOrder() {
+        as(GUS, change -> change.giveProxy(GUS, ADA));
+        assertRefused("proxy-chain", () -> as(ADA, change -> change.giveProxy(ADA, HANA)));
+        assertRefused("proxy-chain", () -> at(START, change -> change.giveProxy(ADA, HANA)));
+
+        as(SECRETARY, change -> change.endProxy(GUS));
+        as(SECRETARY, change -> change.giveProxy(GUS, ADA));
+        assertThat(as(ADA, change -> change.giveProxy(ADA, HANA))).containsExactly("PROXY");
+        assertRefused("proxy-chain", () -> as(CHAIR, change -> change.confirm(3)));
+    }
+
+    @Test
+    void anArrivalForAnEarlierTimeEndsWithALaterProxy() {
+        as(GUS, change -> change.giveProxy(GUS, ADA));
+
+        assertThat(at(START, change -> change.checkIn(GUS))).containsExactly("IN", "OUT");
+        assertThat(desk.present()).isEmpty();
+    }
+
+    @Test
+    void aGiverLearnsWhyTheProxyDoesNotCount() {
+        as(SECRETARY, change -> change.giveProxy(GUS, ADA));
+        assertThat(cause(GUS, ADA)).contains(Cause.UNCONFIRMED);
+        as(CHAIR, change -> change.confirm(1));
+        assertThat(cause(GUS, ADA)).contains(Cause.HOLDER_NOT_IN);
+        as(ADA, JournalChange::join);
+        assertThat(cause(GUS, ADA)).isEmpty();
+        assertThat(cause(GUS)).contains(Cause.HOLDER_NO_MEMBER);
+        aVote(60, 120);
+        assertThat(cause(GUS, ADA)).contains(Cause.GIVEN_DURING_VOTE);
+        as(ADA, change -> change.checkOut(ADA));
+        assertThat(cause(GUS, ADA)).contains(Cause.HOLDER_LEFT);
+        assertThat(desk.marks().get(DeskState.markOf(GUS))).isEqualTo(desk.size());
     }
 
     @Test
@@ -275,110 +287,7 @@ class JournalChangeTest {
         assertThat(as(CHAIR, change -> change.confirm(3))).containsExactly("PROXY_ENDED", "PROXY");
     }
 
-    /** Adds a vote that has ended. Its times are in seconds from the start. */
-    private void aVote(int from, int to) {
-        UUID id = Ids.next();
-        votes.add(
-                new MeetingVote(
-                        id,
-                        MeetingVote.VoteKind.FIRST,
-                        "",
-                        START.plusSeconds(from),
-                        null,
-                        List.of(),
-                        null,
-                        null,
-                        "",
-                        null,
-                        null,
-                        false,
-                        List.of()));
-        ends.put(id, START.plusSeconds(to));
-    }
-
-    private List<?> attendanceAndProxies() {
-        return votes.stream()
-                .map(vote ->
-                        List.of(
-                                desk.journal()
-                                        .inDuring(vote.openedAt(), ends.get(vote.proposalId())),
-                                desk.journal().proxiesAt(vote.openedAt())))
-                .toList();
-    }
-
-    private List<String> as(UUID by, Consumer<JournalChange> act) {
-        return apply(by, null, act);
-    }
-
-    private List<String> at(Instant heldAt, Consumer<JournalChange> act) {
-        return apply(SECRETARY, heldAt, act);
-    }
-
-    /**
-     * Applies a request to a meeting with one proxy for each holder, and returns the kinds of its
-     * entries.
-     */
-    private List<String> apply(UUID by, Instant heldAt, Consumer<JournalChange> act) {
-        MeetingOfficers officers = new MeetingOfficers(CHAIR, SECRETARY, List.of());
-        MeetingItem item =
-                new MeetingItem(
-                        Ids.next(),
-                        null,
-                        null,
-                        null,
-                        true,
-                        "",
-                        List.of(),
-                        votes,
-                        null,
-                        List.of(),
-                        List.of());
-        Meeting meeting =
-                new Meeting(
-                        Ids.next(),
-                        Ids.next(),
-                        state,
-                        new MeetingDetails(
-                                "A meeting",
-                                form,
-                                START,
-                                START,
-                                null,
-                                null,
-                                1,
-                                true,
-                                null,
-                                null,
-                                null),
-                        officers,
-                        List.of(item),
-                        List.of(
-                                new MeetingStep(
-                                        MeetingStep.StepKind.NOTICE,
-                                        NOTICED,
-                                        CHAIR,
-                                        null,
-                                        officers)),
-                        "",
-                        null,
-                        START,
-                        0,
-                        null,
-                        1,
-                        1,
-                        null);
-        now = now.plusSeconds(1);
-        JournalChange change =
-                new JournalChange(new FloorState(meeting, null, desk), by, now, heldAt, ends);
-        act.accept(change);
-        desk = desk.with(change.entries());
-        return change.entries().stream().map(entry -> entry.line().kind().name()).toList();
-    }
-
-    private static void assertRefused(String code, Runnable request) {
-        assertThatThrownBy(request::run)
-                .isInstanceOfSatisfying(
-                        ProblemException.class,
-                        refusal -> assertThat(refusal.problem().code()).isEqualTo(code));
+    private Optional<Cause> cause(UUID giver, UUID... members) {
+        return UncountedProxy.of(floor(), giver, Set.of(members)).map(UncountedProxy::cause);
     }
 }

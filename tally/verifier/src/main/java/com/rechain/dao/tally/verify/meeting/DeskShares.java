@@ -1,6 +1,7 @@
 package com.rechain.dao.tally.verify.meeting;
 
 import com.rechain.dao.tally.meeting.Journal;
+import com.rechain.dao.tally.meeting.JournalFile;
 import com.rechain.dao.tally.meeting.JournalLine;
 import com.rechain.dao.tally.power.Flow;
 import com.rechain.dao.tally.record.VoteRecord.Kind;
@@ -13,8 +14,10 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.UUID;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -25,7 +28,8 @@ final class DeskShares {
 
     private final MeetingVote vote;
     private final Members members;
-    private final Journal known;
+    private final JournalFile atStart;
+    private final JournalFile known;
     private final Map<UUID, JournalLine> proxies;
     private final Map<UUID, JournalLine> door;
     private final Map<UUID, UUID> holders;
@@ -35,14 +39,20 @@ final class DeskShares {
      * @param atStart the journal that gave the proxies
      * @param known the journal that gave the attendance
      */
-    DeskShares(MeetingVote vote, Journal atStart, Journal known) {
+    DeskShares(MeetingVote vote, JournalFile atStart, JournalFile known) {
         this.vote = vote;
+        this.atStart = atStart;
         this.known = known;
         members = new Members(vote);
-        holders = atStart.proxiesAt(vote.start());
+        holders = atStart.journal().proxiesAt(vote.start());
         givers = vote.flows().stream().map(Flow::ownerId).collect(Collectors.toSet());
-        proxies = last(atStart, vote.start(), JournalLine.Kind.PROXY, JournalLine.Kind.PROXY_ENDED);
-        door = last(known, vote.end(), JournalLine.Kind.IN, JournalLine.Kind.OUT);
+        proxies =
+                last(
+                        atStart.journal(entry -> entry.carriedFrom() == null),
+                        vote.start(),
+                        JournalLine.Kind.PROXY,
+                        JournalLine.Kind.PROXY_ENDED);
+        door = last(known.journal(), vote.end(), JournalLine.Kind.IN, JournalLine.Kind.OUT);
     }
 
     /** Adds the rows of the desk, and returns all members whom they concern. */
@@ -55,6 +65,10 @@ final class DeskShares {
                                 entered(),
                                 "Officers have entered proxies."),
                         new Part(
+                                "Proxies carried over from an earlier meeting",
+                                carriedOver(),
+                                "Proxies were carried over from an earlier meeting."),
+                        new Part(
                                 "Proxies that an officer ended",
                                 ended(),
                                 "An officer has ended a proxy."),
@@ -66,7 +80,11 @@ final class DeskShares {
                         new Part(
                                 "Checked out by an officer",
                                 silent(JournalLine.Kind.OUT),
-                                "An officer has checked a member out."));
+                                "An officer has checked a member out."),
+                        new Part(
+                                "Entries that an officer undid",
+                                undone(),
+                                "An officer has undone an entry."));
         Set<UUID> all = members.withGivers(late);
         parts.forEach(part -> all.addAll(part.members()));
         statement.addMembers("On the desk's word", members.weigh(all));
@@ -116,6 +134,28 @@ final class DeskShares {
                         && isByOfficer(proxies, id, JournalLine.Kind.PROXY));
     }
 
+    private Set<UUID> carriedOver() {
+        return members.where(id ->
+                !vote.voters().contains(id) && holders.containsKey(id) && !proxies.containsKey(id));
+    }
+
+    /**
+     * The members without a ballot whose presence or proxy an undo has changed, and their givers.
+     */
+    private Set<UUID> undone() {
+        Predicate<JournalFile.Entry> isNoUndo =
+                entry -> entry.undoes() == null || entry.postponed();
+        Map<UUID, UUID> otherHolders = atStart.journal(isNoUndo).proxiesAt(vote.start());
+        Set<UUID> otherIn = known.journal(isNoUndo).inDuring(vote.start(), vote.end());
+        Set<UUID> in = known.journal().inDuring(vote.start(), vote.end());
+        return members.withGivers(
+                members.where(id ->
+                        !vote.voters().contains(id)
+                                && (in.contains(id) != otherIn.contains(id)
+                                        || !Objects.equals(
+                                                holders.get(id), otherHolders.get(id)))));
+    }
+
     private Set<UUID> lapsed() {
         Set<UUID> lapsed = members.where(this::hasLapsed);
         lapsed.removeAll(ofExcludedHolders());
@@ -136,7 +176,7 @@ final class DeskShares {
 
     private Set<UUID> changedAfterTheEnd() {
         Set<UUID> then = there(enteredInTime());
-        Set<UUID> now = there(known);
+        Set<UUID> now = there(known.journal());
         return members.where(id -> then.contains(id) != now.contains(id));
     }
 
@@ -158,8 +198,7 @@ final class DeskShares {
     }
 
     private Journal enteredInTime() {
-        return new Journal(
-                known.lines().stream().filter(line -> !line.at().isAfter(vote.end())).toList());
+        return known.journal(entry -> !entry.line().at().isAfter(vote.end()));
     }
 
     /** Those who were in by a journal, or have cast a ballot themselves. */

@@ -2,6 +2,7 @@ package com.rechain.dao.tally.verify.meeting;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.rechain.dao.tally.meeting.Journal;
+import com.rechain.dao.tally.meeting.JournalFile;
 import com.rechain.dao.tally.meeting.JournalLine;
 import com.rechain.dao.tally.power.Flow;
 import com.rechain.dao.tally.record.ArchiveFile;
@@ -31,17 +32,21 @@ final class JournalCheck {
     /** Instances differ in their clocks, and a line is stored a moment after its time. */
     static final Duration CLOCK_ERROR = Duration.ofMinutes(1);
 
-    private final Journal journal;
-    private final String form;
+    private final JournalFile file;
+    private final List<JsonNode> notices;
     private final Statements statements;
     private final Findings findings;
 
-    JournalCheck(Archive archive, JsonNode notice, Statements statements, Findings findings) {
-        List<JournalLine> lines = new ArrayList<>();
+    /**
+     * @param notices the notice, and then its corrections
+     */
+    JournalCheck(
+            Archive archive, List<JsonNode> notices, Statements statements, Findings findings) {
+        List<JournalFile.Entry> entries = new ArrayList<>();
         archive.eachLine(
-                ArchiveFile.JOURNAL, line -> lines.add(line(archive.json("journal", line))));
-        journal = new Journal(lines);
-        form = Fields.text(notice, "form");
+                ArchiveFile.JOURNAL, line -> entries.add(entry(archive.json("journal", line))));
+        file = new JournalFile(entries);
+        this.notices = notices;
         this.statements = statements;
         this.findings = findings;
     }
@@ -51,46 +56,35 @@ final class JournalCheck {
     }
 
     boolean isPostal() {
-        return form.equals("POSTAL");
+        return isPostal(notices.getLast());
     }
 
     void checkLines(Officers officers) {
-        for (JournalLine line : journal.lines()) {
-            boolean isOwn = line.by().equals(line.memberId());
-            boolean isOfOfficer = officers.include(line.by());
-            boolean isAllowed =
-                    switch (line.kind()) {
-                        case IN ->
-                                isOfOfficer || (isOwn && Set.of("ONLINE", "HYBRID").contains(form));
-                        case OUT, PROXY_ENDED -> isOfOfficer || isOwn;
-                        case PROXY ->
-                                isOwn
-                                        || (isOfOfficer
-                                                && officers.include(line.confirmedBy())
-                                                && !line.by().equals(line.confirmedBy()));
-                    };
-            findings.require(
-                    isAllowed,
-                    "The journal's line %s of %s lacks an officer, or a second one.",
-                    line.kind(),
-                    line.memberId());
-        }
+        new JournalAuthority(file, notices, officers, findings).check();
         findings.require(
                 !isPostal()
-                        || journal.lines().stream()
-                                .noneMatch(line -> line.kind() == JournalLine.Kind.IN),
+                        || file.entries().stream()
+                                .noneMatch(entry -> entry.line().kind() == JournalLine.Kind.IN),
                 "A member was checked in at a postal vote.");
-        long late = journal.lines().stream().filter(line -> line.heldAt() != null).count();
+        long late = file.journal().lines().stream().filter(line -> line.heldAt() != null).count();
         if (late > 0) {
             findings.note("%,d lines of the journal were entered afterwards.", late);
         }
+        long undone = file.entries().stream().filter(entry -> entry.undoes() != null).count();
+        if (undone > 0) {
+            findings.note("%,d lines of the journal were undone.", undone);
+        }
+        file.entries().stream()
+                .flatMap(entry -> Stream.ofNullable(entry.carriedFrom()))
+                .distinct()
+                .forEach(id -> findings.note("Proxies were carried over from the meeting %s.", id));
     }
 
     void check(MeetingVote vote) {
-        Journal atStart = known(vote, Kind.ELECTORATE, vote.start());
-        Journal atEnd = known(vote, Kind.ATTENDED, vote.end());
-        Map<UUID, UUID> proxies = atStart.proxiesAt(vote.start());
-        Set<UUID> in = atEnd.inDuring(vote.start(), vote.end());
+        JournalFile atStart = known(vote, Kind.ELECTORATE, vote.start());
+        JournalFile atEnd = known(vote, Kind.ATTENDED, vote.end());
+        Map<UUID, UUID> proxies = atStart.journal().proxiesAt(vote.start());
+        Set<UUID> in = atEnd.journal().inDuring(vote.start(), vote.end());
         checkProxies(vote, proxies);
         Set<UUID> there =
                 Stream.concat(in.stream(), vote.voters().stream())
@@ -102,6 +96,9 @@ final class JournalCheck {
         if (!isPostal()) {
             checkVoters(vote, atEnd, in);
         }
+        // A postponement does not correct the votes before it.
+        Journal journal =
+                file.journal(entry -> !entry.postponed() || !entry.line().at().isAfter(vote.end()));
         if (!in.equals(journal.inDuring(vote.start(), vote.end()))
                 || !proxies.equals(journal.proxiesAt(vote.start()))) {
             statements.add(vote.shown().id(), Remark.CORRECTED);
@@ -114,17 +111,18 @@ final class JournalCheck {
     }
 
     /** The journal as a record knew it, which must have all that was entered until then. */
-    private Journal known(MeetingVote vote, Kind kind, Instant until) {
+    private JournalFile known(MeetingVote vote, Kind kind, Instant until) {
         int named = vote.records().field(kind, "journalLines").asInt(-1);
-        int size = Math.clamp(named, 0, journal.size());
+        int size = Math.clamp(named, 0, file.size());
         findings.require(
                 size == named
-                        && journal.lines().stream()
+                        && file.entries().stream()
                                 .skip(size)
-                                .noneMatch(line -> line.at().isBefore(until.minus(CLOCK_ERROR))),
+                                .noneMatch(entry ->
+                                        entry.line().at().isBefore(until.minus(CLOCK_ERROR))),
                 "The record %s does not use the journal as it was then.",
                 kind);
-        return journal.first(size);
+        return file.first(size);
     }
 
     private void checkProxies(MeetingVote vote, Map<UUID, UUID> proxies) {
@@ -159,23 +157,34 @@ final class JournalCheck {
         });
     }
 
-    /** A departure can be entered after the member's own ballot, for a time before it. */
-    private void checkVoters(MeetingVote vote, Journal known, Set<UUID> in) {
+    /** After a member's own ballot, their arrival can be undone or a departure be dated back. */
+    private void checkVoters(MeetingVote vote, JournalFile known, Set<UUID> in) {
         Set<UUID> onPaper = Set.copyOf(vote.ids(Kind.PAPER, "voters"));
+        Instant from = vote.start().minus(CLOCK_ERROR);
         Set<UUID> plausible =
-                new Journal(
-                                known.lines().stream()
-                                        .filter(line ->
-                                                line.kind() == JournalLine.Kind.IN
-                                                        || line.heldAt() == null)
-                                        .toList())
-                        .inDuring(vote.start().minus(CLOCK_ERROR), vote.end().plus(CLOCK_ERROR));
+                known.journal(
+                                entry -> {
+                                    JournalLine line = entry.line();
+                                    boolean isArrival = line.kind() == JournalLine.Kind.IN;
+                                    return entry.undoes() == null
+                                            ? isArrival || line.heldAt() == null
+                                            : !isArrival || line.at().isBefore(from);
+                                })
+                        .inDuring(from, vote.end().plus(CLOCK_ERROR));
         for (UUID voterId : vote.voters()) {
             findings.require(
                     (onPaper.contains(voterId) ? in : plausible).contains(voterId),
                     "%s has a ballot, and was not in by the journal.",
                     voterId);
         }
+    }
+
+    private static JournalFile.Entry entry(JsonNode line) {
+        return new JournalFile.Entry(
+                line(line),
+                line.has("undoes") ? line.path("undoes").asInt() : null,
+                line.has("postponed"),
+                line.has("carriedFrom") ? Fields.id(line, "carriedFrom") : null);
     }
 
     private static JournalLine line(JsonNode line) {

@@ -1,0 +1,45 @@
+package com.rechain.dao.voting.box.meeting;
+
+import com.rechain.dao.platform.background.event.outbox.Outbox;
+import com.rechain.dao.platform.background.event.outbox.OutboxMessage;
+import com.rechain.dao.platform.background.event.outbox.OutboxRows;
+import com.rechain.dao.platform.domain.meeting.Meeting;
+import com.rechain.dao.platform.storage.sql.AfterCommit;
+import jakarta.enterprise.context.ApplicationScoped;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.List;
+import java.util.stream.Gatherers;
+
+/** Appends entries to a journal, and announces the proxies that they begin or end. */
+@ApplicationScoped
+public class JournalWriter {
+    private final Outbox outbox;
+
+    JournalWriter(Outbox outbox) {
+        this.outbox = outbox;
+    }
+
+    /** Returns the desk with the entries. The transaction must hold the meeting's lock. */
+    public DeskState append(
+            Connection connection, Meeting meeting, DeskState desk, List<JournalEntry> entries)
+            throws SQLException {
+        for (List<JournalEntry> page : pages(entries)) {
+            JournalRows.append(connection, meeting.id(), page);
+        }
+        DeskState next = desk.with(entries);
+        List<OutboxMessage> events =
+                ProxyChanged.between(meeting, desk, next).stream()
+                        .map(event -> outbox.message(ProxyChanged.TYPE, meeting.id(), event))
+                        .toList();
+        for (List<OutboxMessage> page : pages(events)) {
+            OutboxRows.insert(connection, page);
+            AfterCommit.run(outbox::inserted);
+        }
+        return next;
+    }
+
+    private static <T> List<List<T>> pages(List<T> all) {
+        return all.stream().gather(Gatherers.windowFixed(JournalRows.PAGE)).toList();
+    }
+}

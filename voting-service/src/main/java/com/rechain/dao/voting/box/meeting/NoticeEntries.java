@@ -1,0 +1,116 @@
+package com.rechain.dao.voting.box.meeting;
+
+import com.rechain.dao.platform.domain.meeting.Meeting;
+import com.rechain.dao.platform.domain.meeting.MeetingCorrection;
+import com.rechain.dao.platform.domain.meeting.MeetingOrigin;
+import com.rechain.dao.platform.domain.meeting.MeetingStep;
+import com.rechain.dao.platform.domain.userservice.ElectorateApi;
+import com.rechain.dao.tally.meeting.JournalLine;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
+import java.util.stream.Collectors;
+
+/** Decides which entries a notice or a postponement adds to a journal. Pure. */
+public final class NoticeEntries {
+    private NoticeEntries() {}
+
+    /** The last of these steps that has moved the start. */
+    public static Optional<MeetingStep> lastPostponement(List<MeetingStep> steps) {
+        return steps.reversed().stream()
+                .filter(step -> {
+                    MeetingCorrection correction = step.correction();
+                    return correction != null
+                            && correction.parts().contains(MeetingCorrection.CorrectedPart.START);
+                })
+                .findFirst();
+    }
+
+    /**
+     * The first entries of a copy: the proxies that hold in its origin, and that it would accept.
+     * Under a lower limit, a holder keeps those that were given first.
+     *
+     * @param members those of the givers and holders who are still in the register
+     */
+    public static List<JournalEntry> carriedOver(
+            Meeting copy, DeskState origin, Map<UUID, ElectorateApi.RegisterEntry> members) {
+        MeetingStep notice = copy.step(MeetingStep.StepKind.NOTICE).orElseThrow();
+        // The votes of a postal meeting can begin a moment before its notice.
+        Instant at = Collections.min(List.of(notice.at(), copy.details().startsAt()));
+        MeetingOrigin from = Objects.requireNonNull(copy.origin());
+        Integer limit = copy.details().proxyLimit();
+        Map<UUID, Integer> held = new HashMap<>();
+        List<JournalEntry> entries = new ArrayList<>();
+        for (JournalEntry proxy : origin.proxies()) {
+            ElectorateApi.RegisterEntry giver = members.get(proxy.memberId());
+            boolean holds =
+                    !proxy.isPending()
+                            && giver != null
+                            && !giver.weight().equals("0")
+                            && members.containsKey(proxy.holderId())
+                            && !origin.holders().containsKey(proxy.holderId());
+            if (holds
+                    && (limit == null || held.merge(proxy.holderId(), 1, Integer::sum) <= limit)) {
+                JournalLine line =
+                        new JournalLine(
+                                JournalLine.Kind.PROXY,
+                                proxy.memberId(),
+                                proxy.holderId(),
+                                at,
+                                null,
+                                Objects.requireNonNull(notice.by()),
+                                null);
+                entries.add(
+                        new JournalEntry(
+                                entries.size() + 1,
+                                false,
+                                line,
+                                null,
+                                null,
+                                false,
+                                from.meetingId()));
+            }
+        }
+        return entries;
+    }
+
+    /**
+     * The entries that take back all arrivals and departures, also those that wait. A proxy that
+     * only such an arrival had ended goes with it, so that none comes back.
+     */
+    public static List<JournalEntry> postponed(DeskState desk, MeetingStep step) {
+        Map<UUID, UUID> withoutArrivals =
+                desk.file()
+                        .journal(entry -> entry.line().kind() != JournalLine.Kind.IN)
+                        .proxiesAt(Instant.MAX);
+        Set<UUID> revived =
+                withoutArrivals.keySet().stream()
+                        .filter(giver -> !desk.holders().containsKey(giver))
+                        .collect(Collectors.toSet());
+        List<JournalEntry> entries = new ArrayList<>();
+        for (JournalEntry entry : desk.entries()) {
+            boolean isWaiting = entry.isCorrection() && desk.corrections().contains(entry);
+            boolean holds = !entry.isPending() && desk.stands(entry);
+            if ((entry.isAttendance() && (holds || isWaiting))
+                    || (holds && revived.contains(entry.memberId()))) {
+                entries.add(
+                        new JournalEntry(
+                                desk.size() + entries.size() + 1,
+                                entry.isPending(),
+                                entry.repeated(step.at(), Objects.requireNonNull(step.by()), null),
+                                entry.correction(),
+                                entry.number(),
+                                true,
+                                null));
+            }
+        }
+        return entries;
+    }
+}

@@ -1,0 +1,94 @@
+package com.rechain.dao.voting.box.meeting;
+
+import com.rechain.dao.platform.domain.meeting.Meeting;
+import com.rechain.dao.platform.domain.meeting.MeetingOrigin;
+import com.rechain.dao.platform.domain.meeting.MeetingStep;
+import com.rechain.dao.platform.domain.userservice.ElectorateApi;
+import com.rechain.dao.platform.domain.userservice.IdsRequest;
+import com.rechain.dao.platform.storage.sql.Primary;
+import jakarta.enterprise.context.ApplicationScoped;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Gatherers;
+import java.util.stream.Stream;
+import org.eclipse.microprofile.rest.client.inject.RestClient;
+
+/**
+ * Lets the journal follow a meeting's notice. It writes in the transaction that stores the step, so
+ * each step takes effect once, and before any vote that follows it.
+ */
+@ApplicationScoped
+class NoticeJournal {
+    private static final int IDS_AT_ONCE = 1_000;
+
+    private final ElectorateApi users;
+    private final JournalWriter writer;
+    private final Primary primary;
+
+    NoticeJournal(@RestClient ElectorateApi users, JournalWriter writer, Primary primary) {
+        this.users = users;
+        this.writer = writer;
+        this.primary = primary;
+    }
+
+    /**
+     * The proxies with which a meeting begins, unless it is stored already. This calls user-service
+     * and reads another shard, so it must not run in a transaction.
+     */
+    List<JournalEntry> carriedOver(Meeting meeting) {
+        MeetingOrigin origin = meeting.origin();
+        if (origin == null
+                || !origin.proxies()
+                || primary.call(connection -> MeetingRows.head(connection, meeting.id()))
+                        .isPresent()) {
+            return List.of();
+        }
+        DeskState earlier = primary.call(connection -> desk(connection, origin.meetingId()));
+        Map<UUID, ElectorateApi.RegisterEntry> members =
+                earlier.holders().entrySet().stream()
+                        .flatMap(proxy -> Stream.of(proxy.getKey(), proxy.getValue()))
+                        .distinct()
+                        .gather(Gatherers.windowFixed(IDS_AT_ONCE))
+                        .flatMap(some ->
+                                users.registered(meeting.spaceId(), new IdsRequest(some)).stream())
+                        .collect(
+                                Collectors.toMap(
+                                        ElectorateApi.RegisterEntry::id, Function.identity()));
+        return NoticeEntries.carriedOver(meeting, earlier, members);
+    }
+
+    /**
+     * @param stored the locked row as it was before this version of the meeting
+     */
+    void follow(
+            Connection connection,
+            Meeting meeting,
+            MeetingRows.Head stored,
+            List<JournalEntry> carriedOver)
+            throws SQLException {
+        if (stored.version() == 0) {
+            writer.append(connection, meeting, DeskState.EMPTY, carriedOver);
+            return;
+        }
+        Optional<MeetingStep> postponement =
+                NoticeEntries.lastPostponement(
+                        meeting.steps().stream().skip(stored.loggedSteps()).toList());
+        if (postponement.isPresent()) {
+            DeskState desk = desk(connection, meeting.id());
+            writer.append(
+                    connection, meeting, desk, NoticeEntries.postponed(desk, postponement.get()));
+            // A called item would keep the doors of an online meeting open.
+            MeetingRows.show(connection, meeting.id(), null);
+        }
+    }
+
+    private static DeskState desk(Connection connection, UUID meetingId) throws SQLException {
+        return DeskState.EMPTY.with(JournalRows.after(connection, meetingId, 0));
+    }
+}

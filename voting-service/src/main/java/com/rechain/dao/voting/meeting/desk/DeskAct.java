@@ -1,0 +1,74 @@
+package com.rechain.dao.voting.meeting.desk;
+
+import com.rechain.dao.tally.meeting.JournalLine;
+import com.rechain.dao.voting.box.meeting.DeskState;
+import com.rechain.dao.voting.box.meeting.JournalEntry;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The entries that one request has made about one member, such as an arrival with the end of the
+ * member's proxy. They are undone together.
+ */
+record DeskAct(List<JournalEntry> entries) {
+
+    /** The acts that are not undone, in the order of entry. */
+    static List<DeskAct> allOf(DeskState desk) {
+        List<DeskAct> acts = new ArrayList<>();
+        for (JournalEntry entry : desk.entries()) {
+            if (desk.stands(entry)) {
+                if (acts.isEmpty() || !acts.getLast().goesOnWith(entry.line())) {
+                    acts.add(new DeskAct(new ArrayList<>()));
+                }
+                acts.getLast().entries.add(entry);
+            }
+        }
+        return acts;
+    }
+
+    UUID memberId() {
+        return entries.getFirst().memberId();
+    }
+
+    /** The entry that was asked for. The others follow from it. */
+    JournalEntry main() {
+        return entries.stream()
+                .filter(entry -> entry.isProxy() || entry.line().kind() == JournalLine.Kind.IN)
+                .findFirst()
+                .orElse(entries.getLast());
+    }
+
+    boolean has(@Nullable Integer number) {
+        return number != null && entries.stream().anyMatch(entry -> entry.number() == number);
+    }
+
+    /** Whether the archive has none of its entries. */
+    boolean isPending() {
+        return entries.stream().allMatch(JournalEntry::isPending);
+    }
+
+    /**
+     * The only person who can undo it; null if any officer can. Officers do not take back a
+     * member's own word. The undo of a pending act is not in the archive, so another officer could
+     * bring back a withdrawn entry and confirm it without a trace.
+     */
+    @Nullable UUID onlyBy() {
+        JournalLine line = entries.getFirst().line();
+        boolean isOwn = line.by().equals(line.memberId()) && line.confirmedBy() == null;
+        return isOwn || isPending() ? actor(line) : null;
+    }
+
+    private boolean goesOnWith(JournalLine next) {
+        JournalLine last = entries.getLast().line();
+        return last.memberId().equals(next.memberId())
+                && last.at().equals(next.at())
+                && actor(last).equals(actor(next));
+    }
+
+    private static UUID actor(JournalLine line) {
+        return Objects.requireNonNullElse(line.confirmedBy(), line.by());
+    }
+}

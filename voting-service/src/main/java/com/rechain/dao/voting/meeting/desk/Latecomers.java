@@ -1,0 +1,50 @@
+package com.rechain.dao.voting.meeting.desk;
+
+import com.rechain.dao.platform.domain.meeting.MeetingVote;
+import com.rechain.dao.platform.storage.sql.Columns;
+import com.rechain.dao.platform.storage.sql.Primary;
+import com.rechain.dao.platform.storage.sql.Sql;
+import com.rechain.dao.voting.box.meeting.DeskState;
+import jakarta.enterprise.context.ApplicationScoped;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.UUID;
+import java.util.stream.Gatherers;
+
+/** Finds the members whose weight came too late for a vote that has begun. */
+@ApplicationScoped
+class Latecomers {
+    private static final int IDS_AT_ONCE = 1_000;
+    private static final String FROZEN =
+            "SELECT voter_id, own_weight FROM electorate_entry WHERE proposal_id = ? AND voter_id IN ";
+
+    private final Primary primary;
+
+    Latecomers(Primary primary) {
+        this.primary = primary;
+    }
+
+    /**
+     * Those who have come since its opening and are not in its electorate, and those whose proxy is
+     * newer than it. It reads nothing unless someone has come.
+     */
+    List<UUID> of(DeskState desk, MeetingVote vote) {
+        Set<UUID> late = new HashSet<>(desk.present());
+        late.removeAll(desk.journal().inAt(vote.openedAt()));
+        for (List<UUID> some : late.stream().gather(Gatherers.windowFixed(IDS_AT_ONCE)).toList()) {
+            primary.call(connection ->
+                            Sql.of(FROZEN)
+                                    .with(vote.proposalId())
+                                    .add(Sql.marks(some.size()), some.toArray())
+                                    .list(connection, row -> Columns.id(row, 1)))
+                    .forEach(late::remove);
+        }
+        Map<UUID, UUID> frozen = desk.journal().proxiesAt(vote.openedAt());
+        desk.holders().keySet().stream()
+                .filter(giver -> !frozen.containsKey(giver))
+                .forEach(late::add);
+        return late.stream().sorted().toList();
+    }
+}
