@@ -1,13 +1,13 @@
 package com.rechain.dao.user.spaces.list;
 
 import com.rechain.dao.platform.domain.weight.WeightScale;
-import com.rechain.dao.platform.problem.PlatformProblem;
-import com.rechain.dao.platform.problem.ProblemException;
+import com.rechain.dao.user.spaces.list.cell.Hint;
 import com.rechain.dao.user.spaces.list.cell.Meaning;
 import com.rechain.dao.user.spaces.list.cell.PersonCell;
 import com.rechain.dao.user.spaces.list.column.Column;
 import com.rechain.dao.user.spaces.list.column.ColumnMeanings;
 import com.rechain.dao.user.spaces.list.column.Table;
+import com.rechain.dao.user.spaces.list.file.FileRefusals;
 import com.rechain.dao.user.spaces.list.file.ListFormat;
 import com.rechain.dao.user.spaces.list.file.Row;
 import java.math.BigDecimal;
@@ -17,7 +17,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.stream.IntStream;
 
 /** Reads the rows of a table whose columns are decided. */
 final class BodyReader {
@@ -28,6 +27,7 @@ final class BodyReader {
     private final WeightScale ofSpace;
     private final Meaning by;
     private final boolean namesStandAlone;
+    private final boolean namesAreInAddresses;
     private final Map<String, Optional<PersonCell>> people = new HashMap<>();
 
     BodyReader(
@@ -42,59 +42,46 @@ final class BodyReader {
         this.meanings = meanings;
         this.ofSpace = ofSpace;
         by = meanings.person().orElseThrow();
-        namesStandAlone =
-                list.readsAddressless()
-                        && meanings.index(Meaning.WEIGHT) < 0
-                        && table.body().stream()
-                                        .filter(this::namesPerson)
-                                        .mapToLong(row -> row.filled().count())
-                                        .min()
-                                        .orElse(0)
-                                <= 2;
+        List<Row> named = table.body().stream().filter(this::namesPerson).toList();
+        boolean isNarrow = named.isEmpty() || named.stream().anyMatch(row -> row.count() <= 2);
+        namesStandAlone = isNarrow && meanings.index(Meaning.WEIGHT) < 0;
+        namesAreInAddresses =
+                !meanings.hasNames() && named.stream().anyMatch(row -> !name(row).isEmpty());
     }
 
     void read(LocalDate today) {
-        RowSelection selection = new RowSelection(list, this::namesPerson, this::isPerson);
-        List<Row> original = selection.byPosition(table, meanings);
+        RowSelection selection = new RowSelection(list, this, table, meanings);
+        List<Row> original = selection.byPosition();
         int width = width(original.stream().filter(this::namesPerson).toList());
-        List<Row> body =
-                ListCell.apply(
-                        list.options().corrections(), original, Math.min(width, columns.size()));
-        selection.byContent(table, body, columns, meanings, today);
-        List<Row> used = body.stream().filter(selection::isUsed).filter(this::isPerson).toList();
-        List<Row> named = used.stream().filter(this::namesPerson).toList();
+        List<ListCell> corrections = list.options().corrections();
+        List<Row> body = ListCell.apply(corrections, original, Math.min(width, columns.size()));
+        selection.byContent(body, columns, today);
+        List<Row> used = body.stream().filter(selection::isUsed).filter(this::counts).toList();
+
         WeightCells weights = new WeightCells(meanings.index(Meaning.WEIGHT), used, ofSpace);
         if (!weights.settle(list)) {
             return;
         }
         table.above().forEach(row -> list.add(aboveHeader(row, meanings.index(by))));
         if (!body.isEmpty()) {
-            readRows(
-                    body,
-                    selection,
-                    new NonPersonRowCheck(table, meanings, weights, named.isEmpty() ? body : named),
-                    new RowReader(list, list.purpose(), meanings, weights, width));
+            new NonPersonRowCheck(this, meanings, weights, selection, body).check(table.header());
+            readRows(body, selection, new RowReader(list, meanings, weights, width));
             RepeatedPeople.settle(list, ofSpace.decimals());
             askAboutLines();
         }
     }
 
-    private void readRows(
-            List<Row> body, RowSelection selection, NonPersonRowCheck others, RowReader lines) {
+    private void readRows(List<Row> body, RowSelection selection, RowReader lines) {
         int count = 0;
         for (Row row : body) {
-            if (!selection.isUsed(row)) {
-                others.skip(row);
-            }
-            Optional<LeftOut> other =
-                    selection.leftOut(row).or(() -> others.next(row, namesPerson(row)));
+            Optional<LeftOut> other = selection.leftOut(row);
             if (other.isPresent()) {
                 list.add(other.get());
             } else if (++count > list.purpose().maxLines()) {
-                throw tooMany();
+                throw FileRefusals.tooLarge(
+                        "A list can have at most %d people".formatted(count - 1));
             } else if (isAddressless(row)) {
-                others.count(row);
-                lines.read(row, PersonCell.NO_ADDRESS);
+                lines.read(row, withoutAddress(row));
             } else if (hasNameButNoAddress(row)) {
                 list.refuse(
                         row,
@@ -111,29 +98,47 @@ final class BodyReader {
                 row.cell(meanings.index(by)), cell -> PersonCell.read(by.kind(), cell));
     }
 
-    private boolean namesPerson(Row row) {
+    private PersonCell withoutAddress(Row row) {
+        String cell = row.cell(meanings.index(by));
+        return PersonCell.withoutAddress(
+                namesAreInAddresses && PersonCell.isName(cell) ? cell : "");
+    }
+
+    String name(Row row) {
+        PersonCell person = person(row).orElseGet(() -> withoutAddress(row));
+        return Objects.toString(RowReader.name(row, meanings, person), "");
+    }
+
+    boolean readsAddressless() {
+        return list.readsAddressless();
+    }
+
+    boolean namesPerson(Row row) {
         return person(row).isPresent();
     }
 
-    private boolean isPerson(Row row) {
+    boolean isPerson(Row row) {
         return namesPerson(row) || isAddressless(row);
     }
 
+    /** Whether a row tells how the others are to be read: a person, and not called a total. */
+    boolean counts(Row row) {
+        return namesPerson(row) || (isAddressless(row) && !Hint.TOTAL.isIn(name(row)));
+    }
+
     /** Where other rows have more than a name and an address, a name alone may be a heading. */
-    private boolean isAddressless(Row row) {
-        return hasNameButNoAddress(row) && (namesStandAlone || row.filled().count() > 1);
+    boolean isAddressless(Row row) {
+        return hasNameButNoAddress(row) && (namesStandAlone || row.count() > 1);
     }
 
     /** A mistyped or misplaced address stays a mistake. */
     private boolean hasNameButNoAddress(Row row) {
         return list.readsAddressless()
                 && by == Meaning.EMAIL
+                && !namesPerson(row)
                 && PersonCell.saysNone(row.cell(meanings.index(by)))
                 && !row.hasAddress()
-                && row.filled().noneMatch(NonPersonRowCheck::saysTotal)
-                && Objects.toString(RowReader.name(row, meanings, PersonCell.NO_ADDRESS), "")
-                        .codePoints()
-                        .anyMatch(Character::isLetter);
+                && name(row).codePoints().anyMatch(Character::isLetter);
     }
 
     private static LeftOut aboveHeader(Row row, int person) {
@@ -150,24 +155,9 @@ final class BodyReader {
         if (table.header() != null) {
             return table.header().cells().size();
         }
-        int used =
-                IntStream.range(0, columns.size())
-                                .filter(column -> meanings.of(column) != Meaning.IGNORED)
-                                .max()
-                                .orElse(0)
-                        + 1;
-        return meanings.index(Meaning.WEIGHT) < 0
-                ? Integer.MAX_VALUE
-                : Math.max(
-                        used, named.stream().mapToInt(row -> row.cells().size()).min().orElse(0));
-    }
-
-    private ProblemException tooMany() {
-        String detail =
-                "A list can have at most %d people. Send the others in another list."
-                        .formatted(list.purpose().maxLines());
-        return new ProblemException(
-                PlatformProblem.PAYLOAD_TOO_LARGE.with(detail).because("file", "size", detail));
+        int shortest = named.stream().mapToInt(row -> row.cells().size()).min().orElse(0);
+        boolean hasWeights = meanings.index(Meaning.WEIGHT) >= 0;
+        return hasWeights ? Math.max(meanings.width(), shortest) : Integer.MAX_VALUE;
     }
 
     private void askAboutLines() {

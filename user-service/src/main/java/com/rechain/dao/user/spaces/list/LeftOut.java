@@ -1,9 +1,7 @@
 package com.rechain.dao.user.spaces.list;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
-import com.rechain.dao.user.spaces.list.cell.Cells;
 import com.rechain.dao.user.spaces.list.file.Row;
-import java.util.stream.Collectors;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.jspecify.annotations.Nullable;
 
@@ -29,16 +27,7 @@ public record LeftOut(
                 @Nullable ListCell cell) {
 
     static LeftOut of(Row row, String rule, String message, boolean invalid) {
-        String text = row.filled().limit(6).map(Cells::shorten).collect(Collectors.joining(" | "));
-        return new LeftOut(row.number(), text, rule, message, invalid, null, null);
-    }
-
-    LeftOut with(ListPreview.@Nullable RowView view) {
-        return new LeftOut(number, text, rule, message, invalid, view, cell);
-    }
-
-    LeftOut at(ListCell wrong) {
-        return new LeftOut(number, text, rule, message, invalid, row, wrong);
+        return new LeftOut(row.number(), row.summary(), rule, message, invalid, null, null);
     }
 
     /** Without its cells, because the answer to sending is stored for repeats. */

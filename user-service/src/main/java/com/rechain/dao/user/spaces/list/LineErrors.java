@@ -45,16 +45,11 @@ public final class LineErrors {
     public Problem problem(String consequence) {
         FieldError first = errors.getFirst();
         String unit = first.field().substring(0, first.field().indexOf(' '));
-        String detail = "%s: %d %s%s cannot be used. The first: %s %s.";
-        return PlatformProblem.MALFORMED_REQUEST
-                .with(
-                        detail.formatted(
-                                consequence,
-                                badLines,
-                                unit,
-                                badLines == 1 ? "" : "s",
-                                first.field(),
-                                first.message()))
-                .because(errors);
+
+        String lines = badLines + " " + unit + (badLines == 1 ? "" : "s");
+        String detail =
+                "%s: %s cannot be used. The first: %s %s."
+                        .formatted(consequence, lines, first.field(), first.message());
+        return PlatformProblem.MALFORMED_REQUEST.with(detail).because(errors);
     }
 }

@@ -25,16 +25,12 @@ public record ListCell(
         for (ListCell cell : corrections) {
             Row row = byIndex.get(cell.row);
             if (row == null || cell.column < 1 || cell.column > width) {
+                String message = "must name cells of the list, not column %d of row %d";
                 throw ListQuery.refusal(
-                        "corrections",
-                        "value",
-                        "must name cells of the list, not column %d of row %d"
-                                .formatted(cell.column, cell.row));
+                        "corrections", "value", message.formatted(cell.column, cell.row));
             }
-            byIndex.put(
-                    cell.row,
-                    row.select(IntStream.range(0, width).boxed().toList())
-                            .with(cell.column - 1, Cells.trim(cell.text)));
+            Row cut = row.select(IntStream.range(0, width).boxed().toList());
+            byIndex.put(cell.row, cut.with(cell.column - 1, Cells.trim(cell.text)));
         }
         return List.copyOf(byIndex.values());
     }

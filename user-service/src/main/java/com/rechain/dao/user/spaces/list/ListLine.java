@@ -2,6 +2,7 @@ package com.rechain.dao.user.spaces.list;
 
 import com.rechain.dao.platform.domain.space.SpaceRole;
 import com.rechain.dao.user.spaces.list.cell.Cells;
+import com.rechain.dao.user.spaces.list.cell.PersonCell;
 import com.rechain.dao.user.spaces.list.cell.PersonReference;
 import com.rechain.dao.user.spaces.list.file.Row;
 import com.rechain.dao.user.spaces.weight.Weight;
@@ -14,19 +15,26 @@ import org.jspecify.annotations.Nullable;
  * A row that names a person, with its cells as they are used. Null stands for an empty cell.
  *
  * @param place where it was read, such as {@code line 17}
- * @param text the address, handle or id as it was written
  * @param amount the weight as people read it, such as 12.5
  */
 public record ListLine(
         Row row,
         String place,
-        PersonReference person,
-        String text,
+        PersonCell named,
         @Nullable BigDecimal amount,
         @Nullable SpaceRole role,
         @Nullable String message,
         @Nullable String name,
         @Nullable String locale) {
+
+    public PersonReference person() {
+        return named.person();
+    }
+
+    /** The address, handle or id as it was written. */
+    public String text() {
+        return named.text();
+    }
 
     /** The weight as a whole number of the smallest unit. */
     public @Nullable Weight weight(int decimals) {
@@ -37,7 +45,7 @@ public record ListLine(
 
     /** Whether the row has only a name. */
     public boolean lacksAddress() {
-        return text.isEmpty();
+        return text().isEmpty();
     }
 
     public String nameKey() {
@@ -49,15 +57,16 @@ public record ListLine(
         return words().containsAll(other.words()) || other.words().containsAll(words());
     }
 
-    private List<String> words() {
-        return Cells.words(Objects.toString(name, "").replaceFirst("\\(.*", ""));
+    List<String> words() {
+        return Cells.nameWords(Objects.toString(name, "").replaceFirst("\\(.*", ""));
     }
 
     ListLine naming(PersonReference other) {
-        return new ListLine(row, place, other, text, amount, role, message, name, locale);
+        PersonCell found = new PersonCell(other, text(), named.name());
+        return new ListLine(row, place, found, amount, role, message, name, locale);
     }
 
     ListLine with(BigDecimal other) {
-        return new ListLine(row, place, person, text, other, role, message, name, locale);
+        return new ListLine(row, place, named, other, role, message, name, locale);
     }
 }

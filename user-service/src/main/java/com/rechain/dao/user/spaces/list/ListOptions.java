@@ -14,6 +14,7 @@ import org.jspecify.annotations.Nullable;
  * @param skipInvalid whether the valid rows are used although others are not valid
  * @param guess whether the best guess answers the open questions
  * @param addressless whether a row with a name needs no address of its own
+ * @param update whether the people whom the space has get what their rows say
  * @param groups whether the rows of a group are used, by its id
  */
 public record ListOptions(
@@ -25,14 +26,15 @@ public record ListOptions(
         boolean skipInvalid,
         boolean guess,
         boolean addressless,
+        boolean update,
         Map<String, Boolean> groups,
         RepeatedPeople.@Nullable Handling repeated,
         @Nullable Boolean rounded,
         List<ListCell> corrections) {
     public static final ListOptions NONE =
             new ListOptions(
-                    null, null, List.of(), null, false, false, false, false, Map.of(), null, null,
-                    List.of());
+                    null, null, List.of(), null, false, false, false, false, false, Map.of(), null,
+                    null, List.of());
 
     public ListOptions with(@Nullable List<ListCell> corrected) {
         return with(corrected, addressless);
@@ -52,6 +54,7 @@ public record ListOptions(
                 skipInvalid,
                 guess,
                 withNames,
+                update,
                 groups,
                 repeated,
                 rounded,

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import com.rechain.dao.platform.domain.space.SpaceRole;
 import com.rechain.dao.user.spaces.list.file.ListFile;
 import com.rechain.dao.user.spaces.list.file.ListFormat;
+import com.rechain.dao.user.spaces.register.MemberDetails;
 import com.rechain.dao.user.spaces.weight.Weight;
 import java.math.BigInteger;
 import java.util.List;
@@ -11,7 +12,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
 import java.util.UUID;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.jspecify.annotations.Nullable;
@@ -31,8 +31,7 @@ public record ListPreview(
                         description =
                                 "Those without a chosen answer stop the list, and some leave the rows unread.")
                 List<Question> questions,
-        @Schema(description = "How many people would be invited or added, or get a new weight")
-                int people,
+        @Schema(description = "How many people would be invited or added, or changed") int people,
         @Schema(description = "The first of them") List<RowView> rows,
         @Schema(description = "How many of them would get each role") Map<String, Long> roles,
         List<LeftOut> leftOut,
@@ -55,19 +54,33 @@ public record ListPreview(
             @Nullable SpaceRole role,
             @Nullable String language,
             @Nullable String message,
-            @Schema(description = "For weights: the member") @Nullable UUID userId,
-            @Schema(description = "For weights: the present one") @Nullable String weightBefore,
+            @Schema(description = "The member, if the person is one") @Nullable UUID userId,
+            @Schema(description = "The present one of a member or an invitee")
+                    @Nullable String weightBefore,
             @Schema(
                             description =
                                     "True if the person becomes a member without an address of their own. Then person is the shared address, or empty")
-                    @Nullable Boolean addressless) {}
+                    @Nullable Boolean addressless,
+            @Nullable MemberDetails details,
+            @Schema(description = "For invitations: what changes for a member or an invitee")
+                    @Nullable List<Change> changes) {}
 
-    /** What a list of weights does to the space. */
+    /** A value of a person, before and after. An empty text stands for none. */
+    @Schema(name = "ListChange")
+    public record Change(
+            @Schema(enumeration = {"weight", "role", "name", "number", "postalAddress"})
+                    String field,
+            String before,
+            String after) {}
+
+    /** What a list does to the space. For invitations, invitees count as members. */
     @Schema(name = "ListWeightChange")
     public record WeightChange(
             @Schema(description = "Rows with the weight that the member has") int unchanged,
             @Schema(description = "The weight of all members now") String totalBefore,
-            String totalAfter) {}
+            String totalAfter,
+            int peopleBefore,
+            int peopleAfter) {}
 
     /**
      * The preview of {@code list}, which would use {@code rows}. The first {@code limit} are shown.
@@ -79,8 +92,13 @@ public record ListPreview(
             int decimals,
             Stream<Weight> weights,
             @Nullable WeightChange change,
-            List<RowView> unchanged) {
+            @Nullable List<RowView> unchanged) {
         ListFile file = list.file();
+        Map<String, Long> roles = new TreeMap<>();
+        rows.stream()
+                .map(RowView::role)
+                .filter(Objects::nonNull)
+                .forEach(role -> roles.merge(role.name(), 1L, Long::sum));
         return new ListPreview(
                 file.format(),
                 file.sheetsWithPeople().stream().findFirst().orElse(null),
@@ -89,19 +107,14 @@ public record ListPreview(
                 list.questions(),
                 rows.size(),
                 rows.stream().limit(Math.max(0, limit)).toList(),
-                rows.stream()
-                        .map(RowView::role)
-                        .filter(Objects::nonNull)
-                        .collect(
-                                Collectors.groupingBy(
-                                        SpaceRole::name, TreeMap::new, Collectors.counting())),
+                roles,
                 list.leftOut(),
                 decimals,
                 weights.map(Weight::value)
                         .reduce(BigInteger::add)
-                        .map(BigInteger::toString)
+                        .map(String::valueOf)
                         .orElse(null),
                 change,
-                change == null ? null : unchanged.stream().limit(Math.max(0, limit)).toList());
+                unchanged == null ? null : unchanged.stream().limit(Math.max(0, limit)).toList());
     }
 }

@@ -9,13 +9,12 @@ import com.rechain.dao.user.spaces.list.column.ColumnChoice;
 import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.MediaType;
 import java.nio.charset.Charset;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Base64;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
-import java.util.stream.Stream;
 import org.eclipse.microprofile.openapi.annotations.enums.SchemaType;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.eclipse.microprofile.openapi.annotations.parameters.Parameter;
@@ -81,6 +80,13 @@ public class ListQuery {
             schema = @Schema(type = SchemaType.BOOLEAN))
     @Nullable String addressless;
 
+    @QueryParam("update")
+    @Parameter(
+            description =
+                    "In a list of invitations: members and invitees get the weight, member number and postal address of their row",
+            schema = @Schema(type = SchemaType.BOOLEAN))
+    @Nullable String update;
+
     @QueryParam("group")
     @Parameter(
             description =
@@ -91,7 +97,7 @@ public class ListQuery {
     @QueryParam("repeated")
     @Parameter(
             description =
-                    "For a person in several rows: add the weights, use the first row, or refuse the others",
+                    "For a person in several rows: add the weights, use the first row, refuse the others, or take them as different people",
             schema = @Schema(implementation = RepeatedPeople.Handling.class))
     @Nullable String repeated;
 
@@ -101,13 +107,18 @@ public class ListQuery {
             schema = @Schema(type = SchemaType.BOOLEAN))
     @Nullable String rounded;
 
+    /** Reads the list as if {@code addressless} were sent. */
+    public void allowNames() {
+        addressless = "true";
+    }
+
     /**
      * The options that it names.
      *
      * @param type the Content-Type, whose charset counts if there is no {@code encoding}
      * @throws ProblemException {@code malformed-request} for a value that is not valid
      */
-    public ListOptions options(@Nullable MediaType type) {
+    public ListOptions options(@Nullable MediaType type, @Nullable List<ListCell> corrections) {
         String declared =
                 type == null ? null : type.getParameters().get(MediaType.CHARSET_PARAMETER);
         return new ListOptions(
@@ -115,34 +126,29 @@ public class ListQuery {
                 encoding == null
                         ? charset("Content-Type", declared)
                         : charset("encoding", encoding),
-                Objects.requireNonNullElse(column, List.<String>of()).stream()
-                        .map(ListQuery::choice)
-                        .toList(),
-                decimalMark == null
-                        ? null
-                        : DecimalMark.valueOf(oneOf("decimalMark", decimalMark, "POINT", "COMMA")),
+                all(column).stream().map(ListQuery::choice).toList(),
+                oneOf("decimalMark", decimalMark, DecimalMark.values()),
                 isTrue("confirmRoles", confirmRoles),
                 isTrue("skipInvalid", skipInvalid),
                 isTrue("guess", guess),
                 isTrue("addressless", addressless),
+                isTrue("update", update),
                 groups(),
-                repeated == null
-                        ? null
-                        : RepeatedPeople.Handling.valueOf(
-                                oneOf("repeated", repeated, "ADD", "FIRST", "REFUSE")),
-                rounded == null ? null : isTrue("rounded", rounded),
-                List.of());
+                oneOf("repeated", repeated, RepeatedPeople.Handling.values()),
+                oneOf("rounded", rounded, true, false),
+                all(corrections));
+    }
+
+    private static <T> List<T> all(@Nullable List<T> some) {
+        return some == null ? List.of() : some;
     }
 
     private Map<String, Boolean> groups() {
         Map<String, Boolean> used = new HashMap<>();
-        for (String text : Objects.requireNonNullElse(group, List.<String>of())) {
+        for (String text : all(group)) {
             if (!text.matches("[a-z0-9-]+:(USE|SKIP)")) {
-                throw refusal(
-                        "group",
-                        "value",
-                        "must be a group with USE or SKIP, such as struck:SKIP"
-                                + Cells.insteadOf(text));
+                String expected = "must be a group with USE or SKIP, such as struck:SKIP";
+                throw refusal("group", "value", expected + Cells.insteadOf(text));
             }
             used.put(text.substring(0, text.indexOf(':')), text.endsWith(":USE"));
         }
@@ -175,18 +181,20 @@ public class ListQuery {
     }
 
     private static boolean isTrue(String field, @Nullable String text) {
-        return text != null && oneOf(field, text, "true", "false").equals("true");
+        return Boolean.TRUE.equals(oneOf(field, text, true, false));
     }
 
-    private static String oneOf(String field, String text, String... values) {
-        return Stream.of(values)
-                .filter(text::equalsIgnoreCase)
-                .findFirst()
-                .orElseThrow(() ->
-                        refusal(
-                                field,
-                                "value",
-                                "must be " + String.join(" or ", values) + Cells.insteadOf(text)));
+    @SafeVarargs
+    private static <T> @Nullable T oneOf(String field, @Nullable String text, T... values) {
+        List<String> names = new ArrayList<>();
+        for (T value : values) {
+            if (text == null || value.toString().equalsIgnoreCase(text)) {
+                return text == null ? null : value;
+            }
+            names.add(value.toString());
+        }
+        throw refusal(
+                field, "value", "must be " + String.join(" or ", names) + Cells.insteadOf(text));
     }
 
     static ProblemException refusal(String field, String rule, String message) {

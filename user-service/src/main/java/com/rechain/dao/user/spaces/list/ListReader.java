@@ -2,7 +2,6 @@ package com.rechain.dao.user.spaces.list;
 
 import com.rechain.dao.platform.domain.weight.WeightScale;
 import com.rechain.dao.platform.problem.ProblemException;
-import com.rechain.dao.user.spaces.list.cell.Cells;
 import com.rechain.dao.user.spaces.list.cell.Meaning;
 import com.rechain.dao.user.spaces.list.column.Column;
 import com.rechain.dao.user.spaces.list.column.ColumnChoice;
@@ -42,13 +41,23 @@ public final class ListReader {
         this.ofSpace = ofSpace;
         this.file = file;
         Table plain = Table.of(Layouts.withoutDittos(file.rows()));
-        Table written = options.addressless() ? Layouts.withColumnOfAddresses(plain) : plain;
+        boolean choosesName = options.columns().stream().anyMatch(one -> one.meaning().isName());
+        Table written =
+                options.addressless()
+                        ? Layouts.withColumnOfAddresses(plain, options.guess(), choosesName)
+                        : plain;
         Table own = options.guess() ? Layouts.withOwnersOfLots(Layouts.stacked(written)) : written;
         RegisterLookup lookup = RegisterLookup.of(own, file.register());
         table = lookup.table();
         unmatched = lookup.unmatched();
         columns = Column.of(table, file, own.width());
-        requireColumns(options.columns(), columns.size());
+        for (ColumnChoice choice : options.columns()) {
+            if (choice.number() > columns.size()) {
+                String message = "must name one of the %d columns, not %s";
+                throw ListQuery.refusal(
+                        "column", "value", message.formatted(columns.size(), choice));
+            }
+        }
     }
 
     /**
@@ -84,31 +93,6 @@ public final class ListReader {
         }
     }
 
-    private static void requireColumns(List<ColumnChoice> chosen, int width) {
-        for (ColumnChoice choice : chosen) {
-            if (choice.number() > width) {
-                throw ListQuery.refusal(
-                        "column",
-                        "value",
-                        "must name one of the %d columns, not %s".formatted(width, choice));
-            }
-        }
-    }
-
-    private static List<PeopleList.ColumnView> views(
-            List<Column> columns, ColumnMeanings meanings) {
-        return columns.stream()
-                .map(one ->
-                        new PeopleList.ColumnView(
-                                one.index() + 1,
-                                Cells.shorten(one.header()),
-                                meanings.of(one.index()),
-                                one.example(),
-                                one.caption(),
-                                one.isHidden()))
-                .toList();
-    }
-
     /** Each question is asked only when those are answered that it depends on. */
     private PeopleList read(List<Question> asked, LocalDate today) {
 
@@ -119,9 +103,9 @@ public final class ListReader {
         if (areSettled(asked)) {
             meanings = settleColumns(meanings, new ArrayList<>(options.columns()), asked);
         }
-        PeopleList list = new PeopleList(purpose, options, file, views(columns, meanings));
+        PeopleList list = new PeopleList(purpose, options, file, columns, meanings);
         asked.forEach(list::ask);
-        if (areSettled(asked) && isComplete(meanings)) {
+        if (areSettled(asked) && list.isComplete()) {
             new BodyReader(list, table, columns, meanings, ofSpace).read(today);
             int weight = meanings.index(Meaning.WEIGHT);
             if (weight >= 0 && columns.get(weight).isLookedUp()) {
@@ -136,14 +120,11 @@ public final class ListReader {
     /** Guesses one meaning at a time, because each can change the doubts about the others. */
     private ColumnMeanings settleColumns(
             ColumnMeanings meanings, List<ColumnChoice> chosen, List<Question> asked) {
-        for (ColumnDoubts.Doubt doubt :
-                new ColumnDoubts(columns, meanings, chosen)
-                        .find(table, purpose == ListPurpose.WEIGHTS)) {
+        ColumnDoubts doubts = new ColumnDoubts(columns, meanings, chosen);
+        for (ColumnDoubts.Doubt doubt : doubts.find(table, purpose == ListPurpose.WEIGHTS)) {
+            ColumnChoice taken = options.guess() ? doubt.suggested() : doubt.taken();
             asked.add(
-                    Questions.column(doubt.choices(), columns)
-                            .choosing(
-                                    doubt.suggested(),
-                                    options.guess() ? doubt.suggested() : doubt.taken()));
+                    Questions.column(doubt.choices(), columns).choosing(doubt.suggested(), taken));
             if (options.guess()) {
                 chosen.add(doubt.suggested());
                 return settleColumns(meanings(chosen), chosen, asked);
@@ -154,23 +135,26 @@ public final class ListReader {
 
     private ColumnMeanings meanings(List<ColumnChoice> chosen) {
         ColumnGuess guess = new ColumnGuess(columns, chosen, Objects.toString(ofSpace.unit(), ""));
-        return purpose == ListPurpose.WEIGHTS
-                ? guess.forWeights(options.addressless())
-                : guess.forInvitations(options.guess());
+        ColumnMeanings found =
+                purpose == ListPurpose.WEIGHTS
+                        ? guess.forWeights(options.addressless())
+                        : guess.forInvitations(options.guess());
+        if (options.addressless() || options.update()) {
+            guess.register(options.update());
+        }
+        return found;
     }
 
     private static boolean areSettled(List<Question> asked) {
         return asked.stream().allMatch(question -> question.chosen() != null);
     }
 
-    private boolean isComplete(ColumnMeanings meanings) {
-        return meanings.person().isPresent()
-                && (purpose == ListPurpose.INVITATIONS || meanings.index(Meaning.WEIGHT) >= 0);
-    }
-
     /** Only cells that are used count, and a header that may name a further column. */
     private Optional<Question> encodingQuestion(ColumnMeanings meanings) {
-        boolean needsHeader = purpose == ListPurpose.INVITATIONS || !isComplete(meanings);
+        boolean needsHeader =
+                purpose == ListPurpose.INVITATIONS
+                        || meanings.person().isEmpty()
+                        || meanings.index(Meaning.WEIGHT) < 0;
         int header =
                 table.header() == null ? table.body().getFirst().number() : table.header().number();
         for (Row row : file.rows()) {
@@ -178,9 +162,8 @@ public final class ListReader {
                 boolean isUsed = row.number() == header && needsHeader && !row.hasAddress();
                 if ((isUsed || meanings.of(column) != Meaning.IGNORED)
                         && CodePages.isUnlikely(row.cell(column))) {
-                    return Optional.of(
-                            Questions.encoding(
-                                    file.format().place(row.number()), row.cell(column)));
+                    String place = file.format().place(row.number());
+                    return Optional.of(Questions.encoding(place, row.cell(column)));
                 }
             }
         }

@@ -6,18 +6,23 @@ import com.rechain.dao.user.spaces.list.cell.Meaning;
 import com.rechain.dao.user.spaces.list.cell.NumberCell;
 import com.rechain.dao.user.spaces.list.cell.PersonCell;
 import com.rechain.dao.user.spaces.list.column.ColumnMeanings;
-import com.rechain.dao.user.spaces.list.column.Table;
 import com.rechain.dao.user.spaces.list.file.Row;
+import com.rechain.dao.user.spaces.list.group.RowGroup;
+import com.rechain.dao.user.spaces.list.group.Sums;
 import java.math.BigDecimal;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.IdentityHashMap;
 import java.util.List;
-import java.util.Optional;
+import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Recognises the rows that are not about a person: titles, totals and notes. They stop nothing. In
- * doubt a row is about a person, so that a missing address is reported as a mistake.
+ * doubt, a row that would become a member is asked about, and any other is a mistake.
  */
 final class NonPersonRowCheck {
 
@@ -26,83 +31,163 @@ final class NonPersonRowCheck {
             Pattern.compile("\\d\\S{0,20} | \\d|: | = |( \\S{1,40}){4}");
     private static final int MAX_TOTAL_WORDS = 4;
 
-    private final Table table;
+    private static final int MAX_QUESTIONS = 30;
+
+    private final BodyReader people;
     private final ColumnMeanings columns;
     private final int person;
     private final WeightCells weights;
-    private final Row first;
-    private final Row last;
-    private BigDecimal sum = BigDecimal.ZERO;
-    private BigDecimal skipped = BigDecimal.ZERO;
-    private int people;
-    private int previous;
+    private final RowSelection selection;
+    private final List<Row> body;
+    private final List<Row> named;
+    private final Sums sums;
+    private final boolean haveFullNames;
 
-    /** {@code named} are the rows that name a person. There is at least one. */
-    NonPersonRowCheck(Table table, ColumnMeanings columns, WeightCells weights, List<Row> named) {
-        this.table = table;
+    NonPersonRowCheck(
+            BodyReader people,
+            ColumnMeanings columns,
+            WeightCells weights,
+            RowSelection selection,
+            List<Row> body) {
+        this.people = people;
         this.columns = columns;
         this.person = columns.index(columns.person().orElseThrow());
         this.weights = weights;
-        this.first = named.getFirst();
-        this.last = named.getLast();
-        this.previous = table.header() == null ? 0 : table.header().number();
+        this.selection = selection;
+        this.body = body;
+        List<Row> used = body.stream().filter(selection::isUsed).toList();
+        List<Row> withPerson = used.stream().filter(people::namesPerson).toList();
+        named = withPerson.isEmpty() ? body : withPerson;
+        Map<Row, BigDecimal> amounts = new IdentityHashMap<>();
+        body.stream()
+                .filter(row -> !isCalledTotal(row))
+                .forEach(row -> weights.amount(row).ifPresent(amount -> amounts.put(row, amount)));
+        sums = new Sums(used, body, amounts, this::mayBeSum);
+        long full = named.stream().map(people::name).filter(PersonCell::isName).count();
+        haveFullNames = 2 * full >= named.size();
     }
 
-    /** Passes a row that is left out for another reason. A total may include it. */
-    void skip(Row row) {
-        previous = row.number();
-        skipped = skipped.add(weights.amount(row).orElse(BigDecimal.ZERO));
+    /** Leaves out the rows that are no people, and asks about those that may be none. */
+    void check(@Nullable Row header) {
+        List<RowGroup> doubts = new ArrayList<>();
+        List<Row> headings = new ArrayList<>();
+        int previous = header == null ? 0 : header.number();
+        for (Row row : body) {
+            boolean afterGap = row.number() > previous + 1;
+            previous = row.number();
+            if (!selection.isUsed(row)) {
+                continue;
+            }
+            if (isTotal(row)) {
+                selection.leaveOut(row, "total");
+            } else if (header == null && row.index() <= named.getFirst().index() && isTitle(row)) {
+                selection.leaveOut(row, "title");
+            } else if (!people.namesPerson(row) && isNote(row, afterGap)) {
+                selection.leaveOut(row, "note");
+            } else if (mayBeTotal(row)) {
+                doubts.add(doubt("total", row, isLikelyPerson(row)));
+            } else if (isBare(row) && (afterGap || isLikelyHeading(row))) {
+                headings.add(row);
+            } else if (people.isAddressless(row)) {
+                boolean mayBeHeader = row.index() == 0 && header != null;
+                boolean hasMore = hasDetails(row) || weights.amount(row).isPresent();
+                if (isBare(row) || !fits(row) || mayBeHeader) {
+                    doubts.add(doubt("title", row, fits(row) || (hasMore && !mayBeHeader)));
+                }
+            }
+        }
+        // Where later groups have a heading, the first has one too.
+        if (!headings.isEmpty()
+                && headings.getFirst().index() < named.getLast().index()
+                && isBare(body.getFirst())
+                && doubts.removeIf(doubt -> doubt.rows().contains(body.getFirst()))) {
+            headings.addFirst(body.getFirst());
+        }
+        headings.forEach(row -> doubts.add(doubt("title", row, false)));
+        for (RowGroup group : RowGroup.fewer(doubts, MAX_QUESTIONS)) {
+            Row row = group.rows().getFirst();
+            selection.settle(group, group.isLikelyMeant() || !isLabelOfSum(row));
+        }
     }
 
-    /** Why the next row of the body is left out; empty if it is about a person. */
-    Optional<LeftOut> next(Row row, boolean namesPerson) {
-        boolean afterGap = row.number() > previous + 1;
-        previous = row.number();
-
-        if (isTotal(row, namesPerson)) {
-            return leftOut(row, "total", "is a total");
-        }
-        if (namesPerson && !isCaption(row)) {
-            count(row);
-        } else if (table.header() == null && row.number() <= first.number() && isTitle(row)) {
-            return leftOut(row, "title", "is a title");
-        } else if (!namesPerson && isNote(row, afterGap)) {
-            return leftOut(row, "note", "is a note, not a person");
-        }
-        return Optional.empty();
+    private static RowGroup doubt(String kind, Row row, boolean isLikelyPerson) {
+        return new RowGroup(kind + "-" + row.index(), row.summary(), List.of(row), isLikelyPerson);
     }
 
-    /** Adds the row of a person to the sum that a total would have. */
-    void count(Row row) {
-        sum = sum.add(weights.amount(row).orElse(BigDecimal.ZERO));
-        people++;
+    /** "total" is also a valid handle. */
+    private boolean mayBeSum(Row row) {
+        return people.namesPerson(row)
+                ? Hint.TOTAL.is(row.cell(person))
+                : !PersonCell.resemblesAddress(row.cell(person));
     }
 
-    private boolean isTotal(Row row, boolean namesPerson) {
-        boolean addsUp =
-                people > 1
-                        && weights.amount(row)
-                                .filter(value ->
-                                        value.compareTo(sum) == 0
-                                                || value.compareTo(sum.add(skipped)) == 0)
-                                .isPresent();
-        if (namesPerson) {
-            // "total" is also a valid handle.
-            return addsUp && Hint.TOTAL.is(row.cell(person));
-        }
-        if (PersonCell.resemblesAddress(row.cell(person))) {
-            return false;
-        }
+    private boolean isCalledTotal(Row row) {
+        return !people.namesPerson(row)
+                && mayBeSum(row)
+                && (people.isAddressless(row) ? Hint.TOTAL.is(people.name(row)) : saysTotal(row));
+    }
+
+    private boolean isTotal(Row row) {
         boolean isFooter =
-                people > 2
-                        && row.index() > last.index()
-                        && row.filled().count() + 1 < first.filled().count();
-        return row.filled().anyMatch(NonPersonRowCheck::saysTotal)
-                || (addsUp && isFooter)
-                || (addsUp && row.filled().allMatch(NumberCell::isOne));
+                row.index() > named.getLast().index()
+                        && !people.isPerson(row)
+                        && row.count() + 1 < named.getFirst().count();
+        boolean isPlain = people.namesPerson(row) || isFooter || hasOnlyNumbers(row);
+        return isCalledTotal(row) || (sums.has(row) && isPlain);
     }
 
-    static boolean saysTotal(String cell) {
+    private boolean mayBeTotal(Row row) {
+        return people.isAddressless(row)
+                ? sums.has(row) || sums.outweighs(row) || saysTotal(row)
+                : sums.has(row) && people.readsAddressless();
+    }
+
+    private boolean isLabelOfSum(Row row) {
+        return saysTotal(row) || (sums.has(row) && !fits(row));
+    }
+
+    private boolean isLikelyPerson(Row row) {
+        boolean isLabel = isLabelOfSum(row) && (sums.has(row) || !fits(row));
+        return people.isAddressless(row)
+                && !(isLabel && saysTotal(row))
+                && (hasDetails(row) || !(isLabel || sums.isLikelyTotal(row)));
+    }
+
+    /** Whether it has only a name, in a list that has addresses. */
+    private boolean isBare(Row row) {
+        return row.count() == 1
+                && people.isAddressless(row)
+                && people.namesPerson(named.getFirst());
+    }
+
+    /** Headings of one list often have a word in common, and rows between them. */
+    private boolean isLikelyHeading(Row row) {
+        Row top = body.getFirst();
+        String name = people.name(row);
+        boolean isBetween =
+                row.index() > named.getFirst().index() && row.index() < named.getLast().index();
+        boolean isAkin = !Collections.disjoint(Cells.words(people.name(top)), Cells.words(name));
+        return !fits(row)
+                || Hint.anyIn(name, Hint.ORDINARY, Hint.LIMITED)
+                || (isBare(top) && isBetween && isAkin);
+    }
+
+    /** Whether its name has the form that those of its neighbours have. */
+    private boolean fits(Row row) {
+        return PersonCell.isName(people.name(row))
+                || !(haveFullNames || REMARK.matcher(people.name(row)).find());
+    }
+
+    /** Whether it has more than a label and numbers, such as a street. */
+    private static boolean hasDetails(Row row) {
+        return row.filled().filter(cell -> !NumberCell.isOne(cell)).count() > 1;
+    }
+
+    private static boolean saysTotal(Row row) {
+        return row.has(NonPersonRowCheck::saysTotal);
+    }
+
+    private static boolean saysTotal(String cell) {
         List<String> words = Cells.words(cell);
         // These two are also given names.
         boolean isName = words.size() > 1 && Set.of("sum", "suma").contains(words.getFirst());
@@ -112,53 +197,48 @@ final class NonPersonRowCheck {
                         || words.getLast().equals("total"));
     }
 
-    /** "Members" above a column of handles is a valid handle too. */
-    private boolean isCaption(Row row) {
-        return table.header() == null
-                && row.number() == first.number()
-                && columns.of(person) == Meaning.HANDLE
-                && !PersonCell.isPerson(row.cell(person));
-    }
-
     private boolean isTitle(Row row) {
         String cell = row.cell(person);
+        if (people.namesPerson(row)) {
+            // "Members" above a column of handles is a valid handle too.
+            return columns.of(person) == Meaning.HANDLE
+                    && !PersonCell.isPerson(cell)
+                    && weights.amount(row).isEmpty();
+        }
         boolean lacksOnlyPerson =
-                cell.isEmpty() && row.filled().count() >= Math.max(2, first.filled().count() - 1);
+                cell.isEmpty() && row.count() >= Math.max(2, named.getFirst().count() - 1);
         return !PersonCell.resemblesAddress(cell)
                 && !PersonCell.isTypedHandle(cell)
                 && weights.amount(row).isEmpty()
-                && !lacksOnlyPerson;
+                && !lacksOnlyPerson
+                && !people.isAddressless(row)
+                && !(people.readsAddressless() && row.filled().allMatch(PersonCell::isName));
     }
 
     private boolean isNote(Row row, boolean afterGap) {
         String text = row.filled().findFirst().orElse("");
         if (text.startsWith("#") && !text.endsWith("!") && !text.equals("#N/A")) {
-            return row.cell(0).startsWith("# ") || row.filled().count() == 1;
+            return row.cell(0).startsWith("# ") || row.count() == 1;
         }
         if (PersonCell.resemblesAddress(row.cell(person))
                 || weights.amount(row).filter(value -> value.signum() > 0).isPresent()) {
             return false;
         }
-        if (row.number() < first.number() && row.cell(person).isEmpty() && hasOnlyUnits(row)) {
-            return true;
-        }
-        // Rows that were numbered in advance, or whose formulas give 0.
-        if (row.cell(person).isEmpty() && row.filled().allMatch(NumberCell::isOne)) {
-            return true;
-        }
-        return row.filled().count() == 1
-                && (afterGap || (row.number() > last.number() && REMARK.matcher(text).find()));
+        // Units below the header, and rows that were numbered in advance or whose formulas give 0.
+        boolean isUnits = row.number() < named.getFirst().number() && hasOnlyUnits(row);
+        boolean isRemark = row.number() > named.getLast().number() && REMARK.matcher(text).find();
+        boolean isName = people.isAddressless(row) && PersonCell.isName(text);
+        return (row.cell(person).isEmpty() && (isUnits || hasOnlyNumbers(row)))
+                || (row.count() == 1 && !isName && (afterGap || isRemark));
     }
 
     private boolean hasOnlyUnits(Row row) {
         return IntStream.range(0, row.width())
-                .allMatch(column ->
-                        row.cell(column).isEmpty()
-                                || columns.of(column) == Meaning.WEIGHT
-                                || row.cell(column).matches("[(\\[].*"));
+                .filter(column -> columns.of(column) != Meaning.WEIGHT)
+                .allMatch(column -> row.cell(column).matches("|[(\\[].*"));
     }
 
-    private static Optional<LeftOut> leftOut(Row row, String rule, String message) {
-        return Optional.of(LeftOut.of(row, rule, message, false));
+    private static boolean hasOnlyNumbers(Row row) {
+        return row.filled().allMatch(NumberCell::isOne);
     }
 }

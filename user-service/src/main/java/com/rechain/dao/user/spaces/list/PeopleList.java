@@ -2,13 +2,15 @@ package com.rechain.dao.user.spaces.list;
 
 import com.rechain.dao.platform.problem.FieldError;
 import com.rechain.dao.platform.problem.PlatformProblem;
-import com.rechain.dao.platform.problem.Problem;
 import com.rechain.dao.platform.problem.ProblemException;
+import com.rechain.dao.user.spaces.list.cell.Cells;
 import com.rechain.dao.user.spaces.list.cell.Meaning;
 import com.rechain.dao.user.spaces.list.cell.PersonReference;
+import com.rechain.dao.user.spaces.list.column.Column;
+import com.rechain.dao.user.spaces.list.column.ColumnMeanings;
 import com.rechain.dao.user.spaces.list.file.ListFile;
 import com.rechain.dao.user.spaces.list.file.Row;
-import java.math.BigDecimal;
+import com.rechain.dao.user.spaces.list.group.RowGroup;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -16,8 +18,6 @@ import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
-import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
@@ -29,15 +29,18 @@ import org.jspecify.annotations.Nullable;
  */
 public final class PeopleList {
     private static final int MAX_SHORT_CELL = 254;
+    private static final int MAX_QUESTIONS = 100;
 
     private final ListPurpose purpose;
     private final ListOptions options;
     private final ListFile file;
-    private final List<ColumnView> columns;
+    private final ColumnMeanings meanings;
+    private final List<ColumnView> columns = new ArrayList<>();
     private final List<Question> questions = new ArrayList<>();
     private final Map<Integer, ListLine> lines = new LinkedHashMap<>();
     private final List<LeftOut> leftOut = new ArrayList<>();
     private final Set<ListLine> dropped = Collections.newSetFromMap(new IdentityHashMap<>());
+    private int decimals;
 
     /** A column and how it is read. */
     @Schema(name = "ListColumn")
@@ -50,20 +53,77 @@ public final class PeopleList {
                     String caption,
             @Schema(description = "Whether the sheet hides it") boolean hidden) {}
 
-    PeopleList(ListPurpose purpose, ListOptions options, ListFile file, List<ColumnView> columns) {
+    PeopleList(
+            ListPurpose purpose,
+            ListOptions options,
+            ListFile file,
+            List<Column> columns,
+            ColumnMeanings meanings) {
         this.purpose = purpose;
         this.options = options;
         this.file = file;
-        this.columns = columns;
+        this.meanings = meanings;
+        for (Column of : columns) {
+            String header = Cells.shorten(of.header());
+            Meaning meaning = meanings.of(of.index());
+            this.columns.add(
+                    new ColumnView(
+                            of.index() + 1,
+                            header,
+                            meaning,
+                            of.example(),
+                            of.caption(),
+                            of.isHidden()));
+        }
     }
 
     void ask(Question question) {
         questions.add(question);
     }
 
+    boolean mayAskMore() {
+        return questions.size() < MAX_QUESTIONS;
+    }
+
+    /** Whether the rows of a group are used. Asks if the sender has not said so. */
+    boolean decide(RowGroup group, boolean isUsedByDefault) {
+        Boolean answer = options.groups().get(group.id());
+        if (answer == null) {
+            answer = options.guess() ? group.isLikelyMeant() : isUsedByDefault;
+            Question asked = Questions.group(group, file.format());
+            String best = Questions.use(group, group.isLikelyMeant());
+            ask(asked.choosing(best, Questions.use(group, answer)));
+        }
+        return answer;
+    }
+
+    /**
+     * Asks whether a line means another person than {@code other}, a row or a name in the space.
+     */
+    public boolean isOtherPerson(ListLine line, String other, boolean isLikely) {
+        String id = "person-%d-%x".formatted(line.row().index(), other.hashCode());
+        RowGroup group =
+                new RowGroup(
+                        id, line.row().summary() + " ≠ " + other, List.of(line.row()), isLikely);
+        return mayAskMore() || options.groups().containsKey(id)
+                ? decide(group, false)
+                : isLikely && options.guess();
+    }
+
+    /** The cell of a line in the column with this meaning; empty if there is none. */
+    public String cell(ListLine line, Meaning meaning) {
+        return line.row().cell(meanings.index(meaning));
+    }
+
+    /** The member number of a line in a form for comparing; empty if it has none. */
+    public String number(ListLine line) {
+        return Cells.numberKey(cell(line, Meaning.MEMBER_NUMBER));
+    }
+
     /** Adds the line of a row, or replaces it. */
     void add(ListLine line) {
         lines.put(line.row().index(), line);
+        decimals = Math.max(decimals, line.amount() == null ? 0 : line.amount().scale());
     }
 
     void add(LeftOut row) {
@@ -86,30 +146,22 @@ public final class PeopleList {
                     default -> Meaning.EMAIL;
                 };
         int max = wrong == Meaning.MESSAGE ? ListCell.MAX_LENGTH : MAX_SHORT_CELL;
-        LeftOut mistake = LeftOut.of(row, rule, message, true);
-        add(
-                columns.stream()
-                        .filter(column -> wrong.excludes(column.meaning()))
-                        .findFirst()
-                        .map(column -> {
-                            // A stray cell may be the rest of the weight, which must be typed
-                            // again.
-                            String text =
-                                    rule.equals("columns") ? "" : row.cell(column.number() - 1);
-                            return mistake.at(
-                                    new ListCell(
-                                            row.index(),
-                                            column.number(),
-                                            text.substring(0, Math.min(max, text.length()))));
-                        })
-                        .orElse(mistake));
+        int column = meanings.index(wrong.isPerson() ? meanings.person().orElse(wrong) : wrong);
+        // A stray cell may be the rest of the weight, which must be typed again.
+        String text = rule.equals("columns") ? "" : row.cell(column);
+        ListCell cell =
+                new ListCell(
+                        row.index(), column + 1, text.substring(0, Math.min(max, text.length())));
+        ListCell shown = column < 0 ? null : cell;
+        add(new LeftOut(row.number(), row.summary(), rule, message, true, null, shown));
     }
 
     /** Leaves out a line that has none. {@code view} is for a person who can be invited singly. */
     public void skip(
             ListLine line, String rule, String message, ListPreview.@Nullable RowView view) {
         dropped.add(line);
-        add(LeftOut.of(line.row(), rule, message, false).with(view));
+        Row row = line.row();
+        add(new LeftOut(row.number(), row.summary(), rule, message, false, view, null));
     }
 
     /** Takes out a line that is used in another way than the others. */
@@ -154,7 +206,7 @@ public final class PeopleList {
         return questions.stream().flatMap(question -> question.doubt().stream()).toList();
     }
 
-    ListOptions options() {
+    public ListOptions options() {
         return options;
     }
 
@@ -176,11 +228,7 @@ public final class PeopleList {
 
     /** The decimals that all weights fit into: those of the space, or more. */
     public int decimals(int ofSpace) {
-        return lines.values().stream()
-                .map(ListLine::amount)
-                .filter(Objects::nonNull)
-                .mapToInt(BigDecimal::scale)
-                .reduce(ofSpace, Math::max);
+        return Math.max(ofSpace, decimals);
     }
 
     /**
@@ -189,26 +237,16 @@ public final class PeopleList {
      * @throws ProblemException {@code malformed-request}, naming its questions or else its mistakes
      */
     public void requireUsable() {
-        refusal()
-                .ifPresent(problem -> {
-                    throw new ProblemException(problem);
-                });
-    }
-
-    private Optional<Problem> refusal() {
-        List<Question> open = questions.stream().filter(one -> one.chosen() == null).toList();
+        List<FieldError> open =
+                questions.stream()
+                        .filter(one -> one.chosen() == null)
+                        .map(one -> new FieldError(one.parameter(), "ambiguous", one.message()))
+                        .toList();
         if (!open.isEmpty()) {
-            return Optional.of(
+            throw new ProblemException(
                     PlatformProblem.MALFORMED_REQUEST
                             .with(purpose.consequence() + ". " + open.getFirst().message())
-                            .because(
-                                    open.stream()
-                                            .map(one ->
-                                                    new FieldError(
-                                                            one.parameter(),
-                                                            "ambiguous",
-                                                            one.message()))
-                                            .toList()));
+                            .because(open));
         }
         LineErrors errors = new LineErrors();
         leftOut().stream()
@@ -216,25 +254,25 @@ public final class PeopleList {
                 .forEach(row ->
                         errors.add(file.format().place(row.number()), row.rule(), row.message()));
         if (!errors.isEmpty() && (!options.skipInvalid() || lines.isEmpty())) {
-            return Optional.of(errors.problem(purpose.consequence()));
+            throw new ProblemException(errors.problem(purpose.consequence()));
         }
-        return lines.isEmpty() ? Optional.of(withoutPeople()) : Optional.empty();
+        if (lines.isEmpty()) {
+            throw withoutPeople();
+        }
     }
 
-    private Problem withoutPeople() {
-        boolean isComplete =
-                columns.stream().anyMatch(column -> column.meaning().isPerson())
-                        && (purpose == ListPurpose.INVITATIONS
-                                || columns.stream()
-                                        .anyMatch(column -> column.meaning() == Meaning.WEIGHT));
-        String needed =
-                purpose == ListPurpose.WEIGHTS
-                        ? "must name one column weight, and one userId, handle or email"
-                        : "must name one column userId, handle or email";
-        return ListQuery.refusal(
-                        file.format().place(isComplete ? 2 : 1),
-                        "header",
-                        isComplete ? "must name a person" : needed)
-                .problem();
+    /** Whether the columns that its purpose needs are known. */
+    boolean isComplete() {
+        return meanings.person().isPresent()
+                && (purpose == ListPurpose.INVITATIONS || meanings.index(Meaning.WEIGHT) >= 0);
+    }
+
+    private ProblemException withoutPeople() {
+        if (isComplete()) {
+            return ListQuery.refusal(file.format().place(2), "header", "must name a person");
+        }
+        String weight = purpose == ListPurpose.WEIGHTS ? "weight, and one " : "";
+        String needed = "must name one column " + weight + "userId, handle or email";
+        return ListQuery.refusal(file.format().place(1), "header", needed);
     }
 }

@@ -22,29 +22,21 @@ final class Questions {
 
     static Question sheet(List<String> names) {
         String message = "Several sheets may have the list. Name one as sheet, or * for all: %s.";
-        return new Question(
-                "sheet",
-                message.formatted(String.join(", ", names.stream().map(Cells::quote).toList())),
-                "",
-                Stream.concat(
-                                names.stream(),
-                                Stream.of(ListFile.ALL_SHEETS)
-                                        .filter(_ -> names.size() <= ListFile.MAX_SHEETS))
-                        .map(name -> new Answer(name, name))
-                        .toList());
+        List<String> ways = new ArrayList<>(names);
+        ways.addAll(names.size() <= ListFile.MAX_SHEETS ? List.of(ListFile.ALL_SHEETS) : List.of());
+        String quoted = String.join(", ", names.stream().map(Cells::quote).toList());
+        List<Answer> answers = ways.stream().map(name -> new Answer(name, name)).toList();
+        return new Question("sheet", message.formatted(quoted), "", answers);
     }
 
     static Question encoding(String place, String cell) {
         String message =
                 "The text is not UTF-8, and %s does not look like Windows-1252: %s. Name its code page as"
                         + " encoding, such as windows-1256, or save the file as CSV UTF-8.";
-        return new Question(
-                "encoding",
-                message.formatted(place, Cells.quote(cell)),
-                Cells.shorten(cell),
-                CodePages.readings(cell).entrySet().stream()
-                        .map(reading -> new Answer(reading.getKey(), reading.getValue()))
-                        .toList());
+        List<Answer> answers = new ArrayList<>();
+        CodePages.readings(cell).forEach((name, text) -> answers.add(new Answer(name, text)));
+        String asked = message.formatted(place, Cells.quote(cell));
+        return new Question("encoding", asked, Cells.shorten(cell), answers);
     }
 
     static Question column(List<ColumnChoice> choices, List<Column> columns) {
@@ -53,73 +45,54 @@ final class Questions {
         for (ColumnChoice choice : choices) {
             String shows = choice.number() == 0 ? "" : columns.get(choice.number() - 1).example();
             answers.add(new Answer(choice.toString(), shows));
-            ways.add(
-                    "column=%s (%s)"
-                            .formatted(choice, choice.number() == 0 ? "none" : Cells.quote(shows)));
+            String named = choice.number() == 0 ? "none" : Cells.quote(shows);
+            ways.add("column=%s (%s)".formatted(choice, named));
         }
         String message = "It is not clear which column has the meaning %s. Send %s.";
-        return new Question(
-                "column",
-                message.formatted(choices.getFirst().meaning(), String.join(" or ", ways)),
-                "",
-                answers);
+        String asked = message.formatted(choices.getFirst().meaning(), String.join(" or ", ways));
+        return new Question("column", asked, "", answers);
     }
 
     static Question decimalMark(String place, String cell, NumberCell number) {
-        List<Answer> answers =
-                Stream.of(DecimalMark.values())
-                        .map(mark ->
-                                new Answer(mark.name(), plain(number.value(mark).orElseThrow())))
-                        .toList();
+        String point = plain(number.value(DecimalMark.POINT).orElseThrow());
+        String comma = plain(number.value(DecimalMark.COMMA).orElseThrow());
+        List<Answer> answers = List.of(new Answer("POINT", point), new Answer("COMMA", comma));
         String message =
                 "%s in %s can be %s or %s. Send decimalMark=POINT for the first, or decimalMark=COMMA.";
-        return new Question(
-                "decimalMark",
-                message.formatted(
-                        Cells.quote(cell),
-                        place,
-                        answers.getFirst().shows(),
-                        answers.getLast().shows()),
-                cell,
-                answers);
+        String asked = message.formatted(Cells.quote(cell), place, point, comma);
+        return new Question("decimalMark", asked, cell, answers);
     }
 
     static Question roles(ListLine first, String cell, long count) {
         String message =
                 "%d of the people would get a role above member, the first %s in %s. Send confirmRoles=true if"
                         + " these are roles in the space, or column=0:ROLE if they are not.";
-        return new Question(
-                "confirmRoles",
-                message.formatted(count, Cells.quote(cell), first.place()),
-                Cells.shorten(cell),
-                List.of(new Answer("true", Long.toString(count))));
+        String asked = message.formatted(count, Cells.quote(cell), first.place());
+        List<Answer> answers = List.of(new Answer("true", Long.toString(count)));
+        return new Question("confirmRoles", asked, Cells.shorten(cell), answers);
     }
 
     static Question decimals(ListLine line, BigDecimal weight, int present) {
         String message =
                 "The weight %s in %s needs %d decimals, and the space has %d. Set its weightDecimals first; all"
                         + " proportions stay.";
-        return new Question(
-                "weightDecimals",
-                message.formatted(plain(weight), line.place(), weight.scale(), present),
-                plain(weight),
-                List.of(new Answer(Integer.toString(weight.scale()), "")));
+        String asked = message.formatted(plain(weight), line.place(), weight.scale(), present);
+        List<Answer> answers = List.of(new Answer(Integer.toString(weight.scale()), ""));
+        return new Question("weightDecimals", asked, plain(weight), answers);
     }
 
     static Question group(RowGroup group, ListFormat format) {
         String count = Integer.toString(group.rows().size());
         String message =
-                "It is not clear whether to use %s, which %s (%s of this kind). Send group=%s or group=%s.";
-        return new Question(
-                "group",
-                message.formatted(
-                        format.place(group.rows().getFirst().number()),
-                        reason(group),
-                        count,
-                        use(group, true),
-                        use(group, false)),
-                group.label(),
-                List.of(new Answer(use(group, true), count), new Answer(use(group, false), count)));
+                group.kind().equals("person")
+                        ? "It is not clear whether %s, which %s, is a further person. Send group=%4$s if so, or group=%5$s."
+                        : "It is not clear whether to use %s, which %s (%s of this kind). Send group=%s or group=%s.";
+        String place = format.place(group.rows().getFirst().number());
+        String reason = reason(group).replaceFirst("^is a t", "may be a t");
+        String asked = message.formatted(place, reason, count, use(group, true), use(group, false));
+        Stream<Answer> answers =
+                Stream.of(true, false).map(is -> new Answer(use(group, is), count));
+        return new Question("group", asked, group.label(), answers.toList());
     }
 
     static String use(RowGroup group, boolean isUsed) {
@@ -129,6 +102,9 @@ final class Questions {
     static String reason(RowGroup group) {
         return switch (group.kind()) {
             case "hidden" -> "is hidden in the sheet";
+            case "total" -> "is a total";
+            case "title" -> "is a title";
+            case "note" -> "is a note, not a person";
             case "struck" -> "is struck out";
             case "coloured" -> "has another colour";
             case "unit" -> "has its weight in another unit";
@@ -142,18 +118,11 @@ final class Questions {
     }
 
     static Question repeated(ListLine line, List<RepeatedPeople.Handling> ways) {
-        return new Question(
-                "repeated",
-                "%s is named again in %s. Send one of %s as repeated."
-                        .formatted(
-                                Cells.quote(
-                                        line.lacksAddress()
-                                                ? String.valueOf(line.name())
-                                                : line.text()),
-                                line.place(),
-                                ways),
-                Objects.requireNonNullElse(line.name(), line.text()),
-                ways.stream().map(way -> new Answer(way.name(), "")).toList());
+        String name = Objects.requireNonNullElse(line.name(), line.text());
+        String message = "%s is named again in %s. Send one of %s as repeated.";
+        String who = Cells.quote(line.lacksAddress() ? name : line.text());
+        List<Answer> answers = ways.stream().map(way -> new Answer(way.name(), "")).toList();
+        return new Question("repeated", message.formatted(who, line.place(), ways), name, answers);
     }
 
     static Question rounded(String place, BigDecimal exact, BigDecimal rounded) {

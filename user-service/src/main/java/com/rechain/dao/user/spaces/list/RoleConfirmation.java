@@ -19,13 +19,11 @@ final class RoleConfirmation {
                 list.lines().stream()
                         .filter(line -> line.role() != null && line.role() != SpaceRole.MEMBER)
                         .toList();
-        return raised.isEmpty() || isWrittenForTheApi(list, column, raised)
-                ? Optional.empty()
-                : Optional.of(
-                        Questions.roles(
-                                raised.getFirst(),
-                                raised.getFirst().row().cell(column),
-                                raised.size()));
+        if (raised.isEmpty() || isWrittenForTheApi(list, column, raised)) {
+            return Optional.empty();
+        }
+        ListLine first = raised.getFirst();
+        return Optional.of(Questions.roles(first, first.row().cell(column), raised.size()));
     }
 
     /** Programs confirm roles by writing CSV as the API documents it. */
@@ -33,26 +31,19 @@ final class RoleConfirmation {
         if (list.file().format() != ListFormat.CSV || !isDocumented(list.columns().get(column))) {
             return false;
         }
-        if (raised.stream()
-                .allMatch(line -> line.row().cell(column).equals(String.valueOf(line.role())))) {
-            return true;
+        boolean isExact = true;
+        boolean inEnglish = true;
+        boolean inLowerCase = true;
+        for (ListLine line : raised) {
+            String cell = line.row().cell(column);
+            isExact &= cell.equals(String.valueOf(line.role()));
+            inEnglish &= cell.equalsIgnoreCase(String.valueOf(line.role()));
+            inLowerCase &= Character.isLowerCase(cell.charAt(0));
         }
-        boolean allOwners =
-                list.lines().size() > 1
-                        && list.lines().stream().allMatch(line -> line.role() == SpaceRole.OWNER);
-        boolean inEnglish =
-                raised.stream()
-                        .allMatch(line ->
-                                line.row()
-                                        .cell(column)
-                                        .equalsIgnoreCase(String.valueOf(line.role())));
-        boolean inLowerCase =
-                raised.stream()
-                        .allMatch(line -> Character.isLowerCase(line.row().cell(column).charAt(0)));
-        return !allOwners
-                && inEnglish
-                && (inLowerCase
-                        || list.columns().stream().allMatch(RoleConfirmation::isDocumented));
+        long owners = raised.stream().filter(line -> line.role() == SpaceRole.OWNER).count();
+        boolean allOwners = owners > 1 && owners == list.lines().size();
+        boolean isOfApi = list.columns().stream().allMatch(RoleConfirmation::isDocumented);
+        return isExact || (!allOwners && inEnglish && (inLowerCase || isOfApi));
     }
 
     private static boolean isDocumented(PeopleList.ColumnView column) {

@@ -21,21 +21,17 @@ final class RowReader {
     private static final TextRule NAME = TextRule.line(0, 100);
 
     private final PeopleList list;
-    private final ListPurpose purpose;
+
     private final ColumnMeanings columns;
     private final WeightCells weights;
     private final int width;
     private boolean isValid;
 
     /** A cell beyond {@code width} is a mistake, such as the 250 of 1,250 where commas separate. */
-    RowReader(
-            PeopleList list,
-            ListPurpose purpose,
-            ColumnMeanings columns,
-            WeightCells weights,
-            int width) {
+    RowReader(PeopleList list, ColumnMeanings columns, WeightCells weights, int width) {
+
         this.list = list;
-        this.purpose = purpose;
+
         this.columns = columns;
         this.weights = weights;
         this.width = width;
@@ -61,17 +57,8 @@ final class RowReader {
             String place = list.file().format().place(row.number());
             // A language or a name that cannot be used is no reason not to invite.
             String locale = LanguageCell.tag(cell(row, Meaning.LANGUAGE)).orElse(null);
-            list.add(
-                    new ListLine(
-                            row,
-                            place,
-                            person.person(),
-                            person.text(),
-                            amount,
-                            role,
-                            message,
-                            name(row, columns, person),
-                            locale));
+            String name = name(row, columns, person);
+            list.add(new ListLine(row, place, person, amount, role, message, name, locale));
         }
     }
 
@@ -86,11 +73,11 @@ final class RowReader {
                             && !list.columns().get(weight).header().isEmpty()
                             && NumberCell.isOne(row.cell(column));
             if (!row.cell(column).isEmpty() && (column >= width || continuesWeight)) {
+                String message = "must not have %s in column %d, which has no name";
                 refuse(
                         row,
                         "columns",
-                        "must not have %s in column %d, which has no name"
-                                .formatted(Cells.quote(row.cell(column)), column + 1));
+                        message.formatted(Cells.quote(row.cell(column)), column + 1));
                 return true;
             }
         }
@@ -101,12 +88,9 @@ final class RowReader {
         String text = cell(row, Meaning.ROLE);
         SpaceRole role = text.isEmpty() ? null : RoleCell.read(text).orElse(null);
         if (role == null && !text.isEmpty()) {
-            refuse(
-                    row,
-                    "role",
-                    "must have one of %s as role, or none"
-                                    .formatted(Arrays.toString(SpaceRole.values()))
-                            + Cells.insteadOf(text));
+            String roles = Arrays.toString(SpaceRole.values());
+            String message = "must have one of " + roles + " as role, or none";
+            refuse(row, "role", message + Cells.insteadOf(text));
         }
         return role;
     }
@@ -114,14 +98,12 @@ final class RowReader {
     private @Nullable BigDecimal amount(Row row) {
         String text = cell(row, Meaning.WEIGHT);
         BigDecimal amount = weights.amount(row).orElse(null);
-        if (amount == null && (purpose == ListPurpose.WEIGHTS || !text.isEmpty())) {
-            refuse(
-                    row,
-                    "weight",
-                    (weights.isFraction(row)
-                                    ? "must have the same denominator as the other weights"
-                                    : "must have a number of up to 38 digits as weight, such as 250 or 12.5")
-                            + Cells.insteadOf(text));
+        if (amount == null && (list.purpose() == ListPurpose.WEIGHTS || !text.isEmpty())) {
+            String message =
+                    weights.isFraction(row)
+                            ? "must have the same denominator as the other weights"
+                            : "must have a number of up to 38 digits as weight, such as 250 or 12.5";
+            refuse(row, "weight", message + Cells.insteadOf(text));
         }
         return amount;
     }
@@ -145,15 +127,12 @@ final class RowReader {
         String first = row.cell(columns.index(Meaning.FIRST_NAME));
         String last = row.cell(columns.index(Meaning.LAST_NAME));
         String whole = row.cell(columns.index(Meaning.NAME));
-        String joined;
+        String joined = first + " " + last;
         if (first.isEmpty() || last.isEmpty()) {
             joined = whole.contains(first + last) ? whole : first + " " + whole + " " + last;
-        } else {
-            joined = first + " " + last;
         }
-        String name =
-                WrittenText.cleanLine(
-                        (joined.isBlank() ? person.name() : joined).replaceAll("\\s+", " "));
+        String written = joined.isBlank() ? person.name() : joined;
+        String name = WrittenText.cleanLine(written.replaceAll("\\s+", " "));
         return name.isEmpty() || NAME.check("name", name).isPresent() ? null : name;
     }
 

@@ -17,65 +17,58 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** Asks about each group of rows that may not be meant, and notes which rows are left out. */
 final class RowSelection {
-    private static final int MAX_QUESTIONS = 100;
+
     private static final int MAX_KEYS = 20;
 
     private final PeopleList list;
     private final ListOptions options;
-    private final Predicate<Row> namesPerson;
-    private final Predicate<Row> isPerson;
+    private final BodyReader people;
+    private final Table table;
+    private final ColumnMeanings meanings;
     private final Map<Integer, LeftOut> leftOut = new HashMap<>();
 
-    /** {@code isPerson} also holds for the rows of people without an address, if those are read. */
-    RowSelection(PeopleList list, Predicate<Row> namesPerson, Predicate<Row> isPerson) {
-        this.isPerson = isPerson;
+    RowSelection(PeopleList list, BodyReader people, Table table, ColumnMeanings meanings) {
         this.list = list;
         this.options = list.options();
-        this.namesPerson = namesPerson;
+        this.people = people;
+        this.table = table;
+        this.meanings = meanings;
     }
 
     /**
      * Asks about hidden rows and further tables. Returns the body, with the columns of those tables
      * aligned.
      */
-    List<Row> byPosition(Table table, ColumnMeanings meanings) {
+    List<Row> byPosition() {
         List<Row> hidden = table.body().stream().filter(Row::hidden).toList();
         RowGroup ofHidden = new RowGroup("hidden", "", hidden, false);
-        if (hidden.stream().anyMatch(isPerson)) {
+        if (hidden.stream().anyMatch(people::isPerson)) {
             settle(ofHidden, false);
         } else {
             leaveOut(ofHidden);
         }
-        Sections sections = new Sections(table, meanings, namesPerson, isPerson);
+        Sections sections = new Sections(table, meanings, people::namesPerson, people::isPerson);
         BitSet answered = new BitSet();
         for (RowGroup group : sections.groups()) {
             settle(group.with(group.rows().stream().filter(this::isUsed).toList()), true);
-            group.rows()
-                    .forEach(row ->
-                            answered.set(
-                                    row.index(),
-                                    options.guess() || options.groups().containsKey(group.id())));
+            boolean isAligned = options.guess() || options.groups().containsKey(group.id());
+            group.rows().forEach(row -> answered.set(row.index(), isAligned));
         }
         table.secondHeader()
                 .filter(_ -> options.guess() || !options.columns().isEmpty())
-                .ifPresent(row ->
-                        leftOut.put(
-                                row.index(),
-                                LeftOut.of(row, "note", "is a note, not a person", false)));
+                .ifPresent(row -> leaveOut(row, "note"));
         // Without answers, a heading stays a mistake, so that a program does not send a further
         // table unseen.
         boolean isAnswered =
                 options.guess() || options.addressless() || !options.groups().isEmpty();
         table.body().stream()
                 .filter(row -> sections.isTitle(row) && (isAnswered || sections.repeatsHeader(row)))
-                .forEach(row ->
-                        leftOut.putIfAbsent(
-                                row.index(), LeftOut.of(row, "title", "is a title", false)));
+                .filter(this::isUsed)
+                .forEach(row -> leaveOut(row, "title"));
         return table.body().stream()
                 .map(row -> answered.get(row.index()) ? sections.aligned(row) : row)
                 .toList();
@@ -84,38 +77,28 @@ final class RowSelection {
     /**
      * Asks about marks and statuses. A row with several signs of having left is asked about once.
      */
-    void byContent(
-            Table table,
-            List<Row> body,
-            List<Column> columns,
-            ColumnMeanings meanings,
-            LocalDate today) {
-        int first = body.stream().filter(namesPerson).mapToInt(Row::index).findFirst().orElse(0);
-        List<Row> rows =
-                body.stream()
-                        .filter(this::isUsed)
-                        .filter(row ->
-                                isPerson.test(row)
-                                        || (row.index() > first
-                                                && row.filled().count() > 1
-                                                && row.filled().noneMatch(Hint.TOTAL::isIn)))
-                        .toList();
+    void byContent(List<Row> body, List<Column> columns, LocalDate today) {
+        List<Row> rows = new ArrayList<>();
+        boolean hasBegun = body.stream().noneMatch(people::namesPerson);
+        for (Row row : body) {
+            boolean mayBePerson = hasBegun && row.count() > 1 && !row.has(Hint.TOTAL::isIn);
+            hasBegun |= people.namesPerson(row);
+            if (isUsed(row) && (people.counts(row) || mayBePerson)) {
+                rows.add(row);
+            }
+        }
         List<RowGroup> groups = new ArrayList<>(MarkedRows.of(rows, columns, meanings));
         // In a list of weights, a missing weight is a mistake.
         groups.removeIf(
                 group -> group.id().equals("unweighted") && list.purpose() == ListPurpose.WEIGHTS);
-        columns.stream()
-                .filter(column -> !column.isLookedUp())
-                .forEach(column ->
-                        groups.addAll(
-                                new StatusColumn(column, meanings.of(column.index()), rows)
-                                        .groups(today)));
+        for (Column column : columns.stream().filter(one -> !one.isLookedUp()).toList()) {
+            groups.addAll(
+                    new StatusColumn(column, meanings.of(column.index()), rows).groups(today));
+        }
         List<Row> keys =
                 Stream.concat(table.above().stream(), body.stream())
-                        .filter(row ->
-                                !namesPerson.test(row)
-                                        && row.filled().count() <= 2
-                                        && row.filled().anyMatch(MarkedRows::isKey))
+                        .filter(row -> !people.namesPerson(row) && row.count() <= 2)
+                        .filter(row -> row.has(MarkedRows::isKey))
                         .limit(MAX_KEYS)
                         .toList();
         List<RowGroup> explained =
@@ -126,38 +109,28 @@ final class RowSelection {
         BitSet asked = new BitSet();
         for (RowGroup group : explained) {
             List<Row> open = group.rows().stream().filter(row -> !asked.get(row.index())).toList();
-            if ((!group.isLikelyMeant() || open.stream().anyMatch(isPerson))
-                    && list.questions().size() < MAX_QUESTIONS) {
+            if ((!group.isLikelyMeant() || open.stream().anyMatch(people::isPerson))
+                    && list.mayAskMore()) {
                 open.forEach(row -> asked.set(row.index(), !group.isLikelyMeant()));
                 settle(group.with(open), true);
             }
         }
     }
 
-    private void settle(RowGroup group, boolean isUsedByDefault) {
-        if (group.rows().isEmpty()) {
-            return;
-        }
-        Boolean answer = options.groups().get(group.id());
-        if (answer == null) {
-            answer = options.guess() ? group.isLikelyMeant() : isUsedByDefault;
-            list.ask(
-                    Questions.group(group, list.file().format())
-                            .choosing(
-                                    Questions.use(group, group.isLikelyMeant()),
-                                    Questions.use(group, answer)));
-        }
-        if (!answer) {
+    void settle(RowGroup group, boolean isUsedByDefault) {
+        if (!group.rows().isEmpty() && !list.decide(group, isUsedByDefault)) {
             leaveOut(group);
         }
     }
 
+    void leaveOut(Row row, String kind) {
+        leaveOut(new RowGroup(kind, "", List.of(row), false));
+    }
+
     private void leaveOut(RowGroup group) {
-        group.rows()
-                .forEach(row ->
-                        leftOut.put(
-                                row.index(),
-                                LeftOut.of(row, group.kind(), Questions.reason(group), false)));
+        for (Row row : group.rows()) {
+            leftOut.put(row.index(), LeftOut.of(row, group.kind(), Questions.reason(group), false));
+        }
     }
 
     boolean isUsed(Row row) {

@@ -49,10 +49,8 @@ final class WeightCells {
     boolean settle(PeopleList list) {
         List<DecimalMark> seen =
                 rows.stream().flatMap(row -> number(row).onlyMark().stream()).distinct().toList();
-        mark =
-                list.options().decimalMark() == null && seen.size() == 1
-                        ? seen.getFirst()
-                        : list.options().decimalMark();
+        mark = list.options().decimalMark();
+        mark = mark == null && seen.size() == 1 ? seen.getFirst() : mark;
         Row doubtful =
                 rows.stream().filter(row -> number(row).isAmbiguous()).findFirst().orElse(null);
         if (mark == null && doubtful != null) {
@@ -63,12 +61,9 @@ final class WeightCells {
                             ? DecimalMark.COMMA
                             : DecimalMark.POINT;
             mark = list.options().guess() ? best : null;
-            list.ask(
-                    Questions.decimalMark(
-                                    list.file().format().place(doubtful.number()),
-                                    doubtful.cell(column),
-                                    number(doubtful))
-                            .choosing(best, mark));
+            String place = list.file().format().place(doubtful.number());
+            Question asked = Questions.decimalMark(place, doubtful.cell(column), number(doubtful));
+            list.ask(asked.choosing(best, mark));
             if (mark == null) {
                 return false;
             }
@@ -78,40 +73,29 @@ final class WeightCells {
     }
 
     private boolean askToRound(PeopleList list) {
-        Row computed =
-                rows.stream()
-                        .filter(row ->
-                                exact(row)
-                                        .filter(value ->
-                                                value.scale() > Math.max(decimals, TYPED_DECIMALS)
-                                                        && value.compareTo(rounded(row, value))
-                                                                != 0)
-                                        .isPresent())
-                        .findFirst()
-                        .orElse(null);
+        Row computed = rows.stream().filter(this::isComputed).findFirst().orElse(null);
         if (computed == null) {
             return false;
         }
         BigDecimal exact = exact(computed).orElseThrow();
         boolean best =
-                computed.numbers().get(column)
-                        && rows.stream()
-                                .flatMap(row ->
-                                        exact(row)
-                                                .filter(value ->
-                                                        rounded(row, value).signum()
-                                                                < value.signum())
-                                                .stream())
-                                .findAny()
-                                .isEmpty();
+                computed.numbers().get(column) && rows.stream().noneMatch(this::roundsToZero);
         boolean taken = best && list.options().guess();
-        list.ask(
-                Questions.rounded(
-                                list.file().format().place(computed.number()),
-                                exact,
-                                rounded(computed, exact))
-                        .choosing(best, taken));
+        String place = list.file().format().place(computed.number());
+        list.ask(Questions.rounded(place, exact, rounded(computed, exact)).choosing(best, taken));
         return taken;
+    }
+
+    private boolean isComputed(Row row) {
+        BigDecimal value = exact(row).orElse(BigDecimal.ZERO);
+        return value.scale() > Math.max(decimals, TYPED_DECIMALS)
+                && value.compareTo(rounded(row, value)) != 0;
+    }
+
+    private boolean roundsToZero(Row row) {
+        return exact(row)
+                .filter(value -> rounded(row, value).signum() < value.signum())
+                .isPresent();
     }
 
     private NumberCell number(Row row) {
@@ -147,10 +131,8 @@ final class WeightCells {
 
     private BigDecimal rounded(Row row, BigDecimal value) {
         int shown = row.style(column).decimals();
-        return value.setScale(
-                        shown < 0 || shown > 2 * TYPED_DECIMALS ? TYPED_DECIMALS : shown,
-                        RoundingMode.HALF_UP)
-                .stripTrailingZeros();
+        int scale = shown < 0 || shown > 2 * TYPED_DECIMALS ? TYPED_DECIMALS : shown;
+        return value.setScale(scale, RoundingMode.HALF_UP).stripTrailingZeros();
     }
 
     /** The weight in a row, without zeros at the end; empty if it has none that can be stored. */

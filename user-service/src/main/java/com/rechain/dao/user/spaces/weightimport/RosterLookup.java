@@ -6,7 +6,6 @@ import com.rechain.dao.platform.storage.sql.Sql;
 import com.rechain.dao.user.spaces.list.cell.PersonReference;
 import com.rechain.dao.user.spaces.weight.Weight;
 import com.rechain.dao.user.spaces.weight.WeightLedger;
-import java.math.BigInteger;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -27,17 +26,13 @@ final class RosterLookup {
             """;
 
     private static final String TOTAL =
-            "SELECT COALESCE(SUM(%s), 0) FROM membership m WHERE m.space_id = ? AND m.state = 'ACTIVE'"
+            "SELECT COUNT(*), COALESCE(SUM(%s), 0) FROM membership m WHERE m.space_id = ? AND m.state = 'ACTIVE'"
                     .formatted(WeightLedger.CURRENT_WEIGHT);
 
     private RosterLookup() {}
 
-    /** The weight of all members of a space. */
-    static BigInteger total(Connection connection, UUID spaceId) throws SQLException {
-        return Sql.of(TOTAL)
-                .with(spaceId)
-                .first(connection, row -> row.getBigDecimal(1).toBigIntegerExact())
-                .orElseThrow();
+    static Total total(Connection connection, UUID spaceId) throws SQLException {
+        return Sql.of(TOTAL).with(spaceId).first(connection, Total::read).orElseThrow();
     }
 
     /**

@@ -59,7 +59,7 @@ final class WeightChecks {
         return valid;
     }
 
-    private static boolean mayWeigh(Editor editor, Found member) {
+    static boolean mayWeigh(Editor editor, Found member) {
         return editor.role().mayChange(member.role(), member.role())
                 && (editor.role() == SpaceRole.OWNER
                         || !member.accountId().equals(editor.accountId()));

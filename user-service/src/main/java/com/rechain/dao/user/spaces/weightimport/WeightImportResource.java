@@ -5,10 +5,10 @@ import com.rechain.dao.platform.http.auth.CurrentCaller;
 import com.rechain.dao.platform.openapi.Problems;
 import com.rechain.dao.platform.storage.idempotency.IdempotencyKeys;
 import com.rechain.dao.platform.storage.idempotency.IdempotentRequest;
-import com.rechain.dao.user.spaces.addressless.AddresslessLookup;
+import com.rechain.dao.user.spaces.addressless.ListComparison;
 import com.rechain.dao.user.spaces.list.ListAccess;
 import com.rechain.dao.user.spaces.list.ListAccess.Editor;
-import com.rechain.dao.user.spaces.list.ListOptions;
+import com.rechain.dao.user.spaces.list.ListCell;
 import com.rechain.dao.user.spaces.list.ListPreview;
 import com.rechain.dao.user.spaces.list.ListPurpose;
 import com.rechain.dao.user.spaces.list.ListQuery;
@@ -66,7 +66,7 @@ public class WeightImportResource {
 
     private final WeightImportService imports;
     private final ListAccess spaces;
-    private final AddresslessLookup addressless;
+    private final ListComparison addressless;
     private final IdempotencyKeys keys;
     private final CurrentCaller caller;
     private final Clock clock;
@@ -75,7 +75,7 @@ public class WeightImportResource {
     WeightImportResource(
             WeightImportService imports,
             ListAccess spaces,
-            AddresslessLookup addressless,
+            ListComparison addressless,
             IdempotencyKeys keys,
             Clock clock,
             CurrentCaller caller,
@@ -132,7 +132,7 @@ public class WeightImportResource {
             InputStream body)
             throws IOException {
         Editor editor = editor(idOrSlug);
-        PeopleList list = read(editor, query.options(headers.getMediaType()), body.readAllBytes());
+        PeopleList list = read(editor, query, headers.getMediaType(), null, body.readAllBytes());
         return once(
                 idOrSlug,
                 key,
@@ -193,7 +193,7 @@ public class WeightImportResource {
         Editor editor = editor(idOrSlug);
         return imports.preview(
                 editor,
-                read(editor, query.options(headers.getMediaType()), body.readAllBytes()),
+                read(editor, query, headers.getMediaType(), null, body.readAllBytes()),
                 rows);
     }
 
@@ -208,9 +208,11 @@ public class WeightImportResource {
             @NotNull @Valid WeightListRequest request)
             throws IOException {
         Editor editor = editor(idOrSlug);
-        ListOptions options = query.options(null).with(request.corrections());
+
         return imports.preview(
-                editor, read(editor, options, ListQuery.decode(request.file())), rows);
+                editor,
+                read(editor, query, null, request.corrections(), ListQuery.decode(request.file())),
+                rows);
     }
 
     private Editor editor(String idOrSlug) {
@@ -219,17 +221,25 @@ public class WeightImportResource {
         return editor;
     }
 
-    private PeopleList read(Editor editor, ListOptions options, byte[] file) throws IOException {
-        UUID spaceId = editor.space().id();
+    private PeopleList read(
+            Editor editor,
+            ListQuery query,
+            @Nullable MediaType type,
+            @Nullable List<ListCell> corrections,
+            byte[] file)
+            throws IOException {
+        if (addressless.hasAny(editor.space().id())) {
+            query.allowNames();
+        }
         PeopleList list =
                 ListReader.read(
                         file,
                         ListPurpose.WEIGHTS,
-                        options.withAddressless(addressless.hasAny(spaceId)),
+                        query.options(type, corrections),
                         editor.space().scale(),
                         LocalDate.now(clock));
         if (list.readsAddressless()) {
-            addressless.identify(spaceId, list);
+            addressless.identify(editor, list);
         }
         return list;
     }

@@ -35,10 +35,12 @@ import java.math.BigInteger;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Instant;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.UUID;
+import java.util.stream.Collectors;
 
 /**
  * Sets many weights at once. They all count from the same instant on. If one line is not valid,
@@ -93,6 +95,50 @@ public class WeightImportService {
         return write(editor, effectiveAt, valid, List.of(), List.of());
     }
 
+    /** A member as an editor finds them. */
+    public record Weighed(String name, Weight weight, boolean mayBeSet) {}
+
+    /**
+     * Those of the people who are members, with their weights as they would be with {@code more}
+     * decimals.
+     */
+    public Map<UUID, Weighed> find(Editor editor, Collection<UUID> people, int more) {
+        return members(editor, people.stream().map(id -> line(id, Weight.ZERO)).toList(), more)
+                .values()
+                .stream()
+                .collect(
+                        Collectors.toMap(
+                                Found::accountId,
+                                one ->
+                                        new Weighed(
+                                                one.name(),
+                                                one.weight(),
+                                                WeightChecks.mayWeigh(editor, one))));
+    }
+
+    /** Sets the weights of members, as an import does. */
+    @Transactional
+    public void set(SpaceKey key, Editor editor, Map<UUID, Weight> weights) {
+        run(
+                key,
+                editor,
+                weights.entrySet().stream()
+                        .map(one -> line(one.getKey(), one.getValue()))
+                        .toList());
+    }
+
+    /** All members of a space. */
+    public Total total(UUID spaceId) {
+        return primary.call(c -> RosterLookup.total(c, spaceId));
+    }
+
+    private static WeightLine line(UUID id, Weight weight) {
+        return new WeightLine(
+                "member " + id,
+                new PersonReference(PersonReference.Kind.USER_ID, id.toString()),
+                weight);
+    }
+
     /** Sets the weights of a list. */
     @Transactional
     ImportView run(SpaceKey key, Editor reader, PeopleList list) {
@@ -114,8 +160,9 @@ public class WeightImportService {
                         .map(one -> view(read.get(one.index()), one))
                         .toList();
         int decimals = list.decimals(editor.space().weightDecimals());
+        Total total = total(editor.space().id());
         BigInteger before =
-                primary.call(c -> RosterLookup.total(c, editor.space().id()))
+                total.weight()
                         .multiply(BigInteger.TEN.pow(decimals - editor.space().weightDecimals()));
         BigInteger after =
                 valid.stream()
@@ -128,7 +175,11 @@ public class WeightImportService {
                 decimals,
                 valid.stream().map(Assignment::weight),
                 new ListPreview.WeightChange(
-                        valid.size() - rows.size(), before.toString(), after.toString()),
+                        valid.size() - rows.size(),
+                        before.toString(),
+                        after.toString(),
+                        total.people(),
+                        total.people()),
                 valid.stream()
                         .filter(one -> !one.changes())
                         .map(one -> view(read.get(one.index()), one))
@@ -147,6 +198,8 @@ public class WeightImportService {
                 null,
                 member.accountId(),
                 member.weight().toString(),
+                null,
+                null,
                 null);
     }
 

@@ -41,7 +41,7 @@ class ListEncodingsTest {
         byte[] file = list(name, encoding);
 
         List<Question> asked =
-                Lists.read(file, ListPurpose.INVITATIONS, ListOptions.NONE, 0).questions();
+                Lists.read(file, ListPurpose.INVITATIONS, Lists.options(), 0).questions();
 
         assertThat(asked).hasSize(1);
         assertThat(asked.getFirst().answers()).contains(new Question.Answer(encoding, name));
@@ -67,7 +67,7 @@ class ListEncodingsTest {
         byte[] mixed = "email,weight\r\nzoë@x.org,1\r\nj?rgen@x.org,1\r\n".getBytes(UTF_8);
         mixed[new String(mixed, StandardCharsets.ISO_8859_1).indexOf('?')] = (byte) 0xFC;
 
-        assertThatThrownBy(() -> Lists.read(mixed, ListPurpose.WEIGHTS, ListOptions.NONE, 0))
+        assertThatThrownBy(() -> Lists.read(mixed, ListPurpose.WEIGHTS, Lists.options(), 0))
                 .isInstanceOfSatisfying(
                         ProblemException.class,
                         e ->

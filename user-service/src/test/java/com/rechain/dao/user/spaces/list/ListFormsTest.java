@@ -19,7 +19,8 @@ import org.junit.jupiter.params.provider.MethodSource;
 class ListFormsTest {
     static Stream<String> invitations() throws IOException {
         return Stream.concat(
-                Stream.concat(forms("invitations"), forms("doubts")), forms("addressless"));
+                Stream.concat(forms("invitations"), forms("doubts")),
+                Stream.concat(forms("addressless"), forms("structure")));
     }
 
     static Stream<String> weights() throws IOException {

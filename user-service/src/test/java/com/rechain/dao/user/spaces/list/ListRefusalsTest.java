@@ -47,7 +47,7 @@ class ListRefusalsTest {
         String most = "handle,weight\n" + "ida,1\n".repeat(50_000);
 
         assertThat(
-                        Lists.read(most.getBytes(UTF_8), ListPurpose.WEIGHTS, ListOptions.NONE, 0)
+                        Lists.read(most.getBytes(UTF_8), ListPurpose.WEIGHTS, Lists.options(), 0)
                                 .lines())
                 .hasSize(50_000);
         assertThat(Lists.weights(most + "ida,1\n")).isEqualTo("413 size");

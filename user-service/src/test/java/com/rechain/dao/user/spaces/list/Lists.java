@@ -14,10 +14,11 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Reads a list and says in one line what came of it. */
-final class Lists {
+public final class Lists {
     private Lists() {}
 
-    static PeopleList read(byte[] file, ListPurpose purpose, ListOptions options, int decimals) {
+    public static PeopleList read(
+            byte[] file, ListPurpose purpose, ListOptions options, int decimals) {
         try {
             return ListReader.read(
                     file,
@@ -103,7 +104,7 @@ final class Lists {
                 .collect(Collectors.joining(" "));
     }
 
-    static ListOptions options(String... parameters) {
+    public static ListOptions options(String... parameters) {
         ListQuery query = new ListQuery();
         List<String> columns = new ArrayList<>();
         List<String> groups = new ArrayList<>();
@@ -119,6 +120,7 @@ final class Lists {
                 case "skipInvalid" -> query.skipInvalid = value;
                 case "guess" -> query.guess = value;
                 case "addressless" -> query.addressless = value;
+                case "update" -> query.update = value;
                 case "group" -> groups.add(value);
                 case "repeated" -> query.repeated = value;
                 case "rounded" -> query.rounded = value;
@@ -135,6 +137,6 @@ final class Lists {
         }
         query.column = columns;
         query.group = groups;
-        return query.options(null).with(corrections);
+        return query.options(null, corrections);
     }
 }

@@ -118,7 +118,11 @@ public class InviteeListResource {
             InputStream body)
             throws IOException {
         return send(
-                idOrSlug, key, query.options(headers.getMediaType()), body.readAllBytes(), USUAL);
+                idOrSlug,
+                key,
+                query.options(headers.getMediaType(), null),
+                body.readAllBytes(),
+                USUAL);
     }
 
     @POST
@@ -133,7 +137,7 @@ public class InviteeListResource {
         return send(
                 idOrSlug,
                 key,
-                query.options(null).with(request.corrections()),
+                query.options(null, request.corrections()),
                 request.content(),
                 request.offer());
     }
@@ -173,7 +177,11 @@ public class InviteeListResource {
             InputStream body)
             throws IOException {
         return show(
-                idOrSlug, query.options(headers.getMediaType()), body.readAllBytes(), USUAL, rows);
+                idOrSlug,
+                query.options(headers.getMediaType(), null),
+                body.readAllBytes(),
+                USUAL,
+                rows);
     }
 
     @POST
@@ -188,7 +196,7 @@ public class InviteeListResource {
             throws IOException {
         return show(
                 idOrSlug,
-                query.options(null).with(request.corrections()),
+                query.options(null, request.corrections()),
                 request.content(),
                 request.offer(),
                 rows);

@@ -17,6 +17,12 @@ public record InviteeListView(
                                 "New members without an address of their own; only with addressless")
                 @JsonInclude(JsonInclude.Include.NON_NULL)
                 @Nullable Integer added,
+        @Schema(
+                        examples = "2",
+                        description =
+                                "Members and invitees for whom something has changed; only with update")
+                @JsonInclude(JsonInclude.Include.NON_NULL)
+                @Nullable Integer updated,
         @Schema(examples = "1", description = "Lines whose invitation was pending already")
                 int alreadyInvited,
         @Schema(examples = "1", description = "Lines that name members") int alreadyMembers,

@@ -1,116 +1,127 @@
 package com.rechain.dao.user.spaces.invitation.list;
 
 import com.rechain.dao.platform.domain.space.SpaceRole;
-import com.rechain.dao.user.spaces.addressless.AddresslessLines;
-import com.rechain.dao.user.spaces.addressless.AddresslessLookup;
 import com.rechain.dao.user.spaces.addressless.AddresslessMembers;
+import com.rechain.dao.user.spaces.addressless.ListComparison;
+import com.rechain.dao.user.spaces.addressless.ListedPeople;
 import com.rechain.dao.user.spaces.addressless.NewMember;
 import com.rechain.dao.user.spaces.invitation.Offer;
 import com.rechain.dao.user.spaces.list.ListAccess.Editor;
 import com.rechain.dao.user.spaces.list.ListLine;
 import com.rechain.dao.user.spaces.list.ListPreview.RowView;
 import com.rechain.dao.user.spaces.list.PeopleList;
+import com.rechain.dao.user.spaces.register.MemberDetails;
 import com.rechain.dao.user.spaces.space.lookup.NotInTokenSpace;
-import com.rechain.dao.user.spaces.space.lookup.SpaceView;
+import com.rechain.dao.user.spaces.weight.Weight;
 import com.rechain.dao.user.spaces.weight.WeightLedger;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.time.Instant;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Predicate;
 
 /** Makes members of the people in a list who have no address of their own. */
 @ApplicationScoped
 class ListAdditions {
-
-    private final AddresslessLookup lookup;
+    private final ListComparison comparison;
     private final AddresslessMembers members;
     private final WeightLedger ledger;
 
-    ListAdditions(AddresslessLookup lookup, AddresslessMembers members, WeightLedger ledger) {
-        this.lookup = lookup;
+    ListAdditions(ListComparison comparison, AddresslessMembers members, WeightLedger ledger) {
+        this.comparison = comparison;
         this.members = members;
         this.ledger = ledger;
     }
 
-    /** A new member, and the number of their row. */
-    record Addition(int number, NewMember member) {
-        RowView view() {
-            return new RowView(
-                    number,
-                    Objects.toString(member.sharedAddress(), ""),
-                    member.name(),
-                    Objects.toString(member.weight(), null),
-                    SpaceRole.MEMBER,
-                    member.locale(),
-                    null,
-                    null,
-                    null,
-                    true);
-        }
-    }
-
     /**
-     * The new members of a list.
+     * The people of a list who have no address of their own.
      *
      * @param mayBeMember whether a line with an address has the name of a member without one
      */
-    record Plan(List<Addition> additions, Predicate<ListLine> mayBeMember) {}
+    record Plan(
+            List<RowView> additions,
+            List<ListedPeople.Member> members,
+            Predicate<ListLine> mayBeMember) {}
 
     /**
-     * Locks the roster if the list may add members, so that two lists cannot add one person twice.
+     * Locks the roster if the list may add or change members, so that two lists cannot add one
+     * person twice.
      */
     void lock(UUID spaceId, PeopleList list) {
-        if (list.readsAddressless() && AddresslessLines.areAmong(list.lines())) {
+        if (list.lines().stream()
+                .anyMatch(line ->
+                        (list.readsAddressless() && line.name() != null)
+                                || (list.options().update() && line.row().width() > 1))) {
             ledger.lockExisting(spaceId);
         }
     }
 
     /** Takes the people without an address of their own out of {@code list}. Writes nothing. */
-    Plan plan(SpaceView space, PeopleList list, Offer usual) {
-        int decimals = space.weightDecimals();
-        int more = list.decimals(decimals) - decimals;
+    Plan plan(Editor editor, PeopleList list, Offer usual) {
         Plan plan =
-                lookup.newcomers(space.id(), list)
+                comparison
+                        .takeOut(editor, list)
                         .map(found ->
                                 new Plan(
-                                        found.lines().stream()
+                                        found.newcomers().stream()
                                                 .map(line ->
-                                                        addition(
+                                                        view(
                                                                 line,
                                                                 InviteeLine.of(
-                                                                                line, usual,
-                                                                                decimals, more)
-                                                                        .offer()))
+                                                                        line,
+                                                                        usual,
+                                                                        list,
+                                                                        editor.space())))
                                                 .toList(),
+                                        found.members(),
                                         found::mayBeMember))
-                        .orElseGet(() -> new Plan(List.of(), _ -> false));
+                        .orElseGet(() -> new Plan(List.of(), List.of(), _ -> false));
         if (!plan.additions().isEmpty()) {
-            NotInTokenSpace.ADDRESSLESS.refuseIn(space);
+            NotInTokenSpace.ADDRESSLESS.refuseIn(editor.space());
         }
         return plan;
     }
 
-    void add(Editor editor, Plan plan) {
+    /** Returns the details of the new members that have any. */
+    Map<UUID, MemberDetails> add(Editor editor, Plan plan) {
+        Map<UUID, MemberDetails> details = new HashMap<>();
         if (plan.additions().isEmpty()) {
-            return;
+            return details;
         }
         UUID spaceId = editor.space().id();
         Instant now = ledger.lockExisting(spaceId);
-        for (Addition one : plan.additions()) {
-            members.admit(
-                    spaceId, one.member(), AddresslessMembers.Step.ADDED, editor.accountId(), now);
+        for (RowView row : plan.additions()) {
+            NewMember member =
+                    new NewMember(
+                            Objects.requireNonNull(row.name()),
+                            Optional.ofNullable(row.weight()).flatMap(Weight::parse).orElse(null),
+                            row.person().isEmpty() ? null : row.person(),
+                            row.language());
+            UUID id =
+                    members.admit(
+                                    spaceId,
+                                    member,
+                                    AddresslessMembers.Step.ADDED,
+                                    editor.accountId(),
+                                    now)
+                            .userId();
+            Optional.ofNullable(row.details()).ifPresent(own -> details.put(id, own));
         }
+        return details;
     }
 
-    private static Addition addition(ListLine line, Offer offer) {
-        return new Addition(
-                line.row().number(),
-                new NewMember(
-                        Objects.requireNonNull(line.name()),
-                        offer.weight(),
-                        line.lacksAddress() ? null : line.text(),
-                        offer.locale()));
+    private static RowView view(ListLine line, InviteeLine read) {
+        Offer offer =
+                new Offer(
+                        SpaceRole.MEMBER,
+                        read.offer().weight(),
+                        "",
+                        line.name(),
+                        read.offer().locale());
+        return read.with(offer).view(line.row().number(), line.name(), true);
     }
 }

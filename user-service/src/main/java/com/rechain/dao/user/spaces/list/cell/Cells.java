@@ -3,14 +3,18 @@ package com.rechain.dao.user.spaces.list.cell;
 import java.text.Normalizer;
 import java.util.List;
 import java.util.Locale;
+import java.util.Set;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Trims the texts of cells, and quotes them in messages. */
 public final class Cells {
     private static final int MAX_QUOTED_LENGTH = 60;
     private static final Pattern ACCENTS = Pattern.compile("\\p{M}");
+    private static final Pattern TRANSCRIBED = Pattern.compile("(?<=[ao]|(?<![aeq])u)e|\\u0640");
     private static final Pattern WORD = Pattern.compile("[\\p{L}\\p{N}]+");
 
     private Cells() {}
@@ -44,14 +48,42 @@ public final class Cells {
         return WORD.matcher(plain).results().map(MatchResult::group).toList();
     }
 
-    /** The same text for "Berg, Ida" and "ida berg". */
+    /** The words of a name: the same for "Müller, Hans", "Hans Mueller" and "HANS MULLER". */
+    public static List<String> nameWords(String name) {
+        String turned = shorten(name).replaceFirst("^([^,(]*),([^(]*)", "$2 $1 ");
+        String plain = String.join(" ", words(turned)).replace("ß", "ss").replace('ı', 'i');
+        plain = plain.replace('ø', 'o').replace('ł', 'l').replace('ة', 'ه').replace('ى', 'ي');
+        return words(TRANSCRIBED.matcher(plain).replaceAll(""));
+    }
+
+    /** The same text for all spellings of a name, and all orders of its words. */
     public static String nameKey(String name) {
-        return String.join(" ", words(name).stream().sorted().toList());
+        return String.join(" ", nameWords(name).stream().sorted().toList());
+    }
+
+    /** Whether both texts are there, and are not the same. */
+    public static boolean differ(String one, String other) {
+        return !one.isEmpty() && !other.isEmpty() && !one.equals(other);
+    }
+
+    public static boolean hasDigit(String cell) {
+        return cell.chars().anyMatch(Character::isDigit);
+    }
+
+    /** Spreadsheets drop the zeros of the member number 0042. */
+    public static String numberKey(String number) {
+        return plain(number).replaceFirst("^0+", "");
     }
 
     /** The words as one text: people write User ID, user_id and E-Mail. */
     public static String plain(String text) {
         return String.join("", words(text));
+    }
+
+    static Set<String> plainSet(String words) {
+        return Stream.of(words.strip().split("\\s+", -1))
+                .map(Cells::plain)
+                .collect(Collectors.toSet());
     }
 
     /** {@code cell} in quotes, shortened if it is long. */

@@ -4,8 +4,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /**
  * What the header of a column says, in any language of the app.
@@ -36,58 +34,18 @@ public record ColumnName(Meaning meaning, Match match) {
                     "weight", Meaning.WEIGHT,
                     "message", Meaning.MESSAGE);
 
-    private static final Map<Meaning, Set<String>> NAMES =
-            Map.of(
-                    Meaning.USER_ID,
-                    names("id"),
-                    Meaning.HANDLE,
-                    names(
-                            "memberHandle username Benutzername usuario nombre-de-usuario identifiant"
-                                    + " nom-d'utilisateur pseudo اسم-المستخدم"),
-                    Meaning.EMAIL,
-                    names(
-                            "mail confirmedEmail e-mail-address e-mail-1 e-mail-1-value primary-email"
-                                    + " E-Mail-Adresse Mailadresse correo correo-electrónico courriel"
-                                    + " adresse-e-mail adresse-mail adresse-de-messagerie البريد البريد-الإلكتروني"),
-                    Meaning.WEIGHT,
-                    names(
-                            "weight weights vote votes share shares voting-power Gewicht Stimme Stimmen"
-                                    + " Stimmgewicht Stimmrechte Anteil Anteile Geschäftsanteile Miteigentumsanteil"
-                                    + " Miteigentumsanteile MEA Aktien peso voto votos acciones participaciones"
-                                    + " coeficiente poids voix parts tantièmes millièmes الوزن الأصوات الأسهم الحصص"),
-                    Meaning.ROLE,
-                    names("Rolle rol الدور"),
-                    Meaning.NAME,
-                    names(
-                            "name full-name display-name vollständiger-Name nombre nombre-completo"
-                                    + " nombre-y-apellidos nom nom-complet الاسم الاسم-الكامل"),
-                    Meaning.FIRST_NAME,
-                    names(
-                            "first-name given-name forename Vorname nombre-de-pila prénom الاسم-الأول"),
-                    Meaning.LAST_NAME,
-                    names(
-                            "last-name family-name surname Nachname Familienname apellido apellidos"
-                                    + " nom-de-famille اسم-العائلة الاسم-الأخير"),
-                    Meaning.LANGUAGE,
-                    names("language locale Sprache idioma langue اللغة"),
-                    Meaning.MESSAGE,
-                    names("Nachricht mensaje رسالة الرسالة"));
-
-    private static final Set<String> EMAIL_WORDS = names("mail email correo courriel البريد");
+    private static final Set<String> EMAIL_WORDS =
+            Cells.plainSet("mail email correo courriel البريد");
 
     private static final Set<String> COUNT_WORDS =
-            names("number no of total held voting Anzahl Zahl der nombre número de عدد");
+            Cells.plainSet("number no of total held voting Anzahl Zahl der nombre número de عدد");
 
     /** Headers with these words have numbers that are no amounts. */
     private static final Set<String> LABEL_WORDS =
-            names(
+            Cells.plainSet(
                     "no nr num id certificate phone telephone mobile tel Telefon teléfono zip postcode"
                             + " PLZ year Jahr año année date Datum fecha since seit Mitgliedsnummer Nummer"
                             + " numéro رقم");
-
-    private static Set<String> names(String all) {
-        return Stream.of(all.split(" ", -1)).map(Cells::plain).collect(Collectors.toSet());
-    }
 
     /** What {@code header} says. */
     public static ColumnName of(String header) {
@@ -99,7 +57,7 @@ public record ColumnName(Meaning meaning, Match match) {
         int bracket = header.indexOf('(');
         String name = Cells.plain(bracket > 0 ? header.substring(0, bracket) : header);
         for (Meaning meaning : Meaning.values()) {
-            if (API.get(name) == meaning || NAMES.getOrDefault(meaning, Set.of()).contains(name)) {
+            if (API.get(name) == meaning || meaning.hasHeader(name)) {
                 return new ColumnName(meaning, Match.NAME);
             }
         }
@@ -128,7 +86,7 @@ public record ColumnName(Meaning meaning, Match match) {
     }
 
     static boolean isWeightWord(String word) {
-        return NAMES.getOrDefault(Meaning.WEIGHT, Set.of()).contains(word);
+        return Meaning.WEIGHT.hasHeader(word);
     }
 
     /** Whether the whole header is a name of its meaning. */

@@ -41,6 +41,13 @@ public final class DateCell {
         return date.usePattern(ONLY_YEAR).matches() ? day(part(date, 1), 12, 31) : Optional.empty();
     }
 
+    /** 0 unless both cells are dates. */
+    public static int yearsBetween(String one, String other) {
+        return latest(one)
+                .flatMap(day -> latest(other).map(then -> Math.abs(day.getYear() - then.getYear())))
+                .orElse(0);
+    }
+
     public static boolean isOne(String cell) {
         return latest(cell).isPresent();
     }

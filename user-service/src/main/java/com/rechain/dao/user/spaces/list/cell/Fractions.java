@@ -30,19 +30,13 @@ public final class Fractions {
             BigInteger denominator = new BigInteger(parts.group(2));
             common = common.divide(common.gcd(denominator)).multiply(denominator);
         }
-        BigInteger whole = common;
         Map<String, BigInteger> numerators = new HashMap<>();
-        fractions.forEach((cell, parts) ->
-                numerators.put(
-                        cell,
-                        new BigInteger(parts.group(1))
-                                .multiply(whole)
-                                .divide(new BigInteger(parts.group(2)))));
-        return cells.stream()
-                        .map(numerators::get)
-                        .reduce(BigInteger.ZERO, BigInteger::add)
-                        .equals(whole)
-                ? numerators
-                : Map.of();
+        for (MatchResult parts : fractions.values()) {
+            BigInteger factor = common.divide(new BigInteger(parts.group(2)));
+            numerators.put(parts.group(), new BigInteger(parts.group(1)).multiply(factor));
+        }
+        BigInteger sum =
+                cells.stream().map(numerators::get).reduce(BigInteger.ZERO, BigInteger::add);
+        return sum.equals(common) ? numerators : Map.of();
     }
 }

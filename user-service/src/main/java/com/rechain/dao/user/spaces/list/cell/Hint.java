@@ -56,14 +56,18 @@ public enum Hint {
     /** Headers of details that give no vote and take none. */
     PERSONAL(
             """
-            *phone* tel mobil* cell fax zip postcode postal post-code street address state city town
-            country floor age *birth* born DOB gender sex joined* join since newsletter photo*
-            consent GDPR IBAN *telefon* Handy PLZ Postleitzahl Straße Hausn* Adresse Anschrift Ort
-            Wohnort Etage Alter Geburt* Jahrgang Geschlecht Anrede Eintritt* Beitritt* seit Foto*
-            SEPA portable CP rue ville naissance sexe civilité entrée depuis móvil celular calle
-            dirección ciudad piso planta edad nacimiento sexo ingreso boletín هاتف جوال بريدي عنوان
-            مدينة طابق عمر ميلاد جنس انضمام
+            *phone* tel mobil* cell fax state country floor age *birth* born DOB gender sex joined*
+            join since newsletter photo* consent GDPR IBAN *telefon* Handy Etage Alter Geburt*
+            Jahrgang Geschlecht Anrede Eintritt* Beitritt* seit Foto* SEPA portable naissance sexe
+            civilité entrée depuis móvil celular piso planta edad nacimiento sexo ingreso boletín
+            هاتف جوال طابق عمر ميلاد جنس انضمام
             """),
+    STREET(
+            "street address Straße Strasse Str Adresse *anschrift rue calle dirección domicilio عنوان شارع"),
+    HOUSE_NUMBER("Hausn* Haus-Nr house-n* street-n*"),
+    POSTCODE("zip postcode postal post-code PLZ Postleitzahl CP بريدي"),
+    TOWN("city town Ort Wohnort Stadt ville commune localidad población ciudad مدينة"),
+    COUNTRY("country Land pays país دولة بلد"),
     /** Headers of kinds of membership. */
     STATUS(
             """
@@ -129,7 +133,8 @@ public enum Hint {
     /** Headers that mean a vote, or a part in a choir. */
     VOICE("Stimme Stimmlage Stimmgruppe voix صوت"),
     /** Whom or what a number names. */
-    MEMBER("member Mitglied adhérent membre socio lot appartement vivienda"),
+    MEMBER("member* Mitgl* adhérent membre socio عضو*"),
+    LOT("lot appartement vivienda"),
     /** Headers of offices, titles and employers. */
     OFFICE(
             "role position office title company organi* middle nickname Rolle Funktion Amt Titel Firma"
@@ -172,6 +177,10 @@ public enum Hint {
     /** Whether {@code text} is one of the words, and nothing else. */
     public boolean is(String text) {
         return parts.contains(spaced(text));
+    }
+
+    public static boolean isPersonal(String header) {
+        return anyIn(header, PERSONAL, STREET, HOUSE_NUMBER, POSTCODE, TOWN);
     }
 
     public static boolean namesWeights(String header) {

@@ -14,9 +14,6 @@ import java.util.stream.Stream;
  * @param name the name beside an address, as in {@code Ada <ada@example.org>}; may be empty
  */
 public record PersonCell(PersonReference person, String text, String name) {
-    /** Stands in a row that has only a name. */
-    public static final PersonCell NO_ADDRESS =
-            new PersonCell(new PersonReference(PersonReference.Kind.EMAIL, ""), "", "");
 
     private static final int MAX_LENGTH = 600;
     private static final String ADDRESS = "(?i:mailto:)?(?<address>[^\\s<>()\\[\\]\",;:]+?)";
@@ -35,15 +32,27 @@ public record PersonCell(PersonReference person, String text, String name) {
     private static final Pattern BULLET = Pattern.compile("^(?:[-*•–]|\\d{1,4}[.)])\\s+");
     // Exports put an apostrophe before a text that a spreadsheet would calculate.
     private static final Pattern GUARD = Pattern.compile("^'(?=[=+@-])");
-    private static final Pattern NONE =
+    // A domain, an error of a formula, or a number that has slipped into the column.
+    private static final Pattern NOT_NONE =
+            Pattern.compile("[\\p{L}\\d]{2}\\.\\p{L}{2}|^#|^[1-9]\\d{0,4}([.,]\\d+)?$");
+    private static final Pattern NAME =
             Pattern.compile(
-                    "|0|na|ka|(no|none|keine?|nein|ohne|aucune?|sans|pasde?|neant|sin|ninguno|notiene)(e?mail|courriel|correo)?"
-                            + "|(by|per|par|por)?(post|letter|brief|courrier|carta)|لايوجد|بدون");
+                    "(?:[^\\s\\d:=@]+ ){1,5}(?:[^\\s\\d]*[\\p{Lu}\\p{Lo}][^\\s\\d:@]+|\\p{L}+\\.|\\(.*\\))");
     private static final Pattern QUOTES = Pattern.compile("^['\"]+|['\"]+$");
     private static final Pattern TYPED_HANDLE =
             Pattern.compile("@[\\w-]{3,32}|(?=.*[a-z])[a-z0-9_-]{3,32}");
     private static final Pattern NEARLY_ADDRESS =
             Pattern.compile("@|[(\\[]at[)\\]]|\\p{L}\\.\\p{Ll}{2,}$");
+
+    /** Stands in a row that has no address. */
+    public static PersonCell withoutAddress(String name) {
+        return new PersonCell(new PersonReference(PersonReference.Kind.EMAIL, ""), "", name);
+    }
+
+    /** Whether a text has the form of a full name: a few words, of which the last has a capital. */
+    public static boolean isName(String text) {
+        return text.length() <= MAX_LENGTH && NAME.matcher(text).matches();
+    }
 
     /**
      * The person in a cell of a column of this kind. An address and {@code @handle} are understood
@@ -77,11 +86,11 @@ public record PersonCell(PersonReference person, String text, String name) {
         return cell.length() <= MAX_LENGTH && TYPED_HANDLE.matcher(bare(cell)).matches();
     }
 
-    /** Whether a cell of addresses is empty, or says that there is none. */
+    /**
+     * Whether a cell of addresses has nothing of one: it is empty, or says "by post" or the like.
+     */
     public static boolean saysNone(String cell) {
-        return !cell.contains("@")
-                && !cell.startsWith("#")
-                && NONE.matcher(Cells.plain(cell)).matches();
+        return !resemblesAddress(cell) && !NOT_NONE.matcher(cell).find() && !DateCell.isOne(cell);
     }
 
     /** Whether a cell is the id of an account. */

@@ -22,9 +22,8 @@ public final class RoleCell {
     /** The role; empty if {@code text} names none. */
     public static Optional<SpaceRole> read(String text) {
         String name = Cells.plain(text);
-        return NAMES.entrySet().stream()
-                .filter(role -> role.getValue().contains(name))
-                .map(Map.Entry::getKey)
+        return NAMES.keySet().stream()
+                .filter(role -> NAMES.getOrDefault(role, List.of()).contains(name))
                 .findFirst();
     }
 }

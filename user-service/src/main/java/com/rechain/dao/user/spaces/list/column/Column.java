@@ -3,6 +3,7 @@ package com.rechain.dao.user.spaces.list.column;
 import com.rechain.dao.user.spaces.list.cell.Cells;
 import com.rechain.dao.user.spaces.list.cell.ColumnName;
 import com.rechain.dao.user.spaces.list.cell.DecimalMark;
+import com.rechain.dao.user.spaces.list.cell.Hint;
 import com.rechain.dao.user.spaces.list.cell.Meaning;
 import com.rechain.dao.user.spaces.list.cell.NumberCell;
 import com.rechain.dao.user.spaces.list.cell.PersonCell;
@@ -57,26 +58,25 @@ public record Column(
                 .toList();
     }
 
+    static boolean areOfApi(List<Column> columns) {
+        return columns.stream().allMatch(column -> column.name.match() == ColumnName.Match.API);
+    }
+
     private static boolean isOverflow(Table table, List<Row> sample, int index) {
         List<Row> longer = sample.stream().filter(row -> row.cells().size() > index).toList();
         boolean followsWeight =
                 table.header(index).isEmpty()
                         && ColumnName.of(table.header(index - 1)).match() == ColumnName.Match.API;
+        Predicate<Row> hasThousands = row -> row.cell(index).matches("[0-9]{3}(\\.[0-9]+)?");
         return !longer.isEmpty()
                 && (longer.size() < sample.size() || followsWeight)
                 && longer.stream()
-                        .allMatch(row ->
-                                row.cell(index).matches("[0-9]{3}(\\.[0-9]+)?")
-                                        && NumberCell.isOne(row.cell(index - 1)));
+                        .allMatch(hasThousands.and(row -> NumberCell.isOne(row.cell(index - 1))));
     }
 
     /** The first cell, shortened; empty if there is none. */
     public String example() {
         return cells.isEmpty() ? "" : Cells.shorten(cells.getFirst());
-    }
-
-    boolean is(Meaning meaning, ColumnName.Match match) {
-        return name.meaning() == meaning && name.match() == match;
     }
 
     boolean any(Predicate<String> test) {
@@ -98,6 +98,28 @@ public record Column(
                 && !isOverflow
                 && !ColumnName.isLabel(header)
                 && !any(NO_AMOUNT.asMatchPredicate());
+    }
+
+    /** Under a bare "No.", short numbers may count the rows or the flats. */
+    boolean hasMemberNumbers() {
+        boolean isNumber = Hint.NUMBERING.isIn(header) || header.matches("(?i).*([#°].*| number)");
+        return (isNumber && Hint.MEMBER.isIn(header) && !Hint.isPersonal(header))
+                || (isBareNumber() && !any(cell -> cell.length() < 3));
+    }
+
+    boolean isBareNumber() {
+        return header.matches("(?iu)(n[ro°º]?|id|nummer|number)\\.?");
+    }
+
+    boolean isShort() {
+        return !mostly(cell -> cell.length() > 7);
+    }
+
+    boolean isPostal(Hint part) {
+        return part.isIn(header)
+                && name.meaning() == Meaning.IGNORED
+                && !Hint.anyIn(header, Hint.PERSONAL, Hint.OLD)
+                && !any(cell -> cell.contains("@"));
     }
 
     /** Whether it counts up by one, as member numbers do. */

@@ -18,12 +18,10 @@ public record ColumnChoice(int number, Meaning meaning) {
     /** The choice in a text such as {@code 3:WEIGHT}; empty if the text is none. */
     public static Optional<ColumnChoice> parse(String text) {
         Matcher parts = FORM.matcher(text.toUpperCase(Locale.ROOT));
-        return parts.matches()
-                ? Stream.of(Meaning.values())
-                        .filter(meaning -> meaning.name().equals(parts.group(2)))
-                        .findFirst()
-                        .map(meaning -> new ColumnChoice(Integer.parseInt(parts.group(1)), meaning))
-                : Optional.empty();
+        return Stream.of(Meaning.values())
+                .filter(meaning -> parts.matches() && meaning.name().equals(parts.group(2)))
+                .findFirst()
+                .map(meaning -> new ColumnChoice(Integer.parseInt(parts.group(1)), meaning));
     }
 
     @Override

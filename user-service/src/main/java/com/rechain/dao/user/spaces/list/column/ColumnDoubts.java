@@ -1,6 +1,5 @@
 package com.rechain.dao.user.spaces.list.column;
 
-import com.rechain.dao.user.spaces.list.cell.ColumnName;
 import com.rechain.dao.user.spaces.list.cell.Hint;
 import com.rechain.dao.user.spaces.list.cell.Meaning;
 import com.rechain.dao.user.spaces.list.file.Row;
@@ -9,6 +8,7 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -44,25 +44,16 @@ public final class ColumnDoubts {
         List<Doubt> doubts = new ArrayList<>();
         for (List<ColumnChoice> open : found.doubts()) {
             if (open.getFirst().meaning() != Meaning.WEIGHT) {
-                doubts.add(
-                        new Doubt(
-                                open,
-                                Collections.max(
-                                        open,
-                                        Comparator.comparing(
-                                                choice -> columns.get(choice.number() - 1),
-                                                BY_USE)),
-                                null));
+                Comparator<ColumnChoice> byUse =
+                        Comparator.comparing(one -> columns.get(one.number() - 1), BY_USE);
+                doubts.add(new Doubt(open, Collections.max(open, byUse), null));
             }
         }
         addresses().ifPresent(doubts::add);
+        boolean isOneEach = !needsWeights && saysOneVoteEach(table);
         found.person()
                 .filter(_ -> !chosen.isDecided(Meaning.WEIGHT))
-                .flatMap(by ->
-                        weights(
-                                numbers(table, by),
-                                needsWeights,
-                                !needsWeights && saysOneVoteEach(table)))
+                .flatMap(by -> weights(numbers(table, by), needsWeights, isOneEach))
                 .ifPresent(doubts::add);
         roles().ifPresent(doubts::add);
         return doubts;
@@ -73,23 +64,15 @@ public final class ColumnDoubts {
         if (taken < 0 || chosen.isDecided(Meaning.EMAIL)) {
             return Optional.empty();
         }
-        List<Column> all =
-                Stream.concat(
-                                Stream.of(columns.get(taken)),
-                                columns.stream()
-                                        .filter(column ->
-                                                found.isFree(column)
-                                                        && !column.isHidden()
-                                                        && column.hasAddresses()
-                                                        && !isFurtherAddress(column)))
-                        .toList();
-        return all.size() < 2
-                ? Optional.empty()
-                : Optional.of(
-                        new Doubt(
-                                ColumnGuess.choices(all, Meaning.EMAIL),
-                                choice(Collections.max(all, BY_USE).index(), Meaning.EMAIL),
-                                choice(taken, Meaning.EMAIL)));
+        List<Column> all = new ArrayList<>(List.of(columns.get(taken)));
+        columns.stream()
+                .filter(column -> found.isFree(column) && !column.isHidden())
+                .filter(column -> column.hasAddresses() && !isFurtherAddress(column))
+                .forEach(all::add);
+        ColumnChoice best = choice(Collections.max(all, BY_USE).index(), Meaning.EMAIL);
+        List<ColumnChoice> choices = ColumnGuess.choices(all, Meaning.EMAIL);
+        return Optional.of(new Doubt(choices, best, choices.getFirst()))
+                .filter(_ -> all.size() > 1);
     }
 
     /**
@@ -97,11 +80,9 @@ public final class ColumnDoubts {
      */
     private boolean isFurtherAddress(Column addresses) {
         String number = addresses.header().replaceAll("\\D", "");
+        Stream<Column> alike = columns.stream().filter(other -> other.header().endsWith(number));
         return number.matches("[2-9]")
-                && columns.stream()
-                        .noneMatch(other ->
-                                other.header().endsWith(number)
-                                        && other.mostly(cell -> cell.matches("[^@\\d]+")));
+                && alike.noneMatch(other -> other.mostly(cell -> cell.matches("[^@\\d]+")));
     }
 
     private Optional<Doubt> roles() {
@@ -119,19 +100,13 @@ public final class ColumnDoubts {
 
     private List<NumberColumn> numbers(Table table, Meaning by) {
         int person = found.index(by);
-        List<Row> people =
-                table.body().stream()
-                        .filter(row ->
-                                by == Meaning.EMAIL
-                                        ? row.cell(person).contains("@")
-                                        : !row.cell(person).isEmpty())
-                        .toList();
+        Predicate<String> isPerson =
+                cell -> by == Meaning.EMAIL ? cell.contains("@") : !cell.isEmpty();
+        List<Row> body = table.body();
+        List<Row> people = body.stream().filter(row -> isPerson.test(row.cell(person))).toList();
         return columns.stream()
-                .filter(chosen::isFree)
-                .filter(column -> column.index() != person)
-                .map(column ->
-                        NumberColumn.of(
-                                column, people.isEmpty() ? table.body() : people, table.body()))
+                .filter(column -> chosen.isFree(column) && column.index() != person)
+                .map(column -> NumberColumn.of(column, people.isEmpty() ? body : people, body))
                 .filter(one ->
                         isTaken(one)
                                 || isOpen(one)
@@ -155,23 +130,15 @@ public final class ColumnDoubts {
                                 .thenComparing(NumberColumn::year)
                                 .thenComparing(NumberColumn::holders)
                                 .thenComparing(this::isTaken));
-        List<ColumnChoice> choices =
-                new ArrayList<>(
-                        ColumnGuess.choices(
-                                numbers.stream().map(NumberColumn::column).toList(),
-                                Meaning.WEIGHT));
+        List<Column> offered = numbers.stream().map(NumberColumn::column).toList();
+        List<ColumnChoice> choices = new ArrayList<>(ColumnGuess.choices(offered, Meaning.WEIGHT));
         if (!needsWeights) {
             choices.add(choice(-1, Meaning.WEIGHT));
         }
-        return Optional.of(
-                new Doubt(
-                        choices,
-                        choice(
-                                needsWeights || (score(best) > 0 && !isOneEach)
-                                        ? best.column().index()
-                                        : -1,
-                                Meaning.WEIGHT),
-                        isOpen ? null : choice(found.index(Meaning.WEIGHT), Meaning.WEIGHT)));
+        boolean isLikely = needsWeights || (score(best) > 0 && !isOneEach);
+        ColumnChoice suggested = choice(isLikely ? best.column().index() : -1, Meaning.WEIGHT);
+        ColumnChoice taken = choice(found.index(Meaning.WEIGHT), Meaning.WEIGHT);
+        return Optional.of(new Doubt(choices, suggested, isOpen ? null : taken));
     }
 
     private static boolean saysOneVoteEach(Table table) {
@@ -196,17 +163,11 @@ public final class ColumnDoubts {
         if (taken == null || taken.isSuspect()) {
             return false;
         }
-        boolean isMeant =
-                needsWeights
-                        || taken.cells().isEmpty()
-                        || columns.stream()
-                                .allMatch(column -> column.name().match() == ColumnName.Match.API);
+        boolean isMeant = needsWeights || taken.cells().isEmpty() || Column.areOfApi(columns);
+        Predicate<NumberColumn> isRival =
+                one -> one.score() >= 0 || Hint.VOTES.isIn(one.column().caption());
         return (isMeant || !(taken.fitsBodies() || taken.fitsMusic()))
-                && numbers.stream()
-                        .allMatch(one ->
-                                isTaken(one)
-                                        || (one.score() < 0
-                                                && !Hint.VOTES.isIn(one.column().caption())));
+                && numbers.stream().filter(one -> !isTaken(one)).noneMatch(isRival);
     }
 
     private boolean isTaken(NumberColumn one) {

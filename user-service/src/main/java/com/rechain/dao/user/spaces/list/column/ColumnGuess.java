@@ -2,16 +2,19 @@ package com.rechain.dao.user.spaces.list.column;
 
 import com.rechain.dao.platform.domain.space.SpaceRole;
 import com.rechain.dao.user.spaces.list.cell.Cells;
+import com.rechain.dao.user.spaces.list.cell.ColumnName;
 import com.rechain.dao.user.spaces.list.cell.ColumnName.Match;
+import com.rechain.dao.user.spaces.list.cell.Hint;
 import com.rechain.dao.user.spaces.list.cell.Meaning;
 import com.rechain.dao.user.spaces.list.cell.NumberCell;
 import com.rechain.dao.user.spaces.list.cell.PersonCell;
 import com.rechain.dao.user.spaces.list.cell.RoleCell;
 import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Predicate;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -54,41 +57,55 @@ public final class ColumnGuess {
         // Under a header that says nothing of weights, numbers are fees, years or the like.
         List<Column> likely =
                 amounts().stream()
-                        .filter(column -> !hasHeader || column.is(Meaning.WEIGHT, Match.WORD))
+                        .filter(named(Meaning.WEIGHT, Match.WORD).or(_ -> !hasHeader))
                         .toList();
         if (!weightByHeader() && found.doubts().isEmpty() && !likely.isEmpty()) {
             List<ColumnChoice> choices = new ArrayList<>(choices(likely, Meaning.WEIGHT));
             choices.add(new ColumnChoice(0, Meaning.WEIGHT));
             found.doubt(choices);
         }
-        decide(
-                Meaning.ROLE,
-                column -> column.is(Meaning.ROLE, Match.API) && isOfApi(column),
-                column ->
-                        (column.name().meaning() == Meaning.ROLE || !hasHeader)
-                                && hasOnlyRoles(column));
+        Predicate<Column> mayHaveRoles =
+                column -> column.name().meaning() == Meaning.ROLE || !hasHeader;
+        Predicate<Column> isDocumented = named(Meaning.ROLE, Match.API).and(this::isOfApi);
+        decide(Meaning.ROLE, isDocumented, mayHaveRoles.and(ColumnGuess::hasOnlyRoles));
         decide(
                 Meaning.MESSAGE,
-                column -> column.is(Meaning.MESSAGE, Match.API),
-                column -> column.is(Meaning.MESSAGE, Match.NAME));
+                named(Meaning.MESSAGE, Match.API),
+                named(Meaning.MESSAGE, Match.NAME));
         names(guessesNames);
         return found;
+    }
+
+    /**
+     * Finds the member number among the columns that are left, and on request the postal address.
+     */
+    public void register(boolean withAddress) {
+        first(Meaning.MEMBER_NUMBER, Column::hasMemberNumbers);
+        if (withAddress) {
+            first(Meaning.HOUSE_NUMBER, one -> one.isPostal(Hint.HOUSE_NUMBER) && one.isShort());
+            first(Meaning.TOWN, one -> one.isPostal(Hint.TOWN) && !one.mostly(Cells::hasDigit));
+            first(
+                    Meaning.COUNTRY,
+                    one -> Hint.COUNTRY.isIn(one.header()) && !one.any(Cells::hasDigit));
+            first(Meaning.STREET, one -> one.isPostal(Hint.STREET));
+            first(Meaning.POSTCODE, one -> one.isPostal(Hint.POSTCODE));
+            Predicate<Column> followsStreet = one -> found.of(one.index() - 1) == Meaning.STREET;
+            first(Meaning.HOUSE_NUMBER, followsStreet.and(Column::isBareNumber));
+        }
+    }
+
+    private void first(Meaning meaning, Predicate<Column> test) {
+        if (!found.isDecided(meaning)) {
+            free(test).stream().findFirst().ifPresent(column -> take(column, meaning));
+        }
     }
 
     private void names(boolean guessesNames) {
         // Accounts have a name and a language of their own.
         if (found.index(Meaning.EMAIL) >= 0) {
-            for (Meaning meaning :
-                    List.of(
-                            Meaning.FIRST_NAME,
-                            Meaning.LAST_NAME,
-                            Meaning.NAME,
-                            Meaning.LANGUAGE)) {
-                free(column -> column.name().meaning() == meaning).stream()
-                        .filter(_ -> !found.isDecided(meaning))
-                        .findFirst()
-                        .ifPresent(column -> take(column, meaning));
-            }
+            Stream.of(Meaning.FIRST_NAME, Meaning.LAST_NAME, Meaning.NAME, Meaning.LANGUAGE)
+                    .forEach(meaning ->
+                            first(meaning, column -> column.name().meaning() == meaning));
             namesByContent(guessesNames);
         }
     }
@@ -96,30 +113,24 @@ public final class ColumnGuess {
     private void person() {
         Predicate<Column> ids = column -> column.mostly(PersonCell::isId);
         Predicate<Column> handles = column -> column.mostly(PersonCell::isTypedHandle);
+        Predicate<Column> isEmail = column -> column.name().meaning() == Meaning.EMAIL;
+        Predicate<Column> nearly = column -> column.any(PersonCell::resemblesAddress);
         boolean decided =
                 decide(
                                 Meaning.USER_ID,
-                                column ->
-                                        column.is(Meaning.USER_ID, Match.API)
-                                                && (ids.test(column) || isOnlyPerson(column)))
-                        || decide(Meaning.EMAIL, column -> column.is(Meaning.EMAIL, Match.API))
-                        || decide(Meaning.HANDLE, column -> column.is(Meaning.HANDLE, Match.API))
+                                named(Meaning.USER_ID, Match.API).and(ids.or(this::isOnlyPerson)))
+                        || decide(Meaning.EMAIL, named(Meaning.EMAIL, Match.API))
+                        || decide(Meaning.HANDLE, named(Meaning.HANDLE, Match.API))
+                        || decide(Meaning.EMAIL, named(Meaning.EMAIL, Match.NAME).and(nearly))
                         || decide(
                                 Meaning.EMAIL,
-                                column ->
-                                        column.is(Meaning.EMAIL, Match.NAME)
-                                                && column.any(PersonCell::resemblesAddress),
-                                column ->
-                                        column.name().meaning() == Meaning.EMAIL
-                                                && column.hasAddresses(),
+                                isEmail.and(Column::hasAddresses),
                                 Column::hasAddresses)
-                        || decide(Meaning.HANDLE, column -> column.is(Meaning.HANDLE, Match.NAME))
+                        || decide(Meaning.HANDLE, named(Meaning.HANDLE, Match.NAME))
                         || decide(Meaning.USER_ID, ids)
                         || decide(
                                 Meaning.EMAIL, column -> column.any(cell -> cell.indexOf('@') > 0))
-                        || decide(
-                                Meaning.HANDLE,
-                                column -> column.header().isEmpty() && handles.test(column));
+                        || decide(Meaning.HANDLE, handles.and(column -> column.header().isEmpty()));
         // Under another header, ada may be a name as well as a handle.
         if (!decided && !free(handles).isEmpty()) {
             found.doubt(choices(free(handles), Meaning.HANDLE));
@@ -134,18 +145,17 @@ public final class ColumnGuess {
 
     private boolean weightByHeader() {
         // In a choir, "Stimme" has cells such as "Sopran 1".
-        Predicate<Column> digits =
-                column ->
-                        column.any(cell ->
-                                cell.chars().anyMatch(Character::isDigit)
-                                        && (!Character.isLetter(cell.charAt(0))
-                                                || NumberCell.isOne(cell)));
-        return decide(
-                Meaning.WEIGHT,
-                column -> column.is(Meaning.WEIGHT, Match.API),
-                column ->
-                        digits.test(column)
-                                && (column.is(Meaning.WEIGHT, Match.NAME) || isUnit(column)));
+        Predicate<String> isAmount =
+                cell ->
+                        Cells.hasDigit(cell)
+                                && (!Character.isLetter(cell.charAt(0)) || NumberCell.isOne(cell));
+        Predicate<Column> byName =
+                named(Meaning.WEIGHT, Match.NAME).or(this::isUnit).and(one -> one.any(isAmount));
+        return decide(Meaning.WEIGHT, named(Meaning.WEIGHT, Match.API), byName);
+    }
+
+    private static Predicate<Column> named(Meaning meaning, Match match) {
+        return column -> column.name().equals(new ColumnName(meaning, match));
     }
 
     private boolean isUnit(Column column) {
@@ -162,9 +172,9 @@ public final class ColumnGuess {
 
     /** A column "Role" may have the offices of a club instead. */
     private boolean isOfApi(Column roles) {
-        return roles.any(cell ->
-                RoleCell.read(cell).filter(role -> role != SpaceRole.MEMBER).isPresent())
-                || columns.stream().allMatch(column -> column.name().match() == Match.API);
+        Stream<SpaceRole> read =
+                roles.cells().stream().flatMap(cell -> RoleCell.read(cell).stream());
+        return read.anyMatch(role -> role != SpaceRole.MEMBER) || Column.areOfApi(columns);
     }
 
     static boolean hasOnlyRoles(Column column) {
@@ -173,28 +183,36 @@ public final class ColumnGuess {
 
     /** Columns without a known header hold names if the addresses have their words. */
     private void namesByContent(boolean underAnyHeader) {
-        if (Stream.of(Meaning.NAME, Meaning.FIRST_NAME, Meaning.LAST_NAME)
-                .anyMatch(found::isDecided)) {
+        if (Stream.of(Meaning.values()).filter(Meaning::isName).anyMatch(found::isDecided)) {
             return;
         }
-        Set<String> words =
-                columns.stream()
-                        .filter(column -> found.of(column.index()) == Meaning.EMAIL)
-                        .flatMap(column -> column.cells().stream())
-                        .flatMap(address -> Cells.words(address.replaceFirst("@.*", "")).stream())
-                        .collect(Collectors.toSet());
-        List<Column> names = free(column -> column.header().isEmpty() && hasNames(column, words));
+        Set<String> words = new HashSet<>();
+        for (String address : columns.get(found.index(Meaning.EMAIL)).cells()) {
+            words.addAll(Cells.words(address.replaceFirst("@.*", "")));
+        }
+        List<Column> names =
+                words.isEmpty()
+                        ? namesByForm()
+                        : free(column -> column.header().isEmpty() && hasNames(column, words));
         if (names.size() == 1) {
             take(names.getFirst(), Meaning.NAME);
         } else if (names.size() == 2) {
             take(names.getFirst(), Meaning.FIRST_NAME);
             take(names.getLast(), Meaning.LAST_NAME);
         } else if (underAnyHeader && names.isEmpty()) {
-            free(column -> column.mostly(cell -> cell.length() > 2) && hasNames(column, words))
-                    .stream()
-                    .findFirst()
-                    .ifPresent(column -> take(column, Meaning.NAME));
+            first(
+                    Meaning.NAME,
+                    one -> one.mostly(cell -> cell.length() > 2) && hasNames(one, words));
         }
+    }
+
+    /** The column with the most full names, or else the first two with words. */
+    private List<Column> namesByForm() {
+        List<Column> words = free(column -> column.mostly(cell -> cell.matches("\\p{L}\\D+")));
+        return free(column -> column.mostly(PersonCell::isName)).stream()
+                .max(Comparator.comparing(column -> Set.copyOf(column.cells()).size()))
+                .map(List::of)
+                .orElse(words.subList(0, Math.min(2, words.size())));
     }
 
     private static boolean hasNames(Column column, Set<String> words) {
@@ -204,8 +222,7 @@ public final class ColumnGuess {
                         .count();
         return known > 0
                 && 4 * known >= column.cells().size()
-                && !column.any(
-                        cell -> cell.chars().anyMatch(c -> c == '@' || Character.isDigit(c)));
+                && !column.any(cell -> cell.contains("@") || Cells.hasDigit(cell));
     }
 
     /**

@@ -2,6 +2,7 @@ package com.rechain.dao.user.spaces.list.column;
 
 import com.rechain.dao.user.spaces.list.cell.Meaning;
 import java.util.ArrayList;
+import java.util.EnumMap;
 import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.List;
@@ -15,6 +16,7 @@ import java.util.Set;
  */
 public final class ColumnMeanings {
     private final Map<Integer, Meaning> meanings = new HashMap<>();
+    private final Map<Meaning, Integer> columns = new EnumMap<>(Meaning.class);
     private final Set<Meaning> absent = EnumSet.noneOf(Meaning.class);
     private final List<List<ColumnChoice>> doubts = new ArrayList<>();
 
@@ -25,6 +27,9 @@ public final class ColumnMeanings {
         } else {
             meanings.put(choice.number() - 1, choice.meaning());
         }
+        columns.clear();
+        meanings.forEach((column, meaning) -> columns.put(meaning, column));
+        columns.remove(Meaning.IGNORED);
     }
 
     void doubt(List<ColumnChoice> choices) {
@@ -46,11 +51,16 @@ public final class ColumnMeanings {
 
     /** The column with this meaning, from 0; -1 if there is none. */
     public int index(Meaning meaning) {
-        return meanings.entrySet().stream()
-                .filter(entry -> entry.getValue() == meaning)
-                .mapToInt(Map.Entry::getKey)
-                .findFirst()
-                .orElse(-1);
+        return columns.getOrDefault(meaning, -1);
+    }
+
+    /** The number of columns up to the last that is read. */
+    public int width() {
+        return columns.values().stream().reduce(0, Math::max) + 1;
+    }
+
+    public boolean hasNames() {
+        return columns.keySet().stream().anyMatch(Meaning::isName);
     }
 
     /** How the list names people; empty if no column does. */

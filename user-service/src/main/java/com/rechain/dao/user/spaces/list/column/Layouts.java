@@ -5,11 +5,12 @@ import com.rechain.dao.user.spaces.list.cell.Hint;
 import com.rechain.dao.user.spaces.list.cell.Meaning;
 import com.rechain.dao.user.spaces.list.cell.NumberCell;
 import com.rechain.dao.user.spaces.list.cell.PersonCell;
-import com.rechain.dao.user.spaces.list.cell.PersonReference;
 import com.rechain.dao.user.spaces.list.file.Row;
 import com.rechain.dao.user.spaces.list.file.RowCollector;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
@@ -38,27 +39,37 @@ public final class Layouts {
         return plain;
     }
 
-    /** Gives a table that has only names an empty column of addresses. */
-    public static Table withColumnOfAddresses(Table table) {
-        Row header = table.header();
-        if (header == null
-                || table.body().stream()
-                        .flatMap(Row::filled)
-                        .anyMatch(cell -> cell.contains("@") || PersonCell.isId(cell))) {
-            return table;
+    /**
+     * Gives a table that has only names an empty column of addresses, and a header if it has none.
+     */
+    public static Table withColumnOfAddresses(
+            Table table, boolean guesses, boolean hasChosenNames) {
+        Row none = new Row(-1, 0, List.of(), new BitSet(), false, List.of());
+        Row header = Objects.requireNonNullElse(table.header(), none);
+        int handles = 0;
+        for (Row row : table.body()) {
+            if (row.has(cell -> cell.contains("@") || PersonCell.isId(cell))) {
+                return table;
+            }
+            String text =
+                    row.filled().filter(cell -> !NumberCell.isOne(cell)).findFirst().orElse("");
+            handles +=
+                    text.isEmpty()
+                                    || PersonCell.isTypedHandle(text)
+                                    || PersonCell.resemblesAddress(text)
+                            ? 1
+                            : -1;
         }
-        List<ColumnName> names = header.filled().map(ColumnName::of).toList();
-        boolean hasPeople =
-                names.stream()
-                        .anyMatch(name ->
-                                name.meaning() == Meaning.HANDLE
-                                        || (name.meaning().isPerson()
-                                                && name.match() == ColumnName.Match.API));
-        return !hasPeople && names.stream().anyMatch(name -> name.meaning().isName())
-                ? new Table(
-                        table.above(),
-                        header.with(table.width(), PersonReference.Kind.EMAIL.field()),
-                        table.body())
+        boolean hasNames = hasChosenNames || (guesses && handles < 0);
+        for (ColumnName name : header.filled().map(ColumnName::of).toList()) {
+            if (name.meaning() == Meaning.HANDLE
+                    || (name.meaning().isPerson() && name.match() == ColumnName.Match.API)) {
+                return table;
+            }
+            hasNames |= name.meaning().isName();
+        }
+        return hasNames
+                ? new Table(table.above(), header.with(table.width(), "email"), table.body())
                 : table;
     }
 
@@ -86,10 +97,8 @@ public final class Layouts {
                 }
                 rows.add(row.filledFrom(owner));
             } else {
-                owner =
-                        !hasWeight && !row.hidden() && row.filled().count() > 1 && row.hasAddress()
-                                ? row
-                                : null;
+                boolean isOwner = !hasWeight && !row.hidden() && row.count() > 1;
+                owner = isOwner && row.hasAddress() ? row : null;
                 rows.add(row);
             }
         }
@@ -98,7 +107,7 @@ public final class Layouts {
 
     private static boolean isLot(Row row, Row owner) {
         return !row.filled().allMatch(NumberCell::isOne)
-                && row.filled().noneMatch(Hint.TOTAL::isIn)
+                && !row.has(Hint.TOTAL::isIn)
                 && IntStream.range(0, owner.width())
                         .allMatch(i -> owner.cell(i).isEmpty() || row.cell(i).isEmpty());
     }
@@ -112,21 +121,16 @@ public final class Layouts {
         }
         RowCollector rows = new RowCollector();
         for (int i = 0; i < starts.size(); i++) {
-            List<Integer> columns =
-                    IntStream.range(
-                                    starts.get(i),
-                                    i + 1 < starts.size() ? starts.get(i + 1) : table.width())
-                            .boxed()
-                            .toList();
+            int end = i + 1 < starts.size() ? starts.get(i + 1) : table.width();
+            List<Integer> columns = IntStream.range(starts.get(i), end).boxed().toList();
             Optional<String> heading =
                     table.above().reversed().stream()
                             .flatMap(row -> row.select(columns).filled())
                             .findFirst();
+            Stream<Row> own = Stream.concat(Stream.of(header), table.body().stream());
             rows.addTable(
                     heading.orElse(i == 0 ? "" : "→"),
-                    Stream.concat(Stream.of(header), table.body().stream())
-                            .map(row -> row.select(columns))
-                            .toList());
+                    own.map(row -> row.select(columns)).toList());
         }
         return Table.of(rows.rows());
     }

@@ -9,8 +9,10 @@ import com.rechain.dao.user.spaces.list.cell.Hint;
 import com.rechain.dao.user.spaces.list.cell.NumberCell;
 import com.rechain.dao.user.spaces.list.file.Row;
 import java.math.BigDecimal;
+import java.math.MathContext;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -22,6 +24,7 @@ import java.util.stream.Stream;
  */
 record NumberColumn(Column column, List<String> cells, List<Row> body) {
     private static final int SAMPLE = 200;
+    private static final int MAX_SUMMED = 1_000;
     private static final Pattern YEAR = Pattern.compile("\\b20\\d\\d\\b");
     private static final Pattern CODE = Pattern.compile("\\+.*|0\\d.*");
     private static final Pattern PHONE = Pattern.compile("(\\d ?){8,14}[1-9]");
@@ -39,27 +42,19 @@ record NumberColumn(Column column, List<String> cells, List<Row> body) {
         boolean standApart =
                 Hint.namesWeights(column.caption())
                         && people.stream().allMatch(row -> row.cell(column.index()).isEmpty());
-        return new NumberColumn(
-                column,
-                (standApart ? body : people)
-                        .stream()
-                                .map(row -> row.cell(column.index()))
-                                .filter(cell -> cell.chars().anyMatch(Character::isLetterOrDigit))
-                                .limit(SAMPLE)
-                                .toList(),
-                body);
+        Stream<String> cells =
+                (standApart ? body : people).stream().map(row -> row.cell(column.index()));
+        Predicate<String> saysSomething = cell -> cell.chars().anyMatch(Character::isLetterOrDigit);
+        return new NumberColumn(column, cells.filter(saysSomething).limit(SAMPLE).toList(), body);
     }
 
     boolean mayBeWeights() {
         String caption = column.caption();
-        if (column.isOverflow()
-                || cells.stream()
-                        .allMatch(cell ->
-                                cell.contains("@")
-                                        || cell.chars().noneMatch(Character::isDigit)
-                                        || (DateCell.isOne(cell)
-                                                && !NumberCell.isOne(cell)
-                                                && NumberCell.commonUnit(cells).isEmpty()))) {
+        boolean hasUnit = !NumberCell.commonUnit(cells).isEmpty();
+        Predicate<String> isDate =
+                cell -> DateCell.isOne(cell) && !NumberCell.isOne(cell) && !hasUnit;
+        Predicate<String> isText = cell -> cell.contains("@") || !Cells.hasDigit(cell);
+        if (column.isOverflow() || cells.stream().allMatch(isText.or(isDate))) {
             return false;
         }
         if (Hint.anyIn(caption, Hint.VOTES, Hint.SHARES, Hint.SIZE)
@@ -71,14 +66,10 @@ record NumberColumn(Column column, List<String> cells, List<Row> body) {
 
     private boolean hasNumbers() {
         String unit = NumberCell.commonUnit(cells);
-        return 2
-                        * cells.stream()
-                                .filter(cell ->
-                                        NumberCell.of(cell, unit).isPresent()
-                                                || NumberCell.unit(cell).startsWith("/")
-                                                || cell.startsWith("=")
-                                                || Hint.anyIn(cell, Hint.VOTES, Hint.SHARES))
-                                .count()
+        Predicate<String> isNumber = cell -> NumberCell.of(cell, unit).isPresent();
+        Predicate<String> isLikeOne =
+                cell -> NumberCell.unit(cell).startsWith("/") || cell.startsWith("=");
+        return 2 * cells.stream().filter(isNumber.or(isLikeOne).or(Hint::namesWeights)).count()
                 >= cells.size();
     }
 
@@ -90,8 +81,8 @@ record NumberColumn(Column column, List<String> cells, List<Row> body) {
         boolean isOnlyNumbering =
                 NUMBER_OF_ONE.matcher(caption).find()
                         || Hint.NUMBERING.is(caption)
-                        || (isNumbering && Hint.MEMBER.isIn(caption));
-        return (Hint.PERSONAL.isIn(caption) && !addsUpToAWhole())
+                        || (isNumbering && Hint.anyIn(caption, Hint.MEMBER, Hint.LOT));
+        return (Hint.isPersonal(caption) && !addsUpToAWhole())
                 || isOnlyNumbering
                 || (isNumbering
                         && areDistinct()
@@ -108,12 +99,9 @@ record NumberColumn(Column column, List<String> cells, List<Row> body) {
     }
 
     private boolean haveOneLength(int min) {
-        return cells.stream()
-                .allMatch(cell ->
-                        cell.length() >= min
-                                && cell.length() == cells.getFirst().length()
-                                && !cell.contains(",")
-                                && !cell.contains("."));
+        int length = cells.isEmpty() ? min : cells.getFirst().length();
+        return length >= min
+                && cells.stream().allMatch(cell -> cell.matches("[^.,]{" + length + "}"));
     }
 
     /** Whether something speaks against a header that names weights. */
@@ -168,25 +156,53 @@ record NumberColumn(Column column, List<String> cells, List<Row> body) {
                 Hint.VOTES.isIn(caption) && !Hint.RATE.isIn(caption)
                         ? 12
                         : isShare ? 7 : isSize ? 2 : 0;
+        boolean isSummed = addsUpToAWhole() || (byName == 0 && isSummedInTable());
         return byName
-                + (year() == 0
-                                && (addsUpToAWhole()
-                                        || (byName == 0 && ColumnSum.suggestsWeights(column, body)))
-                        ? 1
-                        : 0)
+                + (year() == 0 && isSummed ? 1 : 0)
                 + (Hint.NEW.isIn(caption) ? 2 : 0)
                 - (byName > 0 && Hint.OLD.isIn(caption) ? 2 : 0);
+    }
+
+    /**
+     * Whether all its numbers, also of people without an address, make a whole or end with their
+     * sum.
+     */
+    private boolean isSummedInTable() {
+        int index = column.index();
+        List<Row> rows =
+                body.stream()
+                        .filter(row -> !row.hidden() && !row.style(index).isStruck())
+                        .filter(row -> NumberCell.isOne(row.cell(index)))
+                        .toList();
+        if (body.size() > MAX_SUMMED || rows.size() < 3 || Hint.SUMMED.isIn(column.caption())) {
+            return false;
+        }
+        for (DecimalMark mark : DecimalMark.values()) {
+            List<BigDecimal> values =
+                    values(rows.stream().map(row -> row.cell(index)), mark).toList();
+            BigDecimal sum = values.stream().reduce(BigDecimal.ZERO, BigDecimal::add);
+            boolean endsWithSum =
+                    sum.signum() > 0
+                            && sum.compareTo(values.getLast().multiply(BigDecimal.TWO)) == 0;
+            if (isWhole(sum) || (endsWithSum && !rows.getLast().hasAddress())) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    private static boolean isWhole(BigDecimal sum) {
+        return sum.round(new MathContext(3)).toPlainString().matches("100+|1\\.00?");
     }
 
     /** Years, or whole numbers that mostly differ and come first or have one length. */
     private boolean looksLikeNumbering() {
 
+        boolean areWhole = cells.stream().allMatch(cell -> cell.matches("\\d+"));
+        boolean differ = 3 * Set.copyOf(cells).size() >= 2 * cells.size();
+        boolean areCodes = haveOneLength(4) && !cells.stream().allMatch(cell -> cell.endsWith("0"));
         return cells.stream().allMatch(DateCell::isOne)
-                || (cells.stream().allMatch(cell -> cell.matches("\\d+"))
-                        && 3 * Set.copyOf(cells).size() >= 2 * cells.size()
-                        && (column.index() == 0
-                                || (haveOneLength(4)
-                                        && !cells.stream().allMatch(cell -> cell.endsWith("0")))));
+                || (areWhole && differ && (column.index() == 0 || areCodes));
     }
 
     /** Shares in the lift or a staircase leave out some owners. */
@@ -205,8 +221,7 @@ record NumberColumn(Column column, List<String> cells, List<Row> body) {
 
     private boolean addsUpToAWhole() {
 
-        return cells.size() > 1
-                && ColumnSum.isWhole(values().reduce(BigDecimal.ZERO, BigDecimal::add));
+        return cells.size() > 1 && isWhole(values().reduce(BigDecimal.ZERO, BigDecimal::add));
     }
 
     private boolean areBetween(int min, int max) {
@@ -216,7 +231,10 @@ record NumberColumn(Column column, List<String> cells, List<Row> body) {
     }
 
     private Stream<BigDecimal> values() {
-        return cells.stream()
-                .flatMap(cell -> NumberCell.of(cell, "").value(DecimalMark.POINT).stream());
+        return values(cells.stream(), DecimalMark.POINT);
+    }
+
+    private static Stream<BigDecimal> values(Stream<String> cells, DecimalMark mark) {
+        return cells.flatMap(cell -> NumberCell.of(cell, "").value(mark).stream());
     }
 }

@@ -14,6 +14,7 @@ import java.util.Set;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -40,7 +41,7 @@ public record RegisterLookup(Table table, List<Row> unmatched) {
         List<Row> holders =
                 register.rows().stream()
                         .filter(row -> row.index() > names.index() && !row.hidden())
-                        .filter(row -> row.filled().count() > 1 && row.select(weights).width() > 0)
+                        .filter(row -> row.count() > 1 && row.select(weights).width() > 0)
                         .toList();
         Map<Integer, Row> matches = match(header, people.body(), names, holders);
         int width = people.width();
@@ -53,13 +54,8 @@ public record RegisterLookup(Table table, List<Row> unmatched) {
                     Row wide = row;
                     for (int i = 0; i < weights.size(); i++) {
                         if (row.cells().equals(header.cells())) {
-                            wide =
-                                    wide.with(
-                                            width + i,
-                                            "%s (%s)"
-                                                    .formatted(
-                                                            names.cell(weights.get(i)),
-                                                            register.name()));
+                            String title = names.cell(weights.get(i));
+                            wide = wide.with(width + i, title + " (" + register.name() + ")");
                         } else if (match != null) {
                             wide = wide.with(width + i, match, weights.get(i));
                         } else if (row.hasAddress()) {
@@ -69,15 +65,11 @@ public record RegisterLookup(Table table, List<Row> unmatched) {
                     return wide;
                 };
         Set<Row> used = new HashSet<>(matches.values());
+        List<Row> body = people.body().stream().map(widen).toList();
+        Stream<Row> unused = holders.stream().filter(row -> !used.contains(row));
         return new RegisterLookup(
-                new Table(
-                        people.above(),
-                        widen.apply(header),
-                        people.body().stream().map(widen).toList()),
-                holders.stream()
-                        .filter(row ->
-                                !used.contains(row) && row.filled().noneMatch(Hint.TOTAL::is))
-                        .toList());
+                new Table(people.above(), widen.apply(header), body),
+                unused.filter(row -> !row.has(Hint.TOTAL::is)).toList());
     }
 
     /** The holders by the index of their row among the people. */

@@ -50,7 +50,7 @@ public record Table(List<Row> above, @Nullable Row header, List<Row> body) {
 
     private static int score(Row row) {
         List<ColumnName> names = row.filled().map(ColumnName::of).toList();
-        boolean isOfPerson = row.filled().anyMatch(NumberCell::isOne) && !row.hasPersonHeader();
+        boolean isOfPerson = row.has(NumberCell::isOne) && !row.hasPersonHeader();
         // A title may have a known word too, as "Email list" has.
         boolean isTitle = names.size() < 2 && names.stream().noneMatch(ColumnName::isExact);
         return isTitle || isOfPerson
@@ -74,8 +74,7 @@ public record Table(List<Row> above, @Nullable Row header, List<Row> body) {
     /** The first rows that show what the columns hold: no titles, and no hidden rows. */
     public List<Row> sample() {
         List<Row> first = body.stream().filter(row -> !row.hidden()).limit(SAMPLE).toList();
-        List<Row> people =
-                first.stream().filter(row -> row.filled().anyMatch(PersonCell::isPerson)).toList();
+        List<Row> people = first.stream().filter(row -> row.has(PersonCell::isPerson)).toList();
         return people.isEmpty() ? first : people;
     }
 
@@ -86,15 +85,12 @@ public record Table(List<Row> above, @Nullable Row header, List<Row> body) {
     List<String> captions() {
         List<Row> lines = new ArrayList<>();
         if (header == null) {
-            List<Row> top =
-                    body.stream()
-                            .limit(TOP)
-                            .takeWhile(row -> row.filled().noneMatch(PersonCell::isPerson))
-                            .toList();
-            top.reversed().stream()
-                    .filter(row -> row.filled().count() > 1 && hasNoAmount(row))
-                    .limit(1)
-                    .forEach(lines::add);
+            body.stream()
+                    .limit(TOP)
+                    .takeWhile(row -> !row.has(PersonCell::isPerson))
+                    .filter(row -> row.count() > 1 && !row.hasAmount())
+                    .reduce((_, last) -> last)
+                    .ifPresent(lines::add);
         } else {
             if (!above.isEmpty()
                     && above.getLast().width() > 1
@@ -128,9 +124,8 @@ public record Table(List<Row> above, @Nullable Row header, List<Row> body) {
     public Optional<Row> secondHeader() {
         return body.stream()
                 .limit(header == null ? 0 : 1)
-                .filter(row -> !row.hasAddress() && row.width() > 1 && hasNoAmount(row))
-                .filter(row ->
-                        IntStream.range(0, row.width()).allMatch(column -> namesNoOne(row, column)))
+                .filter(row -> !row.hasAddress() && row.width() > 1 && !row.hasAmount())
+                .filter(row -> IntStream.range(0, row.width()).allMatch(i -> namesNoOne(row, i)))
                 .findFirst();
     }
 
@@ -140,9 +135,5 @@ public record Table(List<Row> above, @Nullable Row header, List<Row> body) {
                 || (!meaning.isPerson()
                         && (ColumnName.of(row.cell(column)).isExact()
                                 || (column > 0 && !meaning.isName())));
-    }
-
-    private static boolean hasNoAmount(Row row) {
-        return row.filled().noneMatch(cell -> NumberCell.isOne(cell) && !DateCell.isOne(cell));
     }
 }

@@ -1,5 +1,6 @@
 package com.rechain.dao.user.spaces.list.file;
 
+import com.rechain.dao.user.spaces.list.cell.Cells;
 import com.rechain.dao.user.spaces.list.cell.ColumnName;
 import com.rechain.dao.user.spaces.list.cell.DateCell;
 import com.rechain.dao.user.spaces.list.cell.Hint;
@@ -7,9 +8,11 @@ import com.rechain.dao.user.spaces.list.cell.NumberCell;
 import com.rechain.dao.user.spaces.list.cell.PersonCell;
 import java.util.ArrayList;
 import java.util.BitSet;
-import java.util.Collections;
 import java.util.List;
-import java.util.stream.IntStream;
+import java.util.function.IntFunction;
+import java.util.function.IntUnaryOperator;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -43,6 +46,21 @@ public record Row(
         return cells.stream().filter(cell -> !cell.isEmpty());
     }
 
+    /** How many cells are not empty. */
+    public long count() {
+        return filled().count();
+    }
+
+    /** Whether a cell that is not empty passes the test. */
+    public boolean has(Predicate<String> test) {
+        return filled().anyMatch(test);
+    }
+
+    /** The beginning of its cells. */
+    public String summary() {
+        return filled().limit(6).map(Cells::shorten).collect(Collectors.joining(" | "));
+    }
+
     /** The number of columns up to the last cell that is not empty. */
     public int width() {
         int width = cells.size();
@@ -65,10 +83,12 @@ public record Row(
 
     /** Whether it is a row of headers, of which one names votes or shares. */
     public boolean hasWeightHeader() {
-        return filled().count() > 1
-                && !hasAddress()
-                && filled().anyMatch(Hint::namesWeights)
-                && filled().noneMatch(cell -> NumberCell.isOne(cell) && !DateCell.isOne(cell));
+        return count() > 1 && !hasAddress() && has(Hint::namesWeights) && !hasAmount();
+    }
+
+    /** Whether a cell has a number that is no year. */
+    public boolean hasAmount() {
+        return has(cell -> NumberCell.isOne(cell) && !DateCell.isOne(cell));
     }
 
     public CellStyle style(int column) {
@@ -77,53 +97,40 @@ public record Row(
 
     /** This row with another text in one cell. */
     public Row with(int column, String text) {
-        List<String> changed = new ArrayList<>(cells);
-        changed.addAll(Collections.nCopies(Math.max(0, column + 1 - cells.size()), ""));
-        changed.set(column, text);
-        BitSet stillNumbers = (BitSet) numbers.clone();
-        stillNumbers.clear(column);
-        return new Row(index, number, changed, stillNumbers, hidden, styles);
+        return with(
+                column,
+                new Row(index, number, List.of(text), new BitSet(), hidden, List.of(style(column))),
+                0);
     }
 
     /** This row with a cell of another row, and that cell's style. */
     public Row with(int column, Row other, int otherColumn) {
-        Row changed = with(column, other.cell(otherColumn));
-        changed.numbers.set(column, other.numbers.get(otherColumn));
-        return new Row(
-                index,
-                number,
-                changed.cells,
-                changed.numbers,
-                hidden,
-                IntStream.range(0, changed.cells.size())
-                        .mapToObj(i -> i == column ? other.style(otherColumn) : style(i))
-                        .toList());
+        int size = Math.max(cells.size(), column + 1);
+        return composed(size, i -> i == column ? other : this, i -> i == column ? otherColumn : i);
     }
 
     /** This row with the cells of {@code other} where its own are empty. */
     public Row filledFrom(Row other) {
-        List<String> texts = new ArrayList<>();
-        List<CellStyle> looks = new ArrayList<>();
-        for (int i = 0; i < Math.max(cells.size(), other.cells.size()); i++) {
-            Row source = cell(i).isEmpty() ? other : this;
-            texts.add(source.cell(i));
-            looks.add(source.style(i));
-        }
-        return new Row(index, number, texts, numbers, hidden, looks);
+        int size = Math.max(cells.size(), other.cells.size());
+        return composed(size, i -> cell(i).isEmpty() ? other : this, i -> i);
     }
 
     /** This row with the cells of these columns, in their order. -1 gives an empty cell. */
     public Row select(List<Integer> columns) {
+        return composed(columns.size(), _ -> this, columns::get);
+    }
+
+    private Row composed(int size, IntFunction<Row> rowOf, IntUnaryOperator columnOf) {
+        List<String> texts = new ArrayList<>();
+        List<CellStyle> looks = new ArrayList<>();
         BitSet moved = new BitSet();
-        for (int i = 0; i < columns.size(); i++) {
-            moved.set(i, columns.get(i) >= 0 && numbers.get(columns.get(i)));
+        for (int i = 0; i < size; i++) {
+            Row source = rowOf.apply(i);
+            int column = columnOf.applyAsInt(i);
+            texts.add(source.cell(column));
+            looks.add(source.style(column));
+            moved.set(i, column >= 0 && source.numbers.get(column));
         }
-        return new Row(
-                index,
-                number,
-                columns.stream().map(this::cell).toList(),
-                moved,
-                hidden,
-                columns.stream().map(this::style).toList());
+        return new Row(index, number, texts, moved, hidden, looks);
     }
 }

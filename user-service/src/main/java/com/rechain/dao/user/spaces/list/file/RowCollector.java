@@ -50,14 +50,8 @@ public final class RowCollector {
         if (rows.size() >= MAX_ROWS || texts.size() > MAX_COLUMNS || cells > MAX_CELLS) {
             throw tooLarge();
         }
-        rows.add(
-                new Row(
-                        rows.size(),
-                        number,
-                        texts.stream().map(Cells::trim).toList(),
-                        numbers,
-                        hidden,
-                        styles));
+        List<String> trimmed = texts.stream().map(Cells::trim).toList();
+        rows.add(new Row(rows.size(), number, trimmed, numbers, hidden, styles));
     }
 
     /** Adds a table below the rows so far, under a heading. Its rows keep their numbers. */

@@ -9,13 +9,13 @@ import com.rechain.dao.user.spaces.list.column.Column;
 import com.rechain.dao.user.spaces.list.column.ColumnMeanings;
 import com.rechain.dao.user.spaces.list.file.CellStyle;
 import com.rechain.dao.user.spaces.list.file.Row;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.regex.Matcher;
@@ -39,58 +39,40 @@ public final class MarkedRows {
                         && !columns.get(weight).header().equals("weight")
                         && (!columns.get(weight).cells().isEmpty()
                                 || columns.get(weight).name().match() != ColumnName.Match.API);
+        List<Row> struck = rows.stream().filter(row -> isStruck(row, meanings)).toList();
+        List<Row> unweighted =
+                rows.stream().filter(row -> expectsWeight && row.cell(weight).isEmpty()).toList();
         return List.of(
-                new RowGroup(
-                        "struck",
-                        "",
-                        rows.stream().filter(row -> isStruck(row, meanings)).toList(),
-                        false),
+                new RowGroup("struck", "", struck, false),
                 new RowGroup("coloured", "", coloured(rows, columns.size()), true),
                 new RowGroup("unit", "", inOtherUnit(rows, weight), true),
-                new RowGroup(
-                        "unweighted",
-                        "",
-                        rows.stream()
-                                .filter(row -> expectsWeight && row.cell(weight).isEmpty())
-                                .toList(),
-                        true));
+                new RowGroup("unweighted", "", unweighted, true));
     }
 
     /** Sets apart as not meant the rows that have the colour or star of a key: "Red = resigned". */
     public static Stream<RowGroup> byKey(RowGroup group, List<Row> keys) {
         for (Row key : keys) {
-            Set<String> colours =
-                    key.styles().stream()
-                            .map(CellStyle::colours)
-                            .filter(colour -> !colour.isEmpty())
-                            .collect(Collectors.toSet());
             boolean hasStar = group.label().contains("*") && key.cell(0).contains("*");
+            boolean isColoured = group.kind().equals("coloured");
             Predicate<Row> fits =
                     row ->
                             hasStar
-                                    || (group.kind().equals("coloured")
-                                            && row.styles().stream()
-                                                    .map(CellStyle::colours)
-                                                    .anyMatch(colours::contains));
-            if (group.rows().stream().anyMatch(fits)) {
+                                    || (isColoured
+                                            && !Collections.disjoint(colours(row), colours(key)));
+            List<Row> marked = group.rows().stream().filter(fits).toList();
+            if (!marked.isEmpty()) {
+                String label = Cells.shorten(key.filled().collect(Collectors.joining(" ")));
+                List<Row> others = group.rows().stream().filter(fits.negate()).toList();
                 return Stream.concat(
-                        Stream.of(
-                                new RowGroup(
-                                        group.id(),
-                                        Cells.shorten(
-                                                key.filled().collect(Collectors.joining(" "))),
-                                        group.rows().stream().filter(fits).toList(),
-                                        false)),
-                        byKey(
-                                new RowGroup(
-                                        group.id() + "-x",
-                                        "",
-                                        group.rows().stream().filter(fits.negate()).toList(),
-                                        true),
-                                keys));
+                        Stream.of(new RowGroup(group.id(), label, marked, false)),
+                        byKey(new RowGroup(group.id() + "-x", "", others, true), keys));
             }
         }
         return Stream.of(group);
+    }
+
+    private static List<String> colours(Row row) {
+        return row.styles().stream().map(CellStyle::colours).filter(one -> !one.isEmpty()).toList();
     }
 
     /** Whether a cell may explain the mark of those who have no vote. */
@@ -101,23 +83,18 @@ public final class MarkedRows {
     /** An old telephone number that is struck out says nothing about the person. */
     private static boolean isStruck(Row row, ColumnMeanings meanings) {
         return IntStream.range(0, row.width())
+                .filter(column -> row.style(column).isStruck())
                 .anyMatch(column ->
-                        row.style(column).isStruck()
-                                && (meanings.of(column) != Meaning.IGNORED
-                                        || row.cell(column).chars().noneMatch(Character::isDigit)));
+                        meanings.of(column).decidesVote() || !Cells.hasDigit(row.cell(column)));
     }
 
     /** Beside 25%, the weight 0.25 probably means the same. */
     private static List<Row> inOtherUnit(List<Row> rows, int weight) {
-        Collection<List<Row>> bySign =
-                rows.stream()
-                        .filter(row -> NumberCell.isOne(row.cell(weight)))
-                        .collect(
-                                Collectors.groupingBy(
-                                        row -> sign(row, weight),
-                                        LinkedHashMap::new,
-                                        Collectors.toList()))
-                        .values();
+        Map<String, List<Row>> signs = new LinkedHashMap<>();
+        rows.stream()
+                .filter(row -> NumberCell.isOne(row.cell(weight)))
+                .forEach(row -> add(signs, sign(row, weight), row));
+        Collection<List<Row>> bySign = signs.values();
         bySign.stream().max(Comparator.comparing(List::size)).ifPresent(bySign::remove);
         return bySign.stream().flatMap(List::stream).toList();
     }
@@ -129,25 +106,17 @@ public final class MarkedRows {
 
     private static List<Row> coloured(List<Row> rows, int width) {
         for (int i = 0; i < width; i++) {
-            int column = i;
-            // Only some addresses are links, which are blue.
-            Map<String, List<Row>> byColour =
-                    rows.stream()
-                            .filter(row ->
-                                    !row.cell(column).isEmpty() && !row.cell(column).contains("@"))
-                            .collect(
-                                    Collectors.groupingBy(
-                                            row -> row.style(column).colours(),
-                                            TreeMap::new,
-                                            Collectors.toList()));
+            Map<String, List<Row>> byColour = new TreeMap<>();
+            for (Row row : rows) {
+                // Only some addresses are links, which are blue.
+                if (!row.cell(i).isEmpty() && !row.cell(i).contains("@")) {
+                    add(byColour, row.style(i).colours(), row);
+                }
+            }
             if (byColour.size() > 1 && !areStripes(byColour.values())) {
-                byColour.values()
-                        .remove(
-                                byColour.getOrDefault(
-                                        "",
-                                        Collections.max(
-                                                byColour.values(),
-                                                Comparator.comparing(List::size))));
+                List<Row> most =
+                        Collections.max(byColour.values(), Comparator.comparing(List::size));
+                byColour.values().remove(byColour.getOrDefault("", most));
                 return byColour.values().stream().flatMap(List::stream).toList();
             }
         }
@@ -155,14 +124,13 @@ public final class MarkedRows {
     }
 
     private static boolean areStripes(Collection<List<Row>> colours) {
+        Predicate<List<Row>> alternate =
+                rows -> rows.stream().map(row -> row.number() % 2).distinct().count() == 1;
         return colours.size() == 2
-                && colours.stream()
-                        .allMatch(rows ->
-                                rows.size() > 1
-                                        && rows.stream()
-                                                        .map(row -> row.number() % 2)
-                                                        .distinct()
-                                                        .count()
-                                                == 1);
+                && colours.stream().allMatch(alternate.and(rows -> rows.size() > 1));
+    }
+
+    private static void add(Map<String, List<Row>> groups, String key, Row row) {
+        groups.computeIfAbsent(key, _ -> new ArrayList<>()).add(row);
     }
 }

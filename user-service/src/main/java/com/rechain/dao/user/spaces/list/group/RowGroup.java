@@ -25,11 +25,20 @@ public record RowGroup(String id, String label, List<Row> rows, boolean isLikely
 
     /** Joins the groups that have the same best guess, if there are too many to ask about. */
     static List<RowGroup> fewer(List<RowGroup> groups) {
+        return fewer(groups, MAX_ALIKE);
+    }
+
+    /** The same, with a limit of its own for the groups that are probably not meant. */
+    public static List<RowGroup> fewer(List<RowGroup> groups, int mostUnlikely) {
         return Stream.of(false, true)
                 .map(guess ->
                         groups.stream().filter(group -> group.isLikelyMeant == guess).toList())
                 .flatMap(alike ->
-                        alike.size() <= MAX_ALIKE ? alike.stream() : Stream.of(joined(alike)))
+                        alike.size() <= MAX_ALIKE
+                                        || (alike.size() <= mostUnlikely
+                                                && !alike.getFirst().isLikelyMeant)
+                                ? alike.stream()
+                                : Stream.of(joined(alike)))
                 .toList();
     }
 

@@ -17,7 +17,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
-import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /** Divides the body of a list at headings, headers, totals and wide gaps. */
@@ -41,17 +40,11 @@ public final class Sections {
         this.table = table;
         this.meanings = meanings;
         this.namesPerson = namesPerson;
-        sections.add(
-                new Section(
-                        table.above().isEmpty() ? "" : text(table.above().getLast()),
-                        null,
-                        new ArrayList<>()));
+        begin(table.above().isEmpty() ? "" : text(table.above().getLast()), null);
         List<Row> rows = table.body();
         for (int i = 0; i < rows.size(); i++) {
-            add(
-                    rows.get(Math.max(0, i - 1)),
-                    rows.get(i),
-                    rows.get(Math.min(rows.size() - 1, i + 1)));
+            Row next = rows.get(Math.min(rows.size() - 1, i + 1));
+            add(rows.get(Math.max(0, i - 1)), rows.get(i), next, isPerson.test(rows.get(i)));
         }
         sections.removeIf(section ->
                 section.rows().stream().noneMatch(row -> isPerson.test(row) || row.hasAddress()));
@@ -63,44 +56,36 @@ public final class Sections {
         }
     }
 
-    private void add(Row before, Row row, Row next) {
+    private void add(Row before, Row row, Row next, boolean isPerson) {
         int gap = row.number() - before.number() - 1;
         Section current = sections.getLast();
         if (isHeader(row)) {
             titles.set(row.index());
             // A printed list repeats its header on each page.
             if (gap > 0 || current.rows().isEmpty() || !repeatsHeader(row)) {
-                sections.add(
-                        new Section(
-                                current.rows().isEmpty() ? current.heading() : "",
-                                repeatsHeader(row) ? null : row,
-                                new ArrayList<>()));
+                String heading = current.rows().isEmpty() ? current.heading() : "";
+                begin(heading, repeatsHeader(row) ? null : row);
             }
-        } else if (isHeading(row, gap, next)) {
-            titles.set(
-                    row.index(),
-                    gap <= 0 && next.index() != row.index() && !text(row).startsWith("#"));
-            begin(
-                    current.rows().isEmpty() && sections.size() > 1
-                            ? (current.heading() + " " + text(row)).strip()
-                            : text(row));
-        } else if (!namesPerson.test(row) && row.filled().anyMatch(Hint.TOTAL::isIn)) {
-            begin("");
+        } else if (isHeading(row, gap, next, isPerson)) {
+            boolean isTitle = gap <= 0 && next.index() != row.index() && !text(row).startsWith("#");
+            titles.set(row.index(), isTitle);
+            String above = current.rows().isEmpty() && sections.size() > 1 ? current.heading() : "";
+            begin((above + " " + text(row)).strip(), current.header());
+        } else if (!namesPerson.test(row) && row.has(Hint.TOTAL::isIn)) {
+            begin("", current.header());
         } else {
             if (gap >= WIDE_GAP
                     && row.width() > 1
                     && !current.rows().isEmpty()
-                    && before.filled().noneMatch(cell -> cell.contains("\n"))) {
-                begin("");
+                    && !before.has(cell -> cell.contains("\n"))) {
+                begin("", current.header());
             }
             sections.getLast().rows().add(row);
         }
     }
 
-    private void begin(String heading) {
-        sections.add(
-                new Section(
-                        Cells.shorten(heading), sections.getLast().header(), new ArrayList<>()));
+    private void begin(String heading, @Nullable Row header) {
+        sections.add(new Section(Cells.shorten(heading), header, new ArrayList<>()));
     }
 
     public boolean repeatsHeader(Row row) {
@@ -116,15 +101,14 @@ public final class Sections {
     }
 
     /** Without one of these signs, a single cell is a person who lacks an address. */
-    private boolean isHeading(Row row, int gap, Row next) {
-        if (namesPerson.test(row) || row.filled().count() != 1) {
+    private boolean isHeading(Row row, int gap, Row next, boolean mayBePerson) {
+        if (namesPerson.test(row) || row.count() != 1) {
             return false;
         }
         String text = text(row);
         return !PersonCell.resemblesAddress(text)
                 && !NumberCell.isOne(text)
-                && (gap > 0
-                        || isHeader(next)
+                && (((gap > 0 || isHeader(next)) && !(mayBePerson && PersonCell.isName(text)))
                         || text.matches(".*:|(# |--|==).*")
                         || (saysGone(text.replaceFirst("[(,].*", ""))));
     }
@@ -136,17 +120,16 @@ public final class Sections {
         int person = meanings.index(meanings.person().orElseThrow());
         for (Section section : sections.size() > 1 ? sections : List.<Section>of()) {
             List<Row> rows = section.rows().stream().map(this::aligned).toList();
+            boolean repeats = rows.stream().anyMatch(row -> earlier.contains(row.cell(person)));
+            boolean isGone = saysGone(section.heading());
             boolean isMeant =
-                    !saysGone(section.heading())
-                            && !lacksWeights(rows)
-                            && (section.header() == null
-                                    || rows.stream()
-                                            .noneMatch(row -> earlier.contains(row.cell(person))));
-            if (!earlier.isEmpty() || saysGone(section.heading())) {
+                    !isGone && !lacksWeights(rows) && (section.header() == null || !repeats);
+            if (!earlier.isEmpty() || isGone) {
+                String label = section.heading().replaceFirst(":$", "");
                 groups.add(
                         new RowGroup(
                                 "table-" + rows.getFirst().index(),
-                                section.heading().replaceFirst(":$", ""),
+                                label,
                                 section.rows(),
                                 isMeant));
             }
@@ -178,15 +161,14 @@ public final class Sections {
         List<String> names = other.cells().stream().map(Cells::plain).toList();
         List<Meaning> meant =
                 other.cells().stream().map(cell -> ColumnName.of(cell).meaning()).toList();
-        return IntStream.range(0, first.width())
-                .mapToObj(column -> {
-                    int same = names.indexOf(Cells.plain(first.cell(column)));
-                    Meaning meaning = meanings.of(column);
-                    return same < 0 && (meaning.isPerson() || meaning.isName())
-                            ? meant.indexOf(meaning)
-                            : same;
-                })
-                .toList();
+        List<Integer> order = new ArrayList<>();
+        for (int column = 0; column < first.width(); column++) {
+            int same = names.indexOf(Cells.plain(first.cell(column)));
+            Meaning meaning = meanings.of(column);
+            boolean isOfPerson = meaning.isPerson() || meaning.isName();
+            order.add(same < 0 && isOfPerson ? meant.indexOf(meaning) : same);
+        }
+        return order;
     }
 
     private static boolean saysGone(String heading) {

@@ -16,6 +16,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * Finds the rows that one column sets apart. The shape of its cells counts under any header: ticks,
@@ -37,10 +38,8 @@ public final class StatusColumn {
 
     public StatusColumn(Column column, Meaning meaning, List<Row> rows) {
         this.column = column;
-        this.meaning =
-                meaning == Meaning.IGNORED && column.name().meaning().isName()
-                        ? Meaning.NAME
-                        : meaning;
+        Meaning unread = column.name().meaning().isName() ? Meaning.NAME : Meaning.IGNORED;
+        this.meaning = meaning.decidesVote() ? meaning : unread;
         caption = column.caption();
         people = rows.size();
         Map<String, String> spellings = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
@@ -48,10 +47,8 @@ public final class StatusColumn {
             String value =
                     spellings.computeIfAbsent(
                             withoutAddress(row.cell(column.index())), first -> first);
-            (BLANK.matcher(value).matches()
-                            ? blank
-                            : byValue.computeIfAbsent(value, _ -> new ArrayList<>()))
-                    .add(row);
+            boolean isBlank = BLANK.matcher(value).matches();
+            (isBlank ? blank : byValue.computeIfAbsent(value, _ -> new ArrayList<>())).add(row);
         }
     }
 
@@ -75,7 +72,7 @@ public final class StatusColumn {
         }
         boolean isEnd = Hint.anyIn(caption, Hint.END, Hint.GONE, Hint.FORMER);
         if (!isEnd
-                && Hint.PERSONAL.isIn(caption)
+                && Hint.isPersonal(caption)
                 && !mostly(Hint.ACTIVE::isIn)
                 && !Hint.anyIn(caption, Hint.STATUS, Hint.VOTES, Hint.REMARK)) {
             return byValue(StatusColumn::saysGone, _ -> true);
@@ -112,17 +109,10 @@ public final class StatusColumn {
         if (!entitles && ticked > 0 && 2 * ticked < people) {
             return byValue(value -> !isNo(value), StatusColumn::saysGone);
         }
-        List<RowGroup> groups =
-                new ArrayList<>(
-                        byValue(
-                                value -> !isYes(value),
-                                value -> (entitles && isNo(value)) || saysGone(value)));
-        groups.add(
-                group(
-                        "",
-                        "–",
-                        ticked > 0 ? blank : List.of(),
-                        !entitles || !rows(StatusColumn::isNo).isEmpty()));
+        Predicate<String> isGone = value -> (entitles && isNo(value)) || saysGone(value);
+        List<RowGroup> groups = new ArrayList<>(byValue(value -> !isYes(value), isGone));
+        boolean isBlankMeant = !entitles || !rows(StatusColumn::isNo).isEmpty();
+        groups.add(group("", "–", ticked > 0 ? blank : List.of(), isBlankMeant));
         return groups;
     }
 
@@ -134,13 +124,10 @@ public final class StatusColumn {
         boolean isRare = 2 * blank.size() >= people;
         // A column with days to come, such as "Renewal", may tell who has lapsed.
         boolean hasFuture =
-                !rows(value ->
-                                !NumberCell.isOne(value)
-                                        && DateCell.latest(value)
-                                                .filter(today::isBefore)
-                                                .isPresent()
-                                        && value.matches(".*\\d{4}.*"))
-                        .isEmpty();
+                byValue.keySet().stream()
+                        .filter(value -> !NumberCell.isOne(value) && value.matches(".*\\d{4}.*"))
+                        .anyMatch(value ->
+                                DateCell.latest(value).filter(today::isBefore).isPresent());
         boolean tellsYearPaid = Hint.FEE.isIn(caption) && past.size() < people;
         if (isEnd || isRare || hasFuture || tellsYearPaid) {
             groups.add(group("past", example(past), past, !isEnd || past.size() == people));
@@ -161,13 +148,8 @@ public final class StatusColumn {
         }
         if (isStatus()) {
             boolean isUniform = byValue.size() == 1 && blank.isEmpty();
-            List<RowGroup> groups =
-                    new ArrayList<>(
-                            byValue(
-                                    value ->
-                                            isFormer.test(value)
-                                                    || !(isUniform || isOrdinary(value)),
-                                    isFormer));
+            Predicate<String> isOther = isFormer.or(value -> !(isUniform || isOrdinary(value)));
+            List<RowGroup> groups = new ArrayList<>(byValue(isOther, isFormer));
             groups.add(group("", "–", mostly(StatusColumn::isOrdinary) ? blank : List.of(), true));
             return groups;
         }
@@ -180,10 +162,8 @@ public final class StatusColumn {
         // Under any header, a value that most share makes the others exceptions.
         String usual =
                 byValue.entrySet().stream()
-                        .filter(one ->
-                                one.getValue().size() > 2
-                                        && 5 * one.getValue().size() >= 3 * people
-                                        && !Hint.OFFICE.isIn(caption))
+                        .filter(one -> one.getValue().size() > 2 && !Hint.OFFICE.isIn(caption))
+                        .filter(one -> 5 * one.getValue().size() >= 3 * people)
                         .map(Map.Entry::getKey)
                         .findFirst()
                         .orElse(null);
@@ -216,15 +196,14 @@ public final class StatusColumn {
     }
 
     private List<RowGroup> byValue(Predicate<String> standsOut, Predicate<String> isGone) {
+        Stream<String> odd = byValue.keySet().stream().filter(standsOut);
         return RowGroup.fewer(
-                byValue.entrySet().stream()
-                        .filter(one -> standsOut.test(one.getKey()))
-                        .map(one ->
+                odd.map(one ->
                                 group(
-                                        one.getKey(),
-                                        one.getKey(),
-                                        one.getValue(),
-                                        !isGone.test(one.getKey())))
+                                        one,
+                                        one,
+                                        byValue.getOrDefault(one, List.of()),
+                                        !isGone.test(one)))
                         .toList());
     }
 

@@ -3,7 +3,6 @@ package com.rechain.dao.user.spaces.list.file.text;
 import com.rechain.dao.user.spaces.list.cell.Cells;
 import java.nio.charset.Charset;
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -14,23 +13,11 @@ public final class CodePages {
     /** What Excel writes in western Europe and America. */
     static final Charset USUAL = Charset.forName("windows-1252");
 
-    private static final List<String> OFFERED =
-            List.of(
-                    "windows-1252",
-                    "windows-1256",
-                    "windows-1250",
-                    "windows-1251",
-                    "windows-1253",
-                    "windows-1254",
-                    "windows-1255",
-                    "windows-1257",
-                    "x-MacRoman",
-                    "IBM850",
-                    "GB18030",
-                    "Big5",
-                    "windows-31j",
-                    "EUC-KR",
-                    "x-windows-874");
+    private static final String OFFERED =
+            """
+            windows-1252 windows-1256 windows-1250 windows-1251 windows-1253 windows-1254 windows-1255
+            windows-1257 x-MacRoman IBM850 GB18030 Big5 windows-31j EUC-KR x-windows-874\
+            """;
 
     /** Each byte as a character of {@link #USUAL}. Its five gaps become control characters. */
     private static final String CHARACTERS =
@@ -77,7 +64,7 @@ public final class CodePages {
             bytes[i] = (byte) CHARACTERS.indexOf(cell.charAt(i));
         }
         Map<String, String> readings = new LinkedHashMap<>();
-        for (String name : OFFERED) {
+        for (String name : OFFERED.split("\\s+", -1)) {
             String text =
                     Charset.isSupported(name) ? new String(bytes, Charset.forName(name)) : "\uFFFD";
             if (text.indexOf('\uFFFD') < 0) {

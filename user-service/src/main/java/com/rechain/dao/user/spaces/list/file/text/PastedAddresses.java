@@ -72,11 +72,8 @@ final class PastedAddresses {
             words.forEach(word -> pieces.add(new Piece(piece.line(), word, " ")));
         } else if (!pieces.isEmpty() && continues(pieces.getLast(), piece)) {
             Piece start = pieces.removeLast();
-            pieces.add(
-                    new Piece(
-                            start.line(),
-                            start.text() + start.end() + " " + piece.text(),
-                            piece.end()));
+            String text = start.text() + start.end() + " " + piece.text();
+            pieces.add(new Piece(start.line(), text, piece.end()));
         } else {
             pieces.add(piece);
         }
@@ -97,7 +94,10 @@ final class PastedAddresses {
         if (people.isEmpty()) {
             return pieces.size() > 1
                     && pieces.getFirst().line() == pieces.getLast().line()
-                    && pieces.stream().allMatch(piece -> PersonCell.isTypedHandle(piece.text()));
+                    && pieces.stream()
+                            .allMatch(piece ->
+                                    PersonCell.isTypedHandle(piece.text())
+                                            || PersonCell.isName(piece.text()));
         }
         boolean severalInLine = people.stream().map(Piece::line).distinct().count() < people.size();
         boolean withNames =

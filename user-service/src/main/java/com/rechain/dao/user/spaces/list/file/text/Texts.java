@@ -41,15 +41,8 @@ public final class Texts {
     }
 
     private static ListFile of(ListFormat format, List<Row> rows, char separator, TableText text) {
+        List<String> none = List.of();
         return new ListFile(
-                format,
-                rows,
-                separator,
-                List.of(),
-                List.of(),
-                text.isGuessed(),
-                new BitSet(),
-                "",
-                null);
+                format, rows, separator, none, none, text.isGuessed(), new BitSet(), "", null);
     }
 }

@@ -7,6 +7,7 @@ import ezvcard.VCard;
 import ezvcard.io.text.VCardReader;
 import ezvcard.parameter.EmailType;
 import ezvcard.property.Email;
+import ezvcard.property.Language;
 import ezvcard.property.StructuredName;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -42,13 +43,9 @@ final class VCards {
             int number = 1;
             for (VCard card = cards.readNext(); card != null; card = cards.readNext()) {
                 String language =
-                        card.getLanguages().isEmpty()
-                                ? ""
-                                : card.getLanguages().getFirst().getValue();
+                        card.getLanguages().stream().findFirst().map(Language::getValue).orElse("");
                 if (!isGroup(card)) {
-                    rows.add(
-                            number,
-                            List.of(name(card), address(card), orEmpty(language), remarks(card)));
+                    rows.add(number, List.of(name(card), address(card), language, remarks(card)));
                 }
                 number++;
             }

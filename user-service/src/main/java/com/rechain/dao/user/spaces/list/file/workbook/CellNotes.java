@@ -39,23 +39,21 @@ final class CellNotes {
 
     /** A link counts in a row that shows no address. Comments on people become a last column. */
     void addTo(Map<Integer, Row> rows) {
-        links.forEach((number, link) ->
-                rows.computeIfPresent(
-                        number,
-                        (_, row) ->
-                                row.hasAddress() || row.cell(link.column()).isEmpty()
-                                        ? row
-                                        : row.with(link.column(), link.address())));
+        links.forEach((number, link) -> {
+            Row row = rows.get(number);
+            if (row != null && !row.hasAddress() && !row.cell(link.column()).isEmpty()) {
+                rows.put(number, row.with(link.column(), link.address()));
+            }
+        });
         int width = rows.values().stream().mapToInt(Row::width).max().orElse(0);
         if ((long) width * comments.size() > RowCollector.MAX_CELLS) {
             throw RowCollector.tooLarge();
         }
-        comments.forEach((number, text) ->
-                rows.computeIfPresent(
-                        number,
-                        (_, row) ->
-                                row.hasAddress()
-                                        ? row.with(width, "“" + text.replaceAll("\\s+", " ") + "”")
-                                        : row));
+        comments.forEach((number, text) -> {
+            Row row = rows.get(number);
+            if (row != null && row.hasAddress()) {
+                rows.put(number, row.with(width, "“" + text.replaceAll("\\s+", " ") + "”"));
+            }
+        });
     }
 }

@@ -130,12 +130,8 @@ final class OdsSheets {
                         ? SheetNumbers.text(new BigDecimal(value), type.equals("percentage"))
                         : date.isEmpty() ? shown : date;
         if (isNumber && (text.contains(".") || type.equals("percentage"))) {
-            style =
-                    new CellStyle(
-                            style.isStruck(),
-                            style.colours(),
-                            decimals(shown),
-                            type.equals("percentage"));
+            boolean isPercentage = type.equals("percentage");
+            style = new CellStyle(style.isStruck(), style.colours(), decimals(shown), isPercentage);
         }
         for (int i = column; i < end && !text.isEmpty(); i++) {
             sheet.cell(i, text, isNumber, hasStruckText ? style.struck() : style);

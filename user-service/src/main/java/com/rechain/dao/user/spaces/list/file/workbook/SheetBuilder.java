@@ -89,11 +89,10 @@ final class SheetBuilder {
                 continue;
             }
             Map<Integer, Row> covered = byNumber.subMap(merge.top(), false, merge.bottom(), true);
-            copiedCells +=
-                    top.width()
-                            + covered.values().stream()
-                                    .mapToLong(row -> Math.max(row.width(), merge.column() + 1))
-                                    .sum();
+            copiedCells += top.width();
+            for (Row row : covered.values()) {
+                copiedCells += Math.max(row.width(), merge.column() + 1);
+            }
             if (copiedCells > RowCollector.MAX_CELLS * 5L) {
                 throw RowCollector.tooLarge();
             }

@@ -7,6 +7,7 @@ import com.rechain.dao.user.spaces.list.file.Row;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /** Suggests which of several sheets with people has the list. */
@@ -20,16 +21,14 @@ final class SheetGuess {
     static String of(List<Sheet> sheets) {
         List<Sheet> current = withoutCover(sheets).stream().filter(SheetGuess::isCurrent).toList();
         List<String> people = current.stream().flatMap(SheetGuess::addresses).toList();
+        boolean areAlike =
+                agree(current, SheetGuess::header)
+                        || agree(current, sheet -> sheet.name().split(" ", 2)[0]);
         boolean areParts =
                 current.size() > 1
                         && sheets.size() <= ListFile.MAX_SHEETS
-                        && (current.stream().map(SheetGuess::header).distinct().count() == 1
-                                || current.stream()
-                                                .map(sheet -> sheet.name().split(" ", 2)[0])
-                                                .distinct()
-                                                .count()
-                                        == 1)
-                        && current.stream().map(SheetGuess::year).distinct().count() == 1
+                        && areAlike
+                        && agree(current, SheetGuess::year)
                         && Set.copyOf(people).size() == people.size();
         // A cover has at most the address of the office.
         return areParts
@@ -52,6 +51,10 @@ final class SheetGuess {
                         && sheets.getFirst().rows().stream().noneMatch(Row::hasPersonHeader)
                         && sheets.get(1).rows().stream().anyMatch(Row::hasPersonHeader);
         return hasCover ? sheets.subList(1, sheets.size()) : sheets;
+    }
+
+    private static boolean agree(List<Sheet> sheets, Function<Sheet, Object> in) {
+        return sheets.stream().map(in).distinct().count() == 1;
     }
 
     /** In a German choir, "Alt" is the altos. */

@@ -36,10 +36,8 @@ public final class Workbooks {
         try (WorkbookArchive archive = new WorkbookArchive(file)) {
             ZipArchiveEntry content = archive.get("content.xml").orElse(null);
             if (content != null) {
-                return read(
-                        ListFormat.ODS,
-                        wanted -> OdsSheets.read(archive.xml(content), wanted),
-                        chosen);
+                Sheets book = wanted -> OdsSheets.read(archive.xml(content), wanted);
+                return read(ListFormat.ODS, book, chosen);
             }
             XlsxSheets sheets = new XlsxSheets(archive);
             return read(ListFormat.XLSX, wanted -> sheets.read(wanted, MAX_XLSX_TIME), chosen);
@@ -65,17 +63,12 @@ public final class Workbooks {
                     "sheet",
                     "The workbook has no sheet %s with content.".formatted(Cells.quote(chosen)));
         }
+        List<Sheet> likely = withPeople(sheets);
         List<String> meant =
-                chosen == null
-                        ? withPeople(sheets).stream().map(Sheet::name).toList()
-                        : List.of(chosen);
+                chosen == null ? likely.stream().map(Sheet::name).toList() : List.of(chosen);
         Sheet taken =
                 takesAll
-                        ? joined(
-                                book,
-                                SheetGuess.withoutCover(withPeople(sheets)).stream()
-                                        .map(Sheet::name)
-                                        .toList())
+                        ? joined(book, SheetGuess.withoutCover(likely))
                         : whole(book, meant.stream().findFirst().orElse(""));
         return new ListFile(
                 format,
@@ -122,17 +115,17 @@ public final class Workbooks {
                 .orElse(new Sheet("", false, List.of(), new BitSet()));
     }
 
-    private static Sheet joined(Sheets book, List<String> names)
+    private static Sheet joined(Sheets book, List<Sheet> samples)
             throws IOException, XMLStreamException {
-        if (names.size() > ListFile.MAX_SHEETS) {
+        if (samples.size() > ListFile.MAX_SHEETS) {
             throw FileRefusals.tooLarge(
                     "At most %d sheets can be read as one list".formatted(ListFile.MAX_SHEETS));
         }
         RowCollector rows = new RowCollector();
         BitSet hiddenColumns = new BitSet();
-        for (String name : names) {
-            Sheet sheet = whole(book, name);
-            rows.addTable(name, sheet.rows());
+        for (Sheet sample : samples) {
+            Sheet sheet = whole(book, sample.name());
+            rows.addTable(sample.name(), sheet.rows());
             hiddenColumns.or(sheet.hiddenColumns());
         }
         return new Sheet(ListFile.ALL_SHEETS, false, rows.rows(), hiddenColumns);

@@ -1,6 +1,7 @@
 package com.rechain.dao.user.spaces.list.file.workbook;
 
 import com.rechain.dao.user.spaces.list.cell.Cells;
+import com.rechain.dao.user.spaces.list.file.CellStyle;
 import com.rechain.dao.user.spaces.list.file.RowCollector;
 import java.math.BigDecimal;
 import java.time.Duration;
@@ -50,11 +51,8 @@ final class XlsxCells {
                             : SheetNumbers.text(
                                     new BigDecimal(value), format.style().isPercentage());
         }
-        sheet.cell(
-                column,
-                value,
-                isNumber && !format.isDate(),
-                text.isStruck() ? format.style().struck() : format.style());
+        CellStyle style = text.isStruck() ? format.style().struck() : format.style();
+        sheet.cell(column, value, isNumber && !format.isDate(), style);
     }
 
     /** Less than a day is a time. As a date, it would count as a day of leaving long ago. */

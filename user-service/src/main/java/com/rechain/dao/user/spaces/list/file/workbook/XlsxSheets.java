@@ -80,11 +80,8 @@ final class XlsxSheets {
             countsFrom1904 |= xml.flag("date1904", false);
             String target = targets.get(xml.attribute("id"));
             if (xml.is("sheet") && target != null) {
-                tabs.add(
-                        new Tab(
-                                xml.attribute("name"),
-                                !Set.of("", "visible").contains(xml.attribute("state")),
-                                target));
+                boolean isHidden = !Set.of("", "visible").contains(xml.attribute("state"));
+                tabs.add(new Tab(xml.attribute("name"), isHidden, target));
             }
             if (tabs.size() > MAX_ENTRIES) {
                 throw RowCollector.tooLarge();
@@ -111,15 +108,10 @@ final class XlsxSheets {
             // The root element of a chart has another name.
             boolean hasCells = xml.nextWithin("") && xml.is("worksheet");
             for (int row = 0; hasCells && !sheet.isFull() && xml.nextWithin("worksheet"); ) {
-                if (xml.is("hyperlink")) {
-                    String cell = xml.attribute("ref").split(":", 2)[0];
-                    if (REFERENCE.matcher(cell).matches()) {
-                        sheet.notes()
-                                .link(
-                                        row(cell),
-                                        column(cell),
-                                        related.getOrDefault(xml.attribute("id"), ""));
-                    }
+                String cell = xml.is("hyperlink") ? xml.attribute("ref").split(":", 2)[0] : "";
+                if (REFERENCE.matcher(cell).matches()) {
+                    String target = related.getOrDefault(xml.attribute("id"), "");
+                    sheet.notes().link(row(cell), column(cell), target);
                 }
                 row = readElement(xml, sheet, row);
                 requireTime(deadline, maxTime);
@@ -184,10 +176,7 @@ final class XlsxSheets {
         }
         Matcher range = RANGE.matcher(xml.attribute("ref"));
         if (xml.is("mergeCell") && range.matches()) {
-            sheet.merge(
-                    column(range.group(1)),
-                    Integer.parseInt(range.group(2)),
-                    Integer.parseInt(range.group(3)));
+            sheet.merge(column(range.group(1)), row(range.group(2)), row(range.group(3)));
         }
         return lastRow;
     }

@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import javax.xml.stream.XMLStreamException;
 
 /** The formats of the cells in an Excel workbook. */
@@ -71,13 +72,8 @@ final class XlsxStyles {
     }
 
     private static String colour(XmlCursor xml, Pattern usual) {
-        String colour =
-                String.join(
-                                "/",
-                                xml.attribute("rgb"),
-                                xml.attribute("theme"),
-                                xml.attribute("indexed"))
-                        + xml.attribute("tint");
+        Stream<String> parts = Stream.of("rgb", "theme", "indexed").map(xml::attribute);
+        String colour = String.join("/", parts.toList()) + xml.attribute("tint");
         return usual.matcher(colour).matches() ? "" : Cells.shorten(colour);
     }
 
