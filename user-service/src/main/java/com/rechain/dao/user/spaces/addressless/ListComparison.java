@@ -3,11 +3,11 @@ package com.rechain.dao.user.spaces.addressless;
 import com.rechain.dao.platform.storage.sql.Columns;
 import com.rechain.dao.platform.storage.sql.Primary;
 import com.rechain.dao.platform.storage.sql.Sql;
+import com.rechain.dao.user.identity.account.AddresslessAccounts;
 import com.rechain.dao.user.spaces.list.ListAccess.Editor;
 import com.rechain.dao.user.spaces.list.PeopleList;
 import com.rechain.dao.user.spaces.list.cell.Meaning;
 import com.rechain.dao.user.spaces.register.RegisterDetails;
-import com.rechain.dao.user.spaces.space.lookup.SpaceKey;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.time.Clock;
 import java.util.List;
@@ -36,13 +36,19 @@ public class ListComparison {
             """;
 
     private final AddresslessMembers members;
+    private final AddresslessAccounts accounts;
     private final RegisterDetails details;
     private final Primary primary;
     private final Clock clock;
 
     ListComparison(
-            AddresslessMembers members, RegisterDetails details, Primary primary, Clock clock) {
+            AddresslessMembers members,
+            AddresslessAccounts accounts,
+            RegisterDetails details,
+            Primary primary,
+            Clock clock) {
         this.members = members;
+        this.accounts = accounts;
         this.details = details;
         this.primary = primary;
         this.clock = clock;
@@ -90,13 +96,17 @@ public class ListComparison {
     }
 
     /** Gives a member without an address another name, with an entry in the log of the space. */
-    public void rename(SpaceKey space, UUID editorId, UUID memberId, String name) {
-        members.correct(
-                space,
-                editorId,
+    public void rename(Editor editor, UUID memberId, String name) {
+        UUID spaceId = editor.space().id();
+        KnownPerson before =
+                primary.call(c -> KnownPeopleRows.addressless(c, spaceId, memberId)).orElseThrow();
+        members.note(
+                spaceId,
                 memberId,
-                new AddresslessDetails(
-                        name, members.details(space, editorId, memberId).sharedAddress()));
+                AddresslessMembers.Step.RENAMED,
+                editor.accountId(),
+                clock.instant());
+        accounts.correct(memberId, name, before.address());
     }
 
     private Likeness likeness(

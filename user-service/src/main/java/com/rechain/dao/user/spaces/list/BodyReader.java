@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /** Reads the rows of a table whose columns are decided. */
 final class BodyReader {
@@ -64,7 +65,7 @@ final class BodyReader {
         }
         table.above().forEach(row -> list.add(aboveHeader(row, meanings.index(by))));
         if (!body.isEmpty()) {
-            new NonPersonRowCheck(this, meanings, weights, selection, body).check(table.header());
+            new NonPersonRowCheck(this, meanings, weights, selection, body).check();
             readRows(body, selection, new RowReader(list, meanings, weights, width));
             RepeatedPeople.settle(list, ofSpace.decimals());
             askAboutLines();
@@ -107,6 +108,10 @@ final class BodyReader {
     String name(Row row) {
         PersonCell person = person(row).orElseGet(() -> withoutAddress(row));
         return Objects.toString(RowReader.name(row, meanings, person), "");
+    }
+
+    @Nullable Row header() {
+        return table.header();
     }
 
     boolean readsAddressless() {
@@ -162,9 +167,9 @@ final class BodyReader {
 
     private void askAboutLines() {
         int needed = list.decimals(ofSpace.decimals());
-        for (ListLine line : needed > ofSpace.decimals() ? list.lines() : List.<ListLine>of()) {
+        for (ListLine line : list.lines()) {
             BigDecimal amount = line.amount();
-            if (amount != null && amount.scale() == needed) {
+            if (needed > ofSpace.decimals() && amount != null && amount.scale() == needed) {
                 list.ask(Questions.decimals(line, amount, ofSpace.decimals()));
                 break;
             }

@@ -26,6 +26,8 @@ public record ListLine(
         @Nullable String message,
         @Nullable String name,
         @Nullable String locale) {
+    /** "(Garage)" is no part of a name, but "(jun.)" is. */
+    private static final String REMARK = "\\((?!\\p{L}+\\.\\)).*";
 
     public PersonReference person() {
         return named.person();
@@ -58,7 +60,7 @@ public record ListLine(
     }
 
     List<String> words() {
-        return Cells.nameWords(Objects.toString(name, "").replaceFirst("\\(.*", ""));
+        return Cells.nameWords(Objects.toString(name, "").replaceFirst(REMARK, ""));
     }
 
     ListLine naming(PersonReference other) {

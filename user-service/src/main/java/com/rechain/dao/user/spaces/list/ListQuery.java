@@ -173,9 +173,8 @@ public class ListQuery {
     }
 
     private static ColumnChoice choice(String text) {
-        String expected =
-                "must be a number and one of %s, such as 3:WEIGHT"
-                        .formatted(Arrays.toString(Meaning.values()));
+        String meanings = Arrays.toString(Meaning.values());
+        String expected = "must be a number and one of " + meanings + ", such as 3:WEIGHT";
         return ColumnChoice.parse(text)
                 .orElseThrow(() -> refusal("column", "value", expected + Cells.insteadOf(text)));
     }

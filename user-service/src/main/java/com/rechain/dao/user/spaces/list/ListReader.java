@@ -151,10 +151,8 @@ public final class ListReader {
 
     /** Only cells that are used count, and a header that may name a further column. */
     private Optional<Question> encodingQuestion(ColumnMeanings meanings) {
-        boolean needsHeader =
-                purpose == ListPurpose.INVITATIONS
-                        || meanings.person().isEmpty()
-                        || meanings.index(Meaning.WEIGHT) < 0;
+        boolean isComplete = meanings.person().isPresent() && meanings.index(Meaning.WEIGHT) >= 0;
+        boolean needsHeader = purpose == ListPurpose.INVITATIONS || !isComplete;
         int header =
                 table.header() == null ? table.body().getFirst().number() : table.header().number();
         for (Row row : file.rows()) {

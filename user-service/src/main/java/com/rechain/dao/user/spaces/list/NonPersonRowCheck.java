@@ -17,7 +17,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
-import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -40,6 +39,8 @@ final class NonPersonRowCheck {
     private final RowSelection selection;
     private final List<Row> body;
     private final List<Row> named;
+    private final @Nullable Row header;
+    private final long fewestCells;
     private final Sums sums;
     private final boolean haveFullNames;
 
@@ -55,9 +56,11 @@ final class NonPersonRowCheck {
         this.weights = weights;
         this.selection = selection;
         this.body = body;
+        header = people.header();
         List<Row> used = body.stream().filter(selection::isUsed).toList();
         List<Row> withPerson = used.stream().filter(people::namesPerson).toList();
         named = withPerson.isEmpty() ? body : withPerson;
+        fewestCells = named.stream().mapToLong(Row::count).min().orElse(0);
         Map<Row, BigDecimal> amounts = new IdentityHashMap<>();
         body.stream()
                 .filter(row -> !isCalledTotal(row))
@@ -68,7 +71,7 @@ final class NonPersonRowCheck {
     }
 
     /** Leaves out the rows that are no people, and asks about those that may be none. */
-    void check(@Nullable Row header) {
+    void check() {
         List<RowGroup> doubts = new ArrayList<>();
         List<Row> headings = new ArrayList<>();
         int previous = header == null ? 0 : header.number();
@@ -88,12 +91,12 @@ final class NonPersonRowCheck {
                 doubts.add(doubt("total", row, isLikelyPerson(row)));
             } else if (isBare(row) && (afterGap || isLikelyHeading(row))) {
                 headings.add(row);
-            } else if (people.isAddressless(row)) {
-                boolean mayBeHeader = row.index() == 0 && header != null;
-                boolean hasMore = hasDetails(row) || weights.amount(row).isPresent();
-                if (isBare(row) || !fits(row) || mayBeHeader) {
-                    doubts.add(doubt("title", row, fits(row) || (hasMore && !mayBeHeader)));
-                }
+            } else if (people.isAddressless(row) && mayBeHeader(row)) {
+                doubts.add(doubt("title", row, header != null && fits(row)));
+            } else if (people.isAddressless(row)
+                    && (isBare(row) || !fits(row) || row.count() < fewestCells - 1)) {
+                boolean hasWeight = weights.amount(row).filter(one -> one.signum() > 0).isPresent();
+                doubts.add(doubt("title", row, fits(row) || hasDetails(row) || hasWeight));
             }
         }
         // Where later groups have a heading, the first has one too.
@@ -106,7 +109,8 @@ final class NonPersonRowCheck {
         headings.forEach(row -> doubts.add(doubt("title", row, false)));
         for (RowGroup group : RowGroup.fewer(doubts, MAX_QUESTIONS)) {
             Row row = group.rows().getFirst();
-            selection.settle(group, group.isLikelyMeant() || !isLabelOfSum(row));
+            selection.settle(
+                    group, group.isLikelyMeant() || !(isLabelOfSum(row) || mayBeHeader(row)));
         }
     }
 
@@ -149,8 +153,18 @@ final class NonPersonRowCheck {
     private boolean isLikelyPerson(Row row) {
         boolean isLabel = isLabelOfSum(row) && (sums.has(row) || !fits(row));
         return people.isAddressless(row)
-                && !(isLabel && saysTotal(row))
+                && !(isLabel && (saysTotal(row) || sums.isLikelyTotal(row)))
                 && (hasDetails(row) || !(isLabel || sums.isLikelyTotal(row)));
+    }
+
+    /** A header in unknown words stands first, or has a word above the addresses. */
+    private boolean mayBeHeader(Row row) {
+        boolean hasWords = row.count() > 1 && !Cells.plain(row.cell(person)).isEmpty();
+        boolean isAbove =
+                header == null
+                        ? hasWords && row.index() < named.getFirst().index()
+                        : row.index() == 0;
+        return isAbove && weights.amount(row).isEmpty();
     }
 
     /** Whether it has only a name, in a list that has addresses. */
@@ -233,9 +247,8 @@ final class NonPersonRowCheck {
     }
 
     private boolean hasOnlyUnits(Row row) {
-        return IntStream.range(0, row.width())
-                .filter(column -> columns.of(column) != Meaning.WEIGHT)
-                .allMatch(column -> row.cell(column).matches("|[(\\[].*"));
+        return row.columns(cell -> !cell.matches("|[(\\[].*")).stream()
+                .allMatch(column -> columns.of(column) == Meaning.WEIGHT);
     }
 
     private static boolean hasOnlyNumbers(Row row) {

@@ -110,9 +110,11 @@ public final class PeopleList {
                 : isLikely && options.guess();
     }
 
-    /** The cell of a line in the column with this meaning; empty if there is none. */
+    /** The cell with this meaning; empty if there is none. Some exports write 17 as 17.0. */
     public String cell(ListLine line, Meaning meaning) {
-        return line.row().cell(meanings.index(meaning));
+        return line.row()
+                .cell(meanings.index(meaning))
+                .replaceFirst("\\.0$|^#[A-Z].*|^(?i:n/a|nan)$", "");
     }
 
     /** The member number of a line in a form for comparing; empty if it has none. */

@@ -131,6 +131,7 @@ final class RowReader {
         if (first.isEmpty() || last.isEmpty()) {
             joined = whole.contains(first + last) ? whole : first + " " + whole + " " + last;
         }
+        joined = row.width() == 1 ? PersonCell.bare(joined) : joined;
         String written = joined.isBlank() ? person.name() : joined;
         String name = WrittenText.cleanLine(written.replaceAll("\\s+", " "));
         return name.isEmpty() || NAME.check("name", name).isPresent() ? null : name;

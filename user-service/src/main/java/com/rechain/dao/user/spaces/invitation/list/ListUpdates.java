@@ -196,9 +196,7 @@ class ListUpdates {
                         .ifPresent(
                                 name -> primary.call(Sql.of(RENAME).with(name, one.id())::update));
             } else {
-                one.after("name")
-                        .ifPresent(name ->
-                                addressless.rename(key, editor.accountId(), one.id(), name));
+                one.after("name").ifPresent(name -> addressless.rename(editor, one.id(), name));
                 one.after("weight")
                         .flatMap(Weight::parse)
                         .ifPresent(weight -> newWeights.put(one.id(), weight));

@@ -4,6 +4,8 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * What the header of a column says, in any language of the app.
@@ -26,13 +28,8 @@ public record ColumnName(Meaning meaning, Match match) {
     private static final ColumnName UNKNOWN = new ColumnName(Meaning.IGNORED, Match.NONE);
 
     private static final Map<String, Meaning> API =
-            Map.of(
-                    "userid", Meaning.USER_ID,
-                    "handle", Meaning.HANDLE,
-                    "email", Meaning.EMAIL,
-                    "role", Meaning.ROLE,
-                    "weight", Meaning.WEIGHT,
-                    "message", Meaning.MESSAGE);
+            Stream.of("USER_ID HANDLE EMAIL ROLE WEIGHT MESSAGE".split(" ", -1))
+                    .collect(Collectors.toMap(Cells::plain, Meaning::valueOf));
 
     private static final Set<String> EMAIL_WORDS =
             Cells.plainSet("mail email correo courriel البريد");
@@ -78,11 +75,9 @@ public record ColumnName(Meaning meaning, Match match) {
         List<String> words = Cells.words(header);
         // "No. of shares" counts shares; "Share no." names one.
         boolean counts = words.size() > 1 && isWeightWord(words.getLast());
-        return !counts
-                && (header.contains("#")
-                        || header.contains("°")
-                        || words.stream().anyMatch(LABEL_WORDS::contains)
-                        || (!words.isEmpty() && words.getLast().equals("number")));
+        boolean isNumber =
+                header.matches("(?s).*[#°].*") || words.reversed().indexOf("number") == 0;
+        return !counts && (isNumber || words.stream().anyMatch(LABEL_WORDS::contains));
     }
 
     static boolean isWeightWord(String word) {

@@ -31,12 +31,10 @@ public final class DateCell {
         }
         if (date.usePattern(YEAR_LAST).matches()) {
             int year = part(date, 3) < 100 ? 2000 + part(date, 3) : part(date, 3);
-            return Stream.of(
-                            day(year, part(date, 2), part(date, 1)),
-                            day(year, part(date, 1), part(date, 2)))
-                    .limit(text.contains(".") ? 1 : 2)
-                    .flatMap(Optional::stream)
-                    .max(Comparator.naturalOrder());
+            Optional<LocalDate> dayFirst = day(year, part(date, 2), part(date, 1));
+            Optional<LocalDate> monthFirst = day(year, part(date, 1), part(date, 2));
+            Stream<LocalDate> both = Stream.concat(dayFirst.stream(), monthFirst.stream());
+            return text.contains(".") ? dayFirst : both.max(Comparator.naturalOrder());
         }
         return date.usePattern(ONLY_YEAR).matches() ? day(part(date, 1), 12, 31) : Optional.empty();
     }

@@ -51,7 +51,8 @@ public record PersonCell(PersonReference person, String text, String name) {
 
     /** Whether a text has the form of a full name: a few words, of which the last has a capital. */
     public static boolean isName(String text) {
-        return text.length() <= MAX_LENGTH && NAME.matcher(text).matches();
+        return text.length() <= MAX_LENGTH
+                && NAME.matcher(bare(text).replaceAll("\\h+", " ")).matches();
     }
 
     /**
@@ -108,7 +109,8 @@ public record PersonCell(PersonReference person, String text, String name) {
         return NEARLY_ADDRESS.matcher(cell).find();
     }
 
-    private static String bare(String cell) {
+    /** A cell without a bullet or a number before it, and a separator after it. */
+    public static String bare(String cell) {
         // Google Contacts joins the addresses of one kind in this way.
         int more = cell.indexOf(" ::: ");
         String first = more < 0 ? Cells.withoutSeparator(cell) : cell.substring(0, more);

@@ -75,11 +75,8 @@ public final class Layouts {
 
     /** Moves an owner who has no weight into each of the rows of lots below. */
     public static Table withOwnersOfLots(Table table) {
-        List<Integer> weights =
-                IntStream.range(0, table.width())
-                        .filter(i -> Hint.namesWeights(table.header(i)))
-                        .boxed()
-                        .toList();
+        Row header = table.header();
+        List<Integer> weights = header == null ? List.of() : header.columns(Hint::namesWeights);
         if (weights.isEmpty()
                 || (long) table.width() * table.body().size() > RowCollector.MAX_CELLS) {
             return table;
@@ -140,15 +137,9 @@ public final class Layouts {
      */
     private static List<Integer> starts(Row header) {
         String first = header.filled().findFirst().orElse("");
-        List<Integer> starts =
-                IntStream.range(0, header.width())
-                        .filter(column -> header.cell(column).equalsIgnoreCase(first))
-                        .boxed()
-                        .toList();
-        long addresses =
-                header.filled()
-                        .filter(cell -> ColumnName.of(cell).meaning() == Meaning.EMAIL)
-                        .count();
+        List<Integer> starts = header.columns(first::equalsIgnoreCase);
+        int addresses =
+                header.columns(cell -> ColumnName.of(cell).meaning() == Meaning.EMAIL).size();
         return starts.size() > 1 && addresses == starts.size() && starts.get(1) - starts.get(0) > 1
                 ? starts
                 : List.of();

@@ -33,11 +33,7 @@ public record RegisterLookup(Table table, List<Row> unmatched) {
         }
         Row names = register.rows().stream().filter(Row::hasWeightHeader).findFirst().orElseThrow();
         List<Integer> weights =
-                IntStream.range(0, names.width())
-                        .filter(i -> Hint.namesWeights(names.cell(i)))
-                        .limit(MAX_COLUMNS)
-                        .boxed()
-                        .toList();
+                names.columns(Hint::namesWeights).stream().limit(MAX_COLUMNS).toList();
         List<Row> holders =
                 register.rows().stream()
                         .filter(row -> row.index() > names.index() && !row.hidden())
@@ -87,13 +83,12 @@ public record RegisterLookup(Table table, List<Row> unmatched) {
         }
         Map<String, List<Row>> byKey = byKey(holders, there);
         Map<Integer, Row> matches = new HashMap<>();
-        byKey(people, here)
-                .forEach((key, rows) -> {
-                    List<Row> found = byKey.getOrDefault(key, List.of());
-                    if (!key.isBlank() && rows.size() == 1 && found.size() == 1) {
-                        matches.put(rows.getFirst().index(), found.getFirst());
-                    }
-                });
+        for (var rows : byKey(people, here).entrySet()) {
+            List<Row> found = byKey.getOrDefault(rows.getKey(), List.of());
+            if (!rows.getKey().isBlank() && rows.getValue().size() == 1 && found.size() == 1) {
+                matches.put(rows.getValue().getFirst().index(), found.getFirst());
+            }
+        }
         return matches;
     }
 

@@ -13,6 +13,7 @@ import java.util.function.IntFunction;
 import java.util.function.IntUnaryOperator;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -54,6 +55,11 @@ public record Row(
     /** Whether a cell that is not empty passes the test. */
     public boolean has(Predicate<String> test) {
         return filled().anyMatch(test);
+    }
+
+    /** The columns whose cells pass the test. */
+    public List<Integer> columns(Predicate<String> test) {
+        return IntStream.range(0, width()).filter(i -> test.test(cell(i))).boxed().toList();
     }
 
     /** The beginning of its cells. */

@@ -1,8 +1,8 @@
 package com.rechain.dao.user.spaces.list.group;
 
 import com.rechain.dao.user.spaces.list.file.Row;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Stream;
 
 /**
  * Rows that differ from the others in one way, so that their people may not be meant.
@@ -30,24 +30,19 @@ public record RowGroup(String id, String label, List<Row> rows, boolean isLikely
 
     /** The same, with a limit of its own for the groups that are probably not meant. */
     public static List<RowGroup> fewer(List<RowGroup> groups, int mostUnlikely) {
-        return Stream.of(false, true)
-                .map(guess ->
-                        groups.stream().filter(group -> group.isLikelyMeant == guess).toList())
-                .flatMap(alike ->
-                        alike.size() <= MAX_ALIKE
-                                        || (alike.size() <= mostUnlikely
-                                                && !alike.getFirst().isLikelyMeant)
-                                ? alike.stream()
-                                : Stream.of(joined(alike)))
-                .toList();
+        List<RowGroup> fewer = new ArrayList<>();
+        for (boolean guess : List.of(false, true)) {
+            List<RowGroup> alike =
+                    groups.stream().filter(one -> one.isLikelyMeant == guess).toList();
+            boolean areFew = alike.size() <= (guess ? MAX_ALIKE : mostUnlikely);
+            fewer.addAll(areFew ? alike : List.of(joined(alike)));
+        }
+        return fewer;
     }
 
     private static RowGroup joined(List<RowGroup> groups) {
         RowGroup first = groups.getFirst();
-        return new RowGroup(
-                first.id + "-more",
-                first.label + ", …",
-                groups.stream().flatMap(group -> group.rows.stream()).toList(),
-                first.isLikelyMeant);
+        List<Row> rows = groups.stream().flatMap(group -> group.rows.stream()).toList();
+        return new RowGroup(first.id + "-more", first.label + ", …", rows, first.isLikelyMeant);
     }
 }

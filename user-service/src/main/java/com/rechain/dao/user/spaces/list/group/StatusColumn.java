@@ -208,18 +208,14 @@ public final class StatusColumn {
     }
 
     private RowGroup group(String key, String value, List<Row> rows, boolean isLikelyMeant) {
-        return new RowGroup(
-                "status-%d-%x".formatted(column.index() + 1, key.hashCode()),
-                caption.isEmpty() ? value : caption + ": " + value,
-                rows,
-                isLikelyMeant);
+        String id = "status-%d-%x".formatted(column.index() + 1, key.hashCode());
+        String label = caption.isEmpty() ? value : caption + ": " + value;
+        return new RowGroup(id, label, rows, isLikelyMeant);
     }
 
     private String example(List<Row> rows) {
-        return rows.isEmpty()
-                ? ""
-                : Cells.shorten(rows.getFirst().cell(column.index()))
-                        + (rows.size() > 1 ? ", …" : "");
+        String first = rows.isEmpty() ? "" : Cells.shorten(rows.getFirst().cell(column.index()));
+        return first + (rows.size() > 1 ? ", …" : "");
     }
 
     private List<Row> rows(Predicate<String> test) {
@@ -231,9 +227,8 @@ public final class StatusColumn {
 
     /** Whether the test holds for more than half of the cells with the first hundred values. */
     private boolean mostly(Predicate<String> test) {
-        return byValue.entrySet().stream()
-                        .limit(100)
-                        .mapToInt(one -> one.getValue().size() * (test.test(one.getKey()) ? 1 : -1))
+        var first = byValue.entrySet().stream().limit(100);
+        return first.mapToInt(one -> one.getValue().size() * (test.test(one.getKey()) ? 1 : -1))
                         .sum()
                 > 0;
     }

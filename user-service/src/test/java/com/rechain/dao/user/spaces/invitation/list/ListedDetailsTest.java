@@ -17,15 +17,16 @@ class ListedDetailsTest {
             delimiter = '|',
             textBlock =
                     """
-                    Mitglieds-Nr.;Straße;Nr.;PLZ;Ort;Land | 17;Am Hof;3a;53111;Bonn;Deutschland | 17 | Am Hof 3a/53111 Bonn/Deutschland
-                    Mitgliedsnummer;Straße, Hausnummer;PLZ Ort | 0042;Am Hof 3;53111 Bonn | 0042 | Am Hof 3/53111 Bonn
-                    Membership number;House number;Street;Town;Postcode | M-7;4;Mill Lane;Bath;BA1 1AA | M-7 | 4 Mill Lane/Bath BA1 1AA
-                    N° adhérent;Adresse;Code postal;Ville | 5;12 rue Haute;75011;Paris | 5 | 12 rue Haute/75011 Paris
-                    Nº socio;Dirección | 9;Calle Mayor, 5, 28013 Madrid | 9 | Calle Mayor, 5/28013 Madrid
-                    ID;Adresse postale | 1017;12, rue Haute, 75011 Paris | 1017 | 12, rue Haute/75011 Paris
-                    رقم العضوية;العنوان;المدينة | 17;شارع الملك 5;جدة | 17 | شارع الملك 5/جدة
-                    Nr;Telefon Mitglied Nr;Geburtsort;Ort | 1;0228 1234;Ulm;Bonn | |
-                    Member no.;Address | -;- | |
+                            Mitglieds-Nr.;Straße;Nr.;PLZ;Ort;Land | 17;Am Hof;3a;53111;Bonn;Deutschland | 17 | Am Hof 3a/53111 Bonn/Deutschland
+                            Mitgliedsnummer;Straße, Hausnummer;PLZ Ort | 0042;Am Hof 3;53111 Bonn | 0042 | Am Hof 3/53111 Bonn
+                            Membership number;House number;Street;Town;Postcode | M-7;4;Mill Lane;Bath;BA1 1AA | M-7 | 4 Mill Lane/Bath BA1 1AA
+                            N° adhérent;Adresse;Code postal;Ville | 5;12 rue Haute;75011;Paris | 5 | 12 rue Haute/75011 Paris
+                            Nº socio;Dirección | 9;Calle Mayor, 5, 28013 Madrid | 9 | Calle Mayor, 5/28013 Madrid
+                            ID;Adresse postale | 1017;12, rue Haute, 75011 Paris | 1017 | 12, rue Haute/75011 Paris
+                            رقم العضوية;العنوان;المدينة | 17;شارع الملك 5;جدة | 17 | شارع الملك 5/جدة
+                            Nr;Telefon Mitglied Nr;Geburtsort;Ort | 1;0228 1234;Ulm;Bonn | |
+                            Member no.;Address | -;#N/A | |
+                    Member no.;Street;ZIP;City | 17.0;4 Elm St;10001.0;New York | 17 | 4 Elm St/New York 10001
                     """)
     void numberAndAddressAreRead(
             String headers, String cells, @Nullable String number, @Nullable String address) {

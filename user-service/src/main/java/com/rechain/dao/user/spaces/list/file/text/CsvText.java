@@ -38,6 +38,13 @@ record CsvText(String rows, int firstLine, char separator) {
             return new CsvText(text.substring(named.end()), 2, named.group(1).charAt(0));
         }
         List<String> lines = text.lines().filter(line -> !line.isBlank()).limit(SAMPLE).toList();
+        // Below a lone "Name", commas belong to the names.
+        if (!text.contains("@")
+                && !lines.isEmpty()
+                && lines.getFirst().matches("\\p{L}+")
+                && ColumnName.of(lines.getFirst()).meaning().isName()) {
+            return new CsvText(text, 1, '\t');
+        }
         char best = ',';
         int most = 0;
         for (char separator : (SEPARATORS + BLANK).toCharArray()) {

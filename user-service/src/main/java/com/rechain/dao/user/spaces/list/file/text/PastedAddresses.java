@@ -101,12 +101,11 @@ final class PastedAddresses {
         }
         boolean severalInLine = people.stream().map(Piece::line).distinct().count() < people.size();
         boolean withNames =
-                people.stream()
-                        .anyMatch(
-                                piece -> piece.text().contains("<") || piece.text().contains(", "));
+                people.stream().anyMatch(piece -> piece.text().matches("(?s).*(<|, ).*"));
+        long names = pieces.stream().filter(piece -> PersonCell.isName(piece.text())).count();
+        long others = pieces.size() - people.size() - (withNames && severalInLine ? names : 0);
         // A table has a name or another cell beside each address.
-        return (severalInLine || withNames)
-                && 3 * (pieces.size() - people.size()) <= people.size() + 1;
+        return (severalInLine || withNames) && 3 * others <= people.size() + 1;
     }
 
     private static boolean isNamed(String text) {

@@ -31,15 +31,13 @@ final class SheetGuess {
                         && agree(current, SheetGuess::year)
                         && Set.copyOf(people).size() == people.size();
         // A cover has at most the address of the office.
+        Comparator<Sheet> byUse =
+                Comparator.comparing(SheetGuess::isCurrent)
+                        .thenComparing(sheet -> addresses(sheet).count() > 1)
+                        .thenComparing(SheetGuess::year);
         return areParts
                 ? ListFile.ALL_SHEETS
-                : sheets.stream()
-                        .max(
-                                Comparator.comparing(SheetGuess::isCurrent)
-                                        .thenComparing(sheet -> addresses(sheet).count() > 1)
-                                        .thenComparing(SheetGuess::year))
-                        .map(Sheet::name)
-                        .orElse("");
+                : sheets.stream().max(byUse).map(Sheet::name).orElse("");
     }
 
     /** A cover comes before a sheet with a header, and has some text and at most one address. */
