@@ -482,8 +482,11 @@ components:
           type: string
           enum: [DRAWN, SURVEY, QUORUM_MISSED, OBJECTION_REACHED, OBJECTION_MISSED, VETO_REACHED, LEVEL, LEVEL_DEFEATED,
             NO_SUPPORT, APPROVAL_REACHED, APPROVAL_MISSED, MINIMUM_APPROVAL_MISSED, DEFAULT_OPTION_AHEAD, AHEAD,
-            SEATS_WON, SEATS_OPEN, BUDGET_GRANTED, BUDGET_UNUSED, SEALED]
+            SEATS_WON, SEATS_OPEN, BUDGET_GRANTED, BUDGET_UNUSED, SEALED, WITHDRAWN, NO_VOTE, DEFAULT_OPTION_NOT_BEATEN,
+            MAJORITY_NOT_REACHED, MINIMUM_NOT_REACHED, SECOND_ROUND, TIE_RUNOFF, TIE_STANDS, SEATS_EMPTY]
         text: {type: string}
+        seats: {type: integer, description: Only for SEATS_EMPTY}
+        reason: {type: string, enum: [TIE, SECOND_ROUND, TOO_FEW_VOTES, WITHDRAWN, NO_CANDIDATE]}
         options: {type: array, items: {$ref: "#/components/schemas/NamedOption"}}
     OutcomeStep:
       description: How the vote ended

@@ -1,6 +1,8 @@
 package com.rechain.dao.voting.counting.explanation;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.rechain.dao.tally.outcome.EmptySeats;
+import com.rechain.dao.tally.outcome.Ground;
 import com.rechain.dao.tally.outcome.Verdict;
 import java.util.ArrayList;
 import java.util.List;
@@ -13,8 +15,9 @@ public final class Explanation {
      * The steps in their order.
      *
      * @param result a certified document
+     * @param grounds what follows from it and its rules, as {@code empty} does
      */
-    public static List<Step> of(JsonNode result) {
+    public static List<Step> of(JsonNode result, List<Ground> grounds, List<EmptySeats> empty) {
         List<Step> steps = new ArrayList<>();
         steps.add(Step.Turnout.of(result));
         if (!result.has("sealed")) {
@@ -28,7 +31,9 @@ public final class Explanation {
         steps.addAll(DroppedStep.all(result));
         steps.addAll(OfferStep.all(result));
         steps.addAll(BarStep.all(result));
-        steps.addAll(ReasonStep.all(result));
+        grounds.forEach(ground -> steps.add(ReasonStep.of(ground, result)));
+        empty.forEach(seats -> steps.add(EmptyStep.of(seats)));
+        steps.addAll(ReasonStep.all(result, grounds));
         steps.add(new Step.Outcome(Verdict.valueOf(result.path("outcome").asText())));
         return steps;
     }

@@ -2,6 +2,7 @@ package com.rechain.dao.voting.counting.explanation;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.rechain.dao.tally.outcome.DecidedBy;
+import com.rechain.dao.tally.outcome.Ground;
 import com.rechain.dao.tally.outcome.Verdict;
 import java.util.ArrayList;
 import java.util.EnumSet;
@@ -9,7 +10,7 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * The reason that decided a vote, as one sentence.
+ * A reason that decided a vote, as one sentence.
  *
  * @param options the options that the sentence names
  */
@@ -18,7 +19,45 @@ record ReasonStep(StepCode code, String text, List<Option> options) implements S
     private static final Set<DecidedBy> BEFORE_A_DRAW =
             EnumSet.of(DecidedBy.SURVEY, DecidedBy.QUORUM, DecidedBy.OBJECTION, DecidedBy.VETO);
 
-    static List<ReasonStep> all(JsonNode result) {
+    static ReasonStep of(Ground ground, JsonNode result) {
+        List<Option> options =
+                ground.options().stream()
+                        .map(choice -> new Option(choice, Option.label(result, choice)))
+                        .toList();
+        return switch (ground.rule()) {
+            case WITHDRAWAL ->
+                    of(StepCode.WITHDRAWN, "Withdrawn, and so not elected: %s.", options);
+            case NO_VOTE -> of(StepCode.NO_VOTE, "No vote is for %s.", options);
+            case DEFAULT_OPTION ->
+                    of(
+                            StepCode.DEFAULT_OPTION_NOT_BEATEN,
+                            "Not ahead of the default option, which stands for none of the others: %s.",
+                            options);
+            case MAJORITY ->
+                    of(
+                            StepCode.MAJORITY_NOT_REACHED,
+                            "The required majority is not reached by %s.",
+                            options);
+            case MINIMUM ->
+                    of(
+                            StepCode.MINIMUM_NOT_REACHED,
+                            "The minimum weight in favour is not reached by %s.",
+                            options);
+            case SECOND_ROUND ->
+                    of(
+                            StepCode.SECOND_ROUND,
+                            "The rules call for a second round among %s.",
+                            options);
+            case RUNOFF ->
+                    of(
+                            StepCode.TIE_RUNOFF,
+                            "The tie rule calls for a second vote among %s.",
+                            options);
+            case TIE -> of(StepCode.TIE_STANDS, "The tie rule draws no lots among %s.", options);
+        };
+    }
+
+    static List<ReasonStep> all(JsonNode result, List<Ground> grounds) {
         List<ReasonStep> reasons = new ArrayList<>();
         DecidedBy by = DecidedBy.of(result);
         boolean drawn = result.has("drawn");
@@ -37,7 +76,13 @@ record ReasonStep(StepCode code, String text, List<Option> options) implements S
                             "Too few have voted, so the secret ballots are never decrypted."));
         }
         boolean hasQuorum = by == DecidedBy.QUORUM && result.at("/quorum/holds").asBoolean();
-        if (by != DecidedBy.DRAW && !hasQuorum) {
+        // With several winners, APPROVAL stands for any threshold, and the grounds say which.
+        boolean isOtherThreshold =
+                by == DecidedBy.APPROVAL
+                        && !result.has("approval")
+                        && !grounds.isEmpty()
+                        && grounds.stream().noneMatch(one -> one.rule() == Ground.Rule.MAJORITY);
+        if (by != DecidedBy.DRAW && !hasQuorum && !isOtherThreshold) {
             reasons.add(of(by, result, tied));
         }
         if (by == DecidedBy.SEATS && !tied.isEmpty() && !drawn) {

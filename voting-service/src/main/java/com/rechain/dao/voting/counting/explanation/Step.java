@@ -23,6 +23,7 @@ public sealed interface Step
                 OfferStep,
                 BarStep,
                 ReasonStep,
+                EmptyStep,
                 Step.Outcome {
 
     @JsonProperty("code")

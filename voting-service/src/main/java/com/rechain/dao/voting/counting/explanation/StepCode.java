@@ -19,6 +19,17 @@ public enum StepCode {
     APPROVAL,
     MINIMUM_APPROVAL,
 
+    // Rules that keep options from winning.
+    WITHDRAWN,
+    NO_VOTE,
+    DEFAULT_OPTION_NOT_BEATEN,
+    MAJORITY_NOT_REACHED,
+    MINIMUM_NOT_REACHED,
+    SECOND_ROUND,
+    TIE_RUNOFF,
+    TIE_STANDS,
+    SEATS_EMPTY,
+
     // Reasons that decide the vote.
     SEALED,
     DRAWN,

@@ -1,5 +1,5 @@
 /**
- * Explains a certified result, from its document alone. {@link
+ * Explains a certified result, from its document and its rules. {@link
  * com.rechain.dao.voting.counting.explanation.Explanation} turns the document into steps: how many
  * voted, the scores, how the system came to them, every threshold, what decided, the outcome. Each
  * {@link com.rechain.dao.voting.counting.explanation.Step} has a code and the numbers and names

@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.rechain.dao.tally.json.StrictJson;
 import com.rechain.dao.tally.outcome.DecidedBy;
 import com.rechain.dao.tally.outcome.EmptySeats;
+import com.rechain.dao.tally.outcome.Ground;
 import com.rechain.dao.tally.rules.Rules;
 import com.rechain.dao.voting.box.paper.PaperCount;
 import com.rechain.dao.voting.counting.explanation.Explanation;
@@ -40,8 +41,9 @@ public record ResultView(
     public static ResultView of(
             StoredResult row, Rules rules, boolean explain, @Nullable PaperCount paper) {
         JsonNode document = StrictJson.parse(row.document()).orElseThrow();
-        List<Step> steps = explain ? Explanation.of(document) : null;
         List<EmptySeats> empty = EmptySeats.of(rules, document);
+        List<Step> steps =
+                explain ? Explanation.of(document, Ground.of(rules, document), empty) : null;
         return new ResultView(
                 row.proposalId(),
                 row.outcome(),

@@ -4,8 +4,12 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.rechain.dao.tally.ballot.BallotCheck;
 import com.rechain.dao.tally.ballot.Tally;
 import com.rechain.dao.tally.json.StrictJson;
+import com.rechain.dao.tally.outcome.Eligibility;
 import com.rechain.dao.tally.outcome.Eligible;
+import com.rechain.dao.tally.outcome.EmptySeats;
+import com.rechain.dao.tally.outcome.Ground;
 import com.rechain.dao.tally.outcome.ResultJson;
+import com.rechain.dao.tally.outcome.Ruling;
 import com.rechain.dao.tally.outcome.Verdict;
 import com.rechain.dao.tally.rules.Rules;
 import com.rechain.dao.tally.rules.SystemName;
@@ -20,7 +24,7 @@ import java.util.List;
  *
  * @param rules the rules that differ from the defaults, in JSON with single quotes
  * @param ballots separated by spaces; each has a weight of one
- * @param reason the code of the last step but one
+ * @param reason the code of the step that explains it
  * @param sentence the text of that step
  */
 record ExplanationCase(
@@ -54,6 +58,18 @@ record ExplanationCase(
             BUDGET        | 'method':{'budget':'2','costs':['1','1','3']} | [1] | BUDGET_GRANTED | The budget goes to Oak. | SUCCEEDED
             BUDGET        | 'method':{'budget':'2','costs':['1','1','3']} | [3] | BUDGET_UNUSED | No option that enough approve of fits the budget. | DEFEATED
             BUDGET        | 'method':{'budget':'1','costs':['1','1','3']} | [1,2] | BUDGET_GRANTED | The budget goes to Oak. | SUCCEEDED
+            """;
+    private static final String EMPTY_SEATS =
+            """
+            APPROVAL | 'method':{'seats':'2'},HALF | [1,2] [1] [1] | MAJORITY_NOT_REACHED | The required majority is not reached by Elm. | SUCCEEDED
+            APPROVAL | 'method':{'seats':'2'},'minimumApproval':{'comparison':'GE','amount':'3'} | [1,2] [1] | MINIMUM_NOT_REACHED | The minimum weight in favour is not reached by Oak, Elm. | DEFEATED
+            APPROVAL | 'method':{'seats':'1'},'defaultOption':{} | [1] [3] | DEFAULT_OPTION_NOT_BEATEN | Not ahead of the default option, which stands for none of the others: Oak, Elm. | DEFEATED
+            APPROVAL | 'method':{'seats':'2'} | [1] | NO_VOTE | No vote is for Elm, Fir. | SUCCEEDED
+            APPROVAL | 'method':{'seats':'3'} | [1,2,3] | WITHDRAWN | Withdrawn, and so not elected: Oak. | SUCCEEDED
+            APPROVAL | 'method':{'seats':'1','secondRound':true},HALF | [1] [2] [3] | SECOND_ROUND | The rules call for a second round among Oak, Elm, Fir. | DEFEATED
+            APPROVAL | 'method':{'seats':'2'},'ties':'RUNOFF' | [1,2] [1,3] | TIE_RUNOFF | The tie rule calls for a second vote among Elm, Fir. | SUCCEEDED
+            APPROVAL | 'method':{'seats':'1'},'ties':'STATUS_QUO' | [1] [2] | TIE_STANDS | The tie rule draws no lots among Oak, Elm. | TIED
+            APPROVAL | 'method':{'seats':'5'} | [1,2,3] | SEATS_EMPTY | 2 seats stay empty because too few candidates have stood. | SUCCEEDED
             """;
     private static final String HALF =
             "'approval':{'base':'FOR_AGAINST','comparison':'GE','numerator':'1','denominator':'2'}";
@@ -97,6 +113,22 @@ record ExplanationCase(
                 Verdict.valueOf(parts[5]));
     }
 
+    /** Elections whose seats stay empty, with the sentences that say why. */
+    static List<ExplanationCase> ofEmptySeats() {
+        return EMPTY_SEATS.lines().map(ExplanationCase::of).toList();
+    }
+
+    List<Step> steps() {
+        JsonNode result = result();
+        return Explanation.of(
+                result, Ground.of(complete(), result), EmptySeats.of(complete(), result));
+    }
+
+    private Rules complete() {
+        JsonNode given = StrictJson.parse("{%s}".formatted(rules).replace('\'', '"')).orElseThrow();
+        return Rules.parseWithDefaults(system, given).orElseThrow();
+    }
+
     /** The result document. */
     JsonNode result() {
         List<String> labels =
@@ -104,19 +136,20 @@ record ExplanationCase(
                         ? List.of("Oak", "Elm", "Fir", "Yew")
                         : List.of("Oak", "Elm", "Fir");
         VotingSystem counting = VotingSystem.of(system);
-        JsonNode given = StrictJson.parse("{%s}".formatted(rules).replace('\'', '"')).orElseThrow();
-        Rules complete = Rules.parseWithDefaults(system, given).orElseThrow();
+        Rules complete = complete();
         Tally tally = counting.emptyTally(labels.size());
         for (String ballot : ballots) {
             JsonNode choice = StrictJson.parse(ballot).orElseThrow();
             var valid = (BallotCheck.Valid) counting.check(choice, labels.size(), complete);
             tally.add(valid.choice(), BigInteger.ONE);
         }
-        Eligible eligible = new Eligible(BigInteger.TEN, 10);
+        Eligibility eligible =
+                new Eligible(BigInteger.TEN, 10)
+                        .withWithdrawn(reason == StepCode.WITHDRAWN ? List.of(1) : List.of());
         return ResultJson.of(
                 complete,
                 labels,
                 eligible,
-                counting.decide(tally, labels.size(), complete, eligible));
+                Ruling.counted(counting.decide(tally, labels.size(), complete, eligible)));
     }
 }

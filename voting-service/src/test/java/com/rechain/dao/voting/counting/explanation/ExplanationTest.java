@@ -26,8 +26,23 @@ class ExplanationTest {
         assertReason(ExplanationCase.empty(system));
     }
 
+    @ParameterizedTest
+    @MethodSource("com.rechain.dao.voting.counting.explanation.ExplanationCase#ofEmptySeats")
+    void anEmptySeatIsNamedWithTheRuleThatLeftItEmpty(ExplanationCase vote) {
+        List<Step> steps = vote.steps();
+
+        assertThat(steps)
+                .extracting(Step::text)
+                .contains(vote.sentence())
+                .endsWith("Outcome: " + vote.outcome() + ".");
+        assertThat(steps).extracting(Step::code).contains(vote.reason(), StepCode.SEATS_EMPTY);
+        if (!vote.rules().contains("'approval'")) {
+            assertThat(steps).extracting(Step::code).doesNotContain(StepCode.APPROVAL_MISSED);
+        }
+    }
+
     private static void assertReason(ExplanationCase vote) {
-        List<Step> steps = Explanation.of(vote.result());
+        List<Step> steps = vote.steps();
 
         assertThat(steps)
                 .extracting(Step::text)
@@ -51,7 +66,7 @@ class ExplanationTest {
         assertThat(older).isNotEqualTo(document);
         for (String each : List.of(document, older)) {
             JsonNode result = StrictJson.parse(each).orElseThrow();
-            assertThat(Explanation.of(result))
+            assertThat(Explanation.of(result, List.of(), List.of()))
                     .extracting(Step::text)
                     .anyMatch(line ->
                             line.endsWith(

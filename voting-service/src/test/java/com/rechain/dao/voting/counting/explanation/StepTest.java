@@ -37,11 +37,11 @@ class StepTest {
 
     @Test
     void everyNumberAndNameOfASentenceIsAField() {
-        List<JsonNode> released = ReleasedVotes.results();
+        List<List<Step>> released = released().toList();
         assertThat(released).hasSizeGreaterThan(100);
 
         Stream.concat(counted(), released.stream())
-                .flatMap(result -> Explanation.of(result).stream())
+                .flatMap(List::stream)
                 .forEach(StepTest::assertTranslatable);
     }
 
@@ -74,17 +74,14 @@ class StepTest {
 
     @Test
     void everyStepIsAsTheContractSays() {
-        Stream.concat(counted(), ReleasedVotes.results().stream())
-                .map(Explanation::of)
+        Stream.concat(counted(), released())
                 .forEach(steps -> ApiSchemas.assertFits("Steps", JSON.valueToTree(steps)));
     }
 
     @Test
     void everyCodeOccursAndIsListedForTranslators() throws IOException {
         Set<StepCode> said = new TreeSet<>();
-        counted()
-                .flatMap(result -> Explanation.of(result).stream())
-                .forEach(step -> said.add(step.code()));
+        counted().flatMap(List::stream).forEach(step -> said.add(step.code()));
         String page = Files.readString(DaoRoot.path().resolve("docs/formats/explanation.md"));
         String codes = page.substring(0, page.indexOf("## Rounds"));
 
@@ -95,7 +92,7 @@ class StepTest {
 
     @Test
     void aSealedVoteSaysSoAndHasNoScores() {
-        assertThat(Explanation.of(sealed()))
+        assertThat(withoutRules(sealed()))
                 .map(Step::code)
                 .contains(StepCode.SEALED)
                 .doesNotContain(StepCode.SCORE, StepCode.QUORUM_MISSED);
@@ -129,12 +126,24 @@ class StepTest {
                                 .orElseThrow()));
     }
 
-    private static Stream<JsonNode> counted() {
-        Stream<JsonNode> open =
-                Stream.concat(
-                                ExplanationCase.all().stream(),
-                                Arrays.stream(SystemName.values()).map(ExplanationCase::empty))
-                        .map(ExplanationCase::result);
-        return Stream.concat(open, Stream.of(sealed()));
+    private static Stream<List<Step>> counted() {
+        Stream<List<Step>> open =
+                Stream.of(
+                                ExplanationCase.all(),
+                                ExplanationCase.ofEmptySeats(),
+                                Arrays.stream(SystemName.values())
+                                        .map(ExplanationCase::empty)
+                                        .toList())
+                        .flatMap(List::stream)
+                        .map(ExplanationCase::steps);
+        return Stream.concat(open, Stream.of(withoutRules(sealed())));
+    }
+
+    private static Stream<List<Step>> released() {
+        return ReleasedVotes.results().stream().map(StepTest::withoutRules);
+    }
+
+    private static List<Step> withoutRules(JsonNode result) {
+        return Explanation.of(result, List.of(), List.of());
     }
 }

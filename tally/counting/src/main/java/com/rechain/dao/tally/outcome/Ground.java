@@ -1,0 +1,64 @@
+package com.rechain.dao.tally.outcome;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.rechain.dao.tally.rules.Rules;
+import com.rechain.dao.tally.rules.TieRule;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * A rule that has kept options from winning. {@link DecidedBy} names one rule for a whole vote, but
+ * several can meet in it. Like that, this is derived from the result, and is not part of it.
+ *
+ * @param options counted from 1
+ */
+public record Ground(Rule rule, List<Integer> options) {
+
+    /** What has kept them from winning. */
+    public enum Rule {
+        /** They have withdrawn. */
+        WITHDRAWAL,
+        /** They have no vote. */
+        NO_VOTE,
+        /** They have no more votes than the default option. */
+        DEFAULT_OPTION,
+        /** They miss the threshold {@code approval}. */
+        MAJORITY,
+        /** They miss the threshold {@code minimumApproval}. */
+        MINIMUM,
+        /** They go on to a second round, for want of a majority. */
+        SECOND_ROUND,
+        /** They are level, and the tie rule calls for a second vote. */
+        RUNOFF,
+        /** They are level, and the tie rule lets none of them win. */
+        TIE
+    }
+
+    public Ground {
+        options = List.copyOf(options);
+    }
+
+    /**
+     * Leaves out what the document says itself, such as the thresholds of a single winner.
+     *
+     * @param result a result document, such as {@link ResultJson} writes
+     */
+    public static List<Ground> of(Rules rules, JsonNode result) {
+        List<Ground> grounds = new ArrayList<>();
+        grounds.add(new Ground(Rule.WITHDRAWAL, numbers(result.at("/eligible/withdrawn"))));
+        DecidedBy by = DecidedBy.of(result);
+        if (by != DecidedBy.QUORUM && by != DecidedBy.SURVEY) {
+            grounds.addAll(new Shortfalls(rules, result).all());
+            grounds.add(new Ground(Rule.SECOND_ROUND, numbers(result.at("/election/secondRound"))));
+        }
+        if ((by == DecidedBy.TIE || by == DecidedBy.SEATS) && !result.has("drawn")) {
+            Rule ofTies = rules.ties() == TieRule.RUNOFF ? Rule.RUNOFF : Rule.TIE;
+            grounds.add(new Ground(ofTies, numbers(result.path("tied"))));
+        }
+        return grounds.stream().filter(ground -> !ground.options().isEmpty()).toList();
+    }
+
+    static List<Integer> numbers(JsonNode array) {
+        return array.valueStream().map(JsonNode::asInt).toList();
+    }
+}
