@@ -44,9 +44,12 @@ public final class Verifier {
 
     /** Checks that the log proves a whole meeting of a public space. */
     public static void assertVerified(LetterMeeting meeting) {
-        assertThat(run("", Platform.url().resolve("/m/" + meeting.id()).toString()))
-                .contains("\nVERIFIED: ")
-                .doesNotContain("WRONG");
+        assertThat(ofPage("/m/" + meeting.id())).contains("\nVERIFIED: ").doesNotContain("WRONG");
+    }
+
+    /** The verifier's output for the page of a vote or a meeting in a public space. */
+    public static String ofPage(String path) {
+        return run("", Platform.url().resolve(path).toString());
     }
 
     /** The verifier's output for the archive in a file, which it compares with the log. */

@@ -1,0 +1,165 @@
+package com.rechain.dao.e2e.simulation.act;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.rechain.dao.devstack.client.Reply;
+import com.rechain.dao.e2e.simulation.model.Item;
+import com.rechain.dao.e2e.simulation.model.Meeting;
+import com.rechain.dao.e2e.simulation.model.Model;
+import com.rechain.dao.e2e.simulation.model.Name;
+import com.rechain.dao.e2e.simulation.model.Rule;
+import com.rechain.dao.e2e.simulation.model.Setting;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.function.Function;
+
+/** The beginning and the end of a meeting. */
+public final class MeetingActs {
+    private MeetingActs() {}
+
+    /** Sends the first notice. It excludes Cem from the motion. */
+    public static Consumer<Model> notice(Setting setting, Club club) {
+        Function<Name, String> id = name -> club.id(name).orElseThrow();
+        List<Map<String, Object>> items =
+                setting.questions().stream()
+                        .map(question -> Wire.content("Item " + club.word(), question, Map.of()))
+                        .toList();
+        items.get(1).put("excluded", List.of(id.apply(Name.CEM)));
+        Map<String, Object> draft =
+                new HashMap<>(
+                        Map.of(
+                                "title",
+                                "General meeting",
+                                "form",
+                                "HYBRID",
+                                "place",
+                                "The boathouse",
+                                "joining",
+                                "By telephone",
+                                "items",
+                                items));
+        draft.put("spaceId", club.spaceId());
+        draft.put("startsAt", Instant.now().toString());
+        draft.put("proxyLimit", setting.proxyLimit());
+        draft.put("quorum", Wire.quorum("PRESENT"));
+        draft.put(
+                "officers",
+                Map.of(
+                        "chairId",
+                        id.apply(Name.OLGA),
+                        "secretaryId",
+                        id.apply(Name.SAM),
+                        "tellerIds",
+                        List.of(id.apply(Name.TESS))));
+        JsonNode sent =
+                send(club, club.owner().post("/api/v1/meetings", draft).orFail()).orFail().json();
+        return model -> {
+            Meeting meeting = new Meeting(sent.path("id").asText(), model);
+            setting.questions()
+                    .forEach(question ->
+                            meeting.items.add(new Item(nextItemId(sent, meeting), question)));
+            meeting.items.get(1).excluded = Set.of(Name.CEM);
+            model.meetings.add(meeting);
+        };
+    }
+
+    static Deed end(Turn turn) {
+        return moved(
+                turn,
+                turn.api().post(turn.meetingPath("/floor/end"), Map.of()),
+                Meeting.State.ENDED);
+    }
+
+    static Deed resume(Turn turn) {
+        return moved(
+                turn, turn.api().delete(turn.meetingPath("/floor/end")), Meeting.State.NOTICED);
+    }
+
+    static Deed finish(Turn turn) {
+        return moved(
+                turn,
+                turn.api().post(turn.meetingPath("/floor/finish"), Map.of()),
+                Meeting.State.FINISHED);
+    }
+
+    static Deed callOff(Turn turn) {
+        Reply reply =
+                turn.api()
+                        .post(
+                                turn.meetingPath("/cancel"),
+                                Map.of("reason", "The hall is flooded."));
+        return turn.answeredIn(
+                reply,
+                meeting -> {
+                    Rule.ORDER.require(
+                            meeting.state != Meeting.State.FINISHED,
+                            "finished minutes are called off",
+                            turn.step());
+                    meeting.state = Meeting.State.CANCELED;
+                });
+    }
+
+    /** Only of a meeting that is over, since the other steps are about the last one. */
+    static Deed copy(Turn turn) {
+        Turn.needs(turn.meeting().isOver());
+        boolean isSecond = turn.step().number() % 3 == 2;
+        boolean keepsProxies = turn.step().number() % 3 > 0;
+        Reply draft =
+                turn.api()
+                        .post(
+                                turn.meetingPath("/copies"),
+                                Map.of(
+                                        "kind",
+                                        isSecond ? "SECOND_MEETING" : "COPY",
+                                        "proxies",
+                                        keepsProxies));
+        Reply sent = draft.succeeded() ? send(turn.club(), draft) : draft;
+        return turn.answered(
+                sent,
+                model -> {
+                    Meeting source = model.meeting(turn.meeting().id);
+                    Meeting copy = new Meeting(sent.text("id"), model);
+                    source.items.stream()
+                            .filter(item -> !isSecond || !item.isDecided())
+                            .forEach(item ->
+                                    copy.items.add(item.copy(nextItemId(sent.json(), copy))));
+                    if (keepsProxies) {
+                        source.proxies()
+                                .forEach((giver, holder) ->
+                                        copy.desk.change(
+                                                giver, () -> copy.desk.give(giver, holder)));
+                    }
+                    model.meetings.add(copy);
+                });
+    }
+
+    private static Reply send(Club club, Reply draft) {
+        return club.owner().post(Club.meetingPath(draft.text("id")) + "/notice", Map.of());
+    }
+
+    private static String nextItemId(JsonNode sent, Meeting meeting) {
+        return sent.path("items").path(meeting.items.size()).path("id").asText();
+    }
+
+    /** Finished minutes stay finished. */
+    private static Deed moved(Turn turn, Reply reply, Meeting.State next) {
+        return turn.answeredIn(
+                        reply,
+                        meeting -> {
+                            Rule.ORDER.require(
+                                    !meeting.isOver()
+                                            || (meeting.state == Meeting.State.FINISHED
+                                                    && next != Meeting.State.NOTICED),
+                                    "a meeting goes on that is over",
+                                    turn.step());
+                            meeting.state = meeting.isOver() ? meeting.state : next;
+                        })
+                .dueIf(model ->
+                        turn.who() == Name.OLGA
+                                && model.openPoll().isEmpty()
+                                && !model.meeting(turn.meeting().id).isOver());
+    }
+}
