@@ -174,6 +174,8 @@ final class Chooser {
         }
         boolean hasVoted = !meeting.polls.stream().allMatch(Poll::countsForNothing);
         offer(hasVoted ? 0 : 3, Act.CORRECT);
+        offer(hasVoted ? 0 : 1, Act.POSTPONE);
+        offer(hasVoted ? 0 : 1, Act.REHEARSE);
         offer(hasVoted ? 0 : 1, Act.CALL_OFF);
         offer(hasVoted ? 3 : 1, Act.END);
     }

@@ -56,12 +56,15 @@ public enum Act {
     REWORD(By.ANYONE),
     WRITE_NOTES(By.LEADER),
     CORRECT(By.CHAIR),
+    POSTPONE(By.CHAIR),
     EDIT_DRAFT(By.CHAIR),
 
     END(By.LEADER),
     RESUME(By.LEADER),
     FINISH(By.LEADER),
     CALL_OFF(By.CHAIR),
+    /** Holds a vote in a rehearsal, which changes nothing. */
+    REHEARSE(By.LEADER),
     /** A copy, a copy with proxies, or the second meeting. Later steps happen in it. */
     COPY(By.CHAIR);
 
@@ -142,12 +145,13 @@ public enum Act {
             case ADMIT, REFUSE, ADOPT -> TextActs.decide(turn);
             case REWORD -> TextActs.reword(turn);
             case WRITE_NOTES -> TextActs.writeNotes(turn);
-            case CORRECT -> TextActs.correct(turn);
+            case CORRECT, POSTPONE -> TextActs.correct(turn);
             case EDIT_DRAFT -> TextActs.editDraft(turn);
             case END -> MeetingActs.end(turn);
             case RESUME -> MeetingActs.resume(turn);
             case FINISH -> MeetingActs.finish(turn);
             case CALL_OFF -> MeetingActs.callOff(turn);
+            case REHEARSE -> MeetingActs.rehearse(turn);
             case COPY -> MeetingActs.copy(turn);
         };
     }

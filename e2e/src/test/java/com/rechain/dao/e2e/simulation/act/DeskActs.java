@@ -102,6 +102,7 @@ final class DeskActs {
      * recount.
      */
     static Deed undo(Turn turn) {
+        Turn.needs(!turn.meeting().desk.earlier.getOrDefault(turn.whom(), List.of()).isEmpty());
         boolean isByTwo = turn.step().act() == Act.UNDO_BY_TWO;
         Turn.needs(!isByTwo || (turn.model().openPoll().isEmpty() && turn.who() != Name.OLGA));
         JsonNode last =

@@ -1,6 +1,7 @@
 package com.rechain.dao.e2e.simulation.act;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.rechain.dao.devstack.client.ApiClient;
 import com.rechain.dao.devstack.client.Reply;
 import com.rechain.dao.e2e.simulation.model.Item;
 import com.rechain.dao.e2e.simulation.model.Meeting;
@@ -134,6 +135,27 @@ public final class MeetingActs {
                     }
                     model.meetings.add(copy);
                 });
+    }
+
+    static Deed rehearse(Turn turn) {
+        Reply copy = turn.api().post(turn.meetingPath("/copies"), Map.of("kind", "REHEARSAL"));
+        if (!copy.succeeded()) {
+            return turn.answered(copy, _ -> {});
+        }
+        ApiClient chair = turn.club().owner();
+        String floor = Club.meetingPath(copy.text("id")) + "/floor";
+        JsonNode item = turn.pick(copy.json().path("items").valueStream().toList());
+        chair.post(floor + "/journal", Map.of("kind", "IN", "memberId", turn.id(Name.OLGA)));
+        Reply opened =
+                chair.post(
+                        floor + "/votes",
+                        Map.of("subjectId", item.path("id"), "textHash", item.at("/text/hash")));
+        if (opened.succeeded()) {
+            chair.put(
+                    Club.votePath(opened.json().at("/vote/proposalId").asText()) + "/withdrawals/1",
+                    Map.of());
+        }
+        return turn.answered(opened, _ -> {}).dueIf(_ -> true);
     }
 
     private static Reply send(Club club, Reply draft) {

@@ -10,6 +10,7 @@ import com.rechain.dao.e2e.simulation.model.Item;
 import com.rechain.dao.e2e.simulation.model.Poll;
 import com.rechain.dao.e2e.simulation.model.Rule;
 import com.rechain.dao.e2e.simulation.model.Text;
+import java.time.Instant;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -148,23 +149,12 @@ final class TextActs {
         JsonNode read = page.json();
         String itemId = Turn.pick(turn.meeting().items, turn.step().number() / 2).id;
         Text text = Wire.text(Wire.subject(read, itemId).path("text")).plus(turn.club().word());
-        ObjectNode notice = read.path("details").deepCopy();
-        for (JsonNode item : read.path("items")) {
-            ObjectNode wanted = notice.withArrayProperty("items").addObject();
-            Stream.of(
-                            "/id",
-                            "/excluded",
-                            "/text/title",
-                            "/text/body",
-                            "/text/choices",
-                            "/voting/system",
-                            "/voting/rules")
-                    .forEach(field ->
-                            wanted.set(
-                                    field.substring(field.lastIndexOf('/') + 1), item.at(field)));
-            if (item.path("id").asText().equals(itemId)) {
-                wanted.put("body", text.body());
-            }
+        ObjectNode notice = Wire.notice(read, itemId, text.body());
+        boolean postpones = turn.step().act() == Act.POSTPONE;
+        if (postpones) {
+            notice.put(
+                    "startsAt",
+                    Instant.parse(notice.path("startsAt").asText()).plusSeconds(60).toString());
         }
         Reply reply =
                 ifMatch(turn, page)
@@ -184,6 +174,9 @@ final class TextActs {
                             "the notice changes after a vote",
                             turn.step());
                     meeting.item(itemId).text = text;
+                    if (postpones) {
+                        meeting.desk.sendHome();
+                    }
                 });
     }
 

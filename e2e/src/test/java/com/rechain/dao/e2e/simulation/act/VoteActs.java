@@ -114,11 +114,11 @@ final class VoteActs {
                         model.members.containsKey(turn.who()) && isAllowed.test(same(turn, model)));
     }
 
-    /** Six numbers give each single candidate and each pair of three. */
+    /** Six numbers give each of three candidates and, for two seats, each pair. */
     private static List<Integer> ticks(Turn turn) {
         int options = turn.poll().question.text().choices().size();
         int number = turn.step().number();
-        int count = turn.poll().question.terms().isElection() && number % 6 >= 3 ? 2 : 1;
+        int count = turn.poll().question.terms().seats() > 1 && number % 6 >= 3 ? 2 : 1;
         return IntStream.range(number, number + count)
                 .mapToObj(one -> one % options + 1)
                 .sorted()

@@ -1,6 +1,7 @@
 package com.rechain.dao.e2e.simulation.act;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.rechain.dao.e2e.simulation.model.Question;
 import com.rechain.dao.e2e.simulation.model.Terms;
 import com.rechain.dao.e2e.simulation.model.Text;
@@ -29,6 +30,29 @@ public final class Wire {
                 .orElse(meeting.path("none"));
     }
 
+    /** The request that gives a meeting as it was read, with another body for one item. */
+    static ObjectNode notice(JsonNode meeting, String itemId, String body) {
+        ObjectNode notice = meeting.path("details").deepCopy();
+        for (JsonNode item : meeting.path("items")) {
+            ObjectNode wanted = notice.withArrayProperty("items").addObject();
+            Stream.of(
+                            "/id",
+                            "/excluded",
+                            "/text/title",
+                            "/text/body",
+                            "/text/choices",
+                            "/voting/system",
+                            "/voting/rules")
+                    .forEach(field ->
+                            wanted.set(
+                                    field.substring(field.lastIndexOf('/') + 1), item.at(field)));
+            if (item.path("id").asText().equals(itemId)) {
+                wanted.put("body", body);
+            }
+        }
+        return notice;
+    }
+
     static Map<String, String> quorum(String base) {
         return Map.of("base", base, "comparison", "GE", "numerator", "1", "denominator", "3");
     }
@@ -42,13 +66,7 @@ public final class Wire {
         if (terms.isElection()) {
             rules.put(
                     "method",
-                    Map.of(
-                            "seats",
-                            "" + terms.seats(),
-                            "mostApprovals",
-                            "0",
-                            "secondRound",
-                            terms.secondRound()));
+                    Map.of("seats", "" + terms.seats(), "secondRound", terms.secondRound()));
         }
         if (terms.majority() || !terms.isElection()) {
             rules.put(

@@ -21,7 +21,10 @@ record HallCheck(Pages pages, Model model, Meeting meeting) {
         desk(pages.get(path("/desk")));
         JsonNode floor = pages.get(path(""));
         Rule.AGREEMENT.requireSame(
-                "the floor's state", floor.path("state").asText(), meeting.state.name());
+                "the floor's state and version",
+                Pages.fields(floor, "state", "version"),
+                Pages.values(
+                        meeting.state, pages.get(Club.meetingPath(meeting.id)).path("version")));
         attendance(floor.path("attendance"));
         model.openPoll().ifPresent(poll -> vote(floor.path("vote"), poll));
         readers.forEach(name -> phone(pages.get(name, path("/me")), name));

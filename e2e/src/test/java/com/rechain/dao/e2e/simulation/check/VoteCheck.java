@@ -41,6 +41,11 @@ record VoteCheck(Pages pages, Model model, Poll poll) {
                                     .map(voter -> voter + " " + poll.weightInHand(voter))));
         } else if (poll.meeting == null) {
             totals("the live tally", get("/tally"), "weight");
+            // Reading this list enters former invitees among the voters, so half of the votes go
+            // without.
+            if (model.polls.size() % 2 == 0) {
+                missing(get("/turnout/missing-voters").path("items"));
+            }
         }
     }
 
@@ -83,6 +88,27 @@ record VoteCheck(Pages pages, Model model, Poll poll) {
                     invited,
                     Pages.lines(poll.invitedAtEnd.stream()));
         }
+    }
+
+    /** It may leave out those who are no longer members. */
+    private void missing(JsonNode voters) {
+        Set<String> shown =
+                Pages.lines(
+                        voters,
+                        voter ->
+                                voter.path("invited").asBoolean()
+                                        ? voter.path("displayName").asText()
+                                        : pages.name(voter.path("voterId")));
+        Set<Name> known = model.register(false).keySet();
+        shown.removeAll(
+                Pages.lines(poll.weights.keySet().stream().filter(name -> !known.contains(name))));
+        Rule.AGREEMENT.requireSame(
+                "who has not voted",
+                shown,
+                Pages.lines(
+                        poll.weights.keySet().stream()
+                                .filter(name ->
+                                        known.contains(name) && poll.hasWeightToCast(name))));
     }
 
     private void result(JsonNode shown) {

@@ -86,6 +86,12 @@ public final class Desk {
         }
     }
 
+    /** After a postponement, the proxies stay. Steps do not undo what was before it. */
+    public void sendHome() {
+        present.clear();
+        earlier.clear();
+    }
+
     public void endProxy(Name giver) {
         proxies.remove(giver);
         waiting.remove(giver);

@@ -101,6 +101,14 @@ public final class Poll {
                 .findFirst();
     }
 
+    /** Whether a voter's ballot would add weight: their own, or that of a giver. */
+    public boolean hasWeightToCast(Name voter) {
+        return weights.keySet().stream()
+                .anyMatch(member ->
+                        (member == voter || holders.get(member) == voter)
+                                && carrier(member).isEmpty());
+    }
+
     /** The voters whose weight is cast. */
     public List<Name> counted() {
         return weights.keySet().stream().filter(member -> carrier(member).isPresent()).toList();
