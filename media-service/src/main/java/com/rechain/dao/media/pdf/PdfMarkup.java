@@ -6,7 +6,6 @@ import static com.rechain.dao.media.pdf.Xhtml.image;
 
 import com.rechain.dao.media.pdf.PdfRequest.Block;
 import com.rechain.dao.media.pdf.PdfRequest.Type;
-import com.rechain.dao.platform.file.FileKey;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -20,8 +19,6 @@ import org.w3c.dom.Element;
 final class PdfMarkup {
     /** The address of a picture is this scheme, a colon and its key. */
     static final String PICTURE_SCHEME = "picture";
-
-    private static final double MILLIMETRES_PER_PIXEL = 25.4 / 96;
 
     private final PdfRequest request;
     private final Set<String> pictures;
@@ -71,7 +68,8 @@ final class PdfMarkup {
             if (block.type() == Type.PROFILE) {
                 parent = profile(group, block);
             }
-            block(parent, block).setAttribute("class", block.type().name());
+            block(parent, block)
+                    .setAttribute("class", block.type().name() + (block.isSmall() ? " small" : ""));
         }
     }
 
@@ -110,7 +108,7 @@ final class PdfMarkup {
 
     private static Element signatures(Element lines, List<List<String>> rows) {
         for (List<String> row : rows) {
-            Element line = div(lines, "line");
+            Element line = div(lines, rows.size() == 4 ? "line quarter" : "line");
             row.forEach(text -> add(line, "p", text));
         }
         div(lines, "clear");
@@ -120,28 +118,22 @@ final class PdfMarkup {
     /** Returns the place beside the portrait. */
     private Element profile(Element parent, Block block) {
         Element row = div(parent, "person together");
-        boolean hasPortrait = picture(div(row, "aside"), block, 22, 25).isPresent();
+        boolean hasPortrait = picture(div(row, "aside"), block, PictureBox.PORTRAIT).isPresent();
         return div(row, hasPortrait ? "beside" : "");
     }
 
     private Element figure(Element figure, Block block) {
-        if (picture(figure, block, 140, 110).isEmpty()) {
+        if (picture(figure, block, PictureBox.FIGURE).isEmpty()) {
             add(figure, "p", block.textOrNone());
         }
         return figure;
     }
 
-    /** Fits the picture into a box of so many millimetres, without enlarging it. */
-    private Optional<Element> picture(Element parent, Block block, double width, double height) {
+    private Optional<Element> picture(Element parent, Block block, PictureBox box) {
         return Optional.ofNullable(block.picture())
                 .filter(pictures::contains)
-                .flatMap(FileKey::parse)
-                .map(FileKey::picture)
-                .map(shape -> {
-                    double scale =
-                            Math.min(
-                                    MILLIMETRES_PER_PIXEL,
-                                    Math.min(width / shape.width(), height / shape.height()));
+                .flatMap(box::fit)
+                .map(size -> {
                     Element image =
                             image(
                                     parent,
@@ -152,8 +144,8 @@ final class PdfMarkup {
                             String.format(
                                     Locale.ROOT,
                                     "width: %.2fmm; height: %.2fmm",
-                                    scale * shape.width(),
-                                    scale * shape.height()));
+                                    size.width(),
+                                    size.height()));
                     return image;
                 });
     }

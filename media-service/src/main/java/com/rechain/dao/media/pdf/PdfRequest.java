@@ -22,7 +22,16 @@ public record PdfRequest(
                 @NotNull
                 @Pattern(regexp = "[a-z]{2,3}(-[A-Za-z0-9]{1,8}){0,4}")
                 String language,
-        @NotNull @Size(min = 1) List<@NotNull @Valid Block> blocks) {
+        @NotNull @Size(min = 1) List<@NotNull @Valid Block> blocks,
+        @Schema(required = false, description = "PDF by default. DOCX is for a word processor")
+                @Nullable Format format) {
+
+    /** The type of the file. */
+    @Schema(name = "DocumentFormat")
+    public enum Format {
+        PDF,
+        DOCX
+    }
 
     /** What a block is. */
     @Schema(name = "PdfBlockType")
@@ -70,7 +79,13 @@ public record PdfRequest(
                             required = false,
                             description =
                                     "No page break within or between this block and the one before, if they fit on a page")
-                    @Nullable Boolean keepWithPrevious) {
+                    @Nullable Boolean keepWithPrevious,
+            @Schema(required = false, description = "Small print, as in an annex")
+                    @Nullable Boolean small) {
+
+        boolean isSmall() {
+            return Boolean.TRUE.equals(small);
+        }
 
         boolean staysWithPrevious() {
             return Boolean.TRUE.equals(keepWithPrevious);
@@ -96,6 +111,10 @@ public record PdfRequest(
 
     List<String> pictures() {
         return blocks.stream().flatMap(block -> Stream.ofNullable(block.picture())).toList();
+    }
+
+    boolean isDocx() {
+        return format == Format.DOCX;
     }
 
     boolean runsRightToLeft() {

@@ -27,6 +27,8 @@ import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 @RunOnVirtualThread
 public class PdfResource {
     private static final String PDF = "application/pdf";
+    private static final String DOCX =
+            "application/vnd.openxmlformats-officedocument.wordprocessingml.document";
 
     private final Pdfs pdfs;
     private final CurrentCaller caller;
@@ -40,20 +42,29 @@ public class PdfResource {
     @Consumes(MediaType.APPLICATION_JSON)
     @Operation(
             operationId = "typesetPdf",
-            summary = "Typesets a document as a tagged PDF",
+            summary = "Typesets a document as a tagged PDF, or as a DOCX file",
             description =
                     "The web app makes minutes with it. Nothing is stored. At most 8,000 blocks and cells, 300,000 characters, 100 QR codes, and 500 pictures of 16 MB in all.")
     @APIResponse(
             responseCode = "200",
             description = "The file",
-            content =
-                    @Content(
-                            mediaType = PDF,
-                            schema = @Schema(type = SchemaType.STRING, format = "binary")))
+            content = {
+                @Content(
+                        mediaType = PDF,
+                        schema = @Schema(type = SchemaType.STRING, format = "binary")),
+                @Content(
+                        mediaType = DOCX,
+                        schema = @Schema(type = SchemaType.STRING, format = "binary"))
+            })
     @Problems({"payload-too-large", "unavailable", "membership-unknown"})
     public Response typeset(@NotNull @Valid PdfRequest request) throws InterruptedException {
-        return Response.ok(pdfs.typeset(request, caller.require().userId()), PDF)
-                .header(HttpHeaders.CONTENT_DISPOSITION, "attachment; filename=\"document.pdf\"")
+        return Response.ok(
+                        pdfs.typeset(request, caller.require().userId()),
+                        request.isDocx() ? DOCX : PDF)
+                .header(
+                        HttpHeaders.CONTENT_DISPOSITION,
+                        "attachment; filename=\"document.%s\""
+                                .formatted(request.isDocx() ? "docx" : "pdf"))
                 .header(HttpHeaders.CACHE_CONTROL, Caching.NO_STORE)
                 .build();
     }

@@ -6,8 +6,10 @@ import com.rechain.dao.platform.problem.PlatformProblem;
 import com.rechain.dao.platform.problem.ProblemException;
 import jakarta.annotation.PreDestroy;
 import jakarta.enterprise.context.ApplicationScoped;
+import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.ExecutionException;
@@ -15,6 +17,8 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import javax.xml.parsers.ParserConfigurationException;
+import javax.xml.transform.TransformerException;
 
 /** Typesets one document at a time, of a limited size, so that pictures are served meanwhile. */
 @ApplicationScoped
@@ -49,8 +53,7 @@ class Pdfs {
         List<String> keys = request.pictures();
         List<ReadableFile> readable = keys.isEmpty() ? List.of() : files.readable(keys, readerId);
         try {
-            return thread.submit(() -> Typesetter.pdf(request, pictures.read(request, readable)))
-                    .get();
+            return thread.submit(() -> file(request, pictures.read(request, readable))).get();
         } catch (RejectedExecutionException _) {
             throw new ProblemException(
                     PlatformProblem.UNAVAILABLE
@@ -61,6 +64,13 @@ class Pdfs {
                     ? failure
                     : new IllegalStateException("Failed to typeset a document", e);
         }
+    }
+
+    private static byte[] file(PdfRequest request, Map<String, byte[]> pictures)
+            throws IOException, ParserConfigurationException, TransformerException {
+        return request.isDocx()
+                ? DocxFile.of(request, pictures)
+                : Typesetter.pdf(request, pictures);
     }
 
     private static void requireWithinLimits(PdfRequest request) {

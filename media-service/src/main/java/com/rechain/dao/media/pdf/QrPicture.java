@@ -25,6 +25,10 @@ final class QrPicture {
 
     /** A PNG picture as a {@code data:} URL. */
     static String dataUrl(String text) {
+        return "data:image/png;base64," + Base64.getEncoder().encodeToString(png(text));
+    }
+
+    static byte[] png(String text) {
         BitMatrix code = encode(text);
         BufferedImage picture =
                 new BufferedImage(
@@ -40,7 +44,7 @@ final class QrPicture {
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
-        return "data:image/png;base64," + Base64.getEncoder().encodeToString(png.toByteArray());
+        return png.toByteArray();
     }
 
     private static BitMatrix encode(String text) {

@@ -21,11 +21,7 @@ final class Xhtml {
     static Element add(Node parent, String name, String text) {
         Element element = add(parent, name);
         element.setTextContent(printable(text));
-        int rightward =
-                text.replaceAll("\\u2068[^\\u2069]*\\u2069", "")
-                        .codePoints()
-                        .map(Xhtml::direction)
-                        .sum();
+        int rightward = rightwardLetters(text);
         if (rightward != 0) {
             element.setAttribute("dir", rightward > 0 ? "ltr" : "rtl");
         }
@@ -47,6 +43,14 @@ final class Xhtml {
         image.setAttribute("src", address);
         image.setAttribute("alt", printable(description));
         return image;
+    }
+
+    /** How many more letters run to the right than to the left, outside of isolated names. */
+    static int rightwardLetters(String text) {
+        return text.replaceAll("\\u2068[^\\u2069]*\\u2069", "")
+                .codePoints()
+                .map(Xhtml::direction)
+                .sum();
     }
 
     static boolean hasRightToLeft(String text) {

@@ -45,6 +45,27 @@ class PdfIT {
     }
 
     @Test
+    void aDocumentIsSavedForAWordProcessor() {
+        person().contentType("application/json")
+                .body(
+                        Map.of(
+                                "title",
+                                "Minutes",
+                                "language",
+                                "en",
+                                "format",
+                                "DOCX",
+                                "blocks",
+                                List.of(PARAGRAPH)))
+                .post("/api/v1/pdfs")
+                .then()
+                .statusCode(200)
+                .contentType(containsString("wordprocessingml.document"))
+                .header("Content-Disposition", containsString("document.docx"))
+                .body(containsString("word/document.xml"));
+    }
+
+    @Test
     void guestsAreRefused() {
         send(given(), List.of(PARAGRAPH)).statusCode(401);
     }

@@ -14,12 +14,12 @@ class PdfMarkupTest {
     void latinNamesDoNotTurnAnArabicHeadline(
             String language, PdfRequest.Type type, String direction) throws Exception {
         PdfRequest.Block block =
-                new PdfRequest.Block(type, "تم انتخاب Xenia وYusuf", null, null, null);
+                new PdfRequest.Block(type, "تم انتخاب Xenia وYusuf", null, null, null, null);
 
         Element line =
                 (Element)
                         PdfMarkup.of(
-                                        new PdfRequest("Minutes", language, List.of(block)),
+                                        new PdfRequest("Minutes", language, List.of(block), null),
                                         Set.of(),
                                         "")
                                 .getElementsByTagName("p")

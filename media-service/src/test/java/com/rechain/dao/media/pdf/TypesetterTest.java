@@ -157,9 +157,9 @@ class TypesetterTest {
     void aCandidateIsOnOnePageWithPhotoAndStatement() throws Exception {
         List<Block> blocks = new ArrayList<>();
         for (int i = 0; i < 12; i++) {
-            blocks.add(new Block(Type.PROFILE, "Candidate", null, PHOTO, null));
-            blocks.add(new Block(Type.PARAGRAPH, "word ".repeat(150), null, null, true));
-            blocks.add(new Block(Type.PARAGRAPH, "Thanks", null, null, true));
+            blocks.add(new Block(Type.PROFILE, "Candidate", null, PHOTO, null, null));
+            blocks.add(new Block(Type.PARAGRAPH, "word ".repeat(150), null, null, true, null));
+            blocks.add(new Block(Type.PARAGRAPH, "Thanks", null, null, true, null));
         }
 
         try (PDDocument pdf = typeset("en", blocks.toArray(Block[]::new))) {
@@ -183,7 +183,7 @@ class TypesetterTest {
                 typeset(
                         "ar",
                         Stream.of(Type.values())
-                                .map(type -> new Block(type, null, null, null, true))
+                                .map(type -> new Block(type, null, null, null, true, null))
                                 .toArray(Block[]::new))) {
             assertThat(new PDFTextStripper().getText(pdf)).contains("Minutes");
         }
@@ -205,11 +205,11 @@ class TypesetterTest {
     }
 
     private static Block text(Type type, String text) {
-        return new Block(type, text, null, null, null);
+        return new Block(type, text, null, null, null, null);
     }
 
     private static Block rows(Type type, List<List<String>> rows) {
-        return new Block(type, null, rows, null, null);
+        return new Block(type, null, rows, null, null, null);
     }
 
     private static List<PDStructureElement> elements(PDStructureNode node) {
@@ -228,7 +228,7 @@ class TypesetterTest {
         ImageIO.write(new BufferedImage(300, 400, BufferedImage.TYPE_INT_RGB), "jpeg", photo);
         return Loader.loadPDF(
                 Typesetter.pdf(
-                        new PdfRequest("Minutes", language, List.of(blocks)),
+                        new PdfRequest("Minutes", language, List.of(blocks), null),
                         Map.of(PHOTO, photo.toByteArray())));
     }
 

@@ -1,0 +1,25 @@
+package com.rechain.dao.media.pdf;
+
+import com.rechain.dao.platform.file.FileKey;
+import java.util.Optional;
+
+/** A size on paper, in millimetres. */
+record PictureBox(double width, double height) {
+    static final PictureBox FIGURE = new PictureBox(140, 110);
+    static final PictureBox PORTRAIT = new PictureBox(22, 25);
+
+    private static final double MILLIMETRES_PER_PIXEL = 25.4 / 96;
+
+    /** The size of a picture in this box, which does not enlarge it. Empty for a document. */
+    Optional<PictureBox> fit(String key) {
+        return FileKey.parse(key)
+                .map(FileKey::picture)
+                .map(shape -> {
+                    double scale =
+                            Math.min(
+                                    MILLIMETRES_PER_PIXEL,
+                                    Math.min(width / shape.width(), height / shape.height()));
+                    return new PictureBox(scale * shape.width(), scale * shape.height());
+                });
+    }
+}
