@@ -3,987 +3,6 @@
 openapi: 3.1.0
 components:
   schemas:
-    BallotTypedData:
-      type: object
-      required:
-      - primaryType
-      - types
-      - domain
-      - message
-      description: The argument of eth_signTypedData_v4 (EIP-712)
-      properties:
-        primaryType:
-          type: string
-        types:
-          type: object
-          additionalProperties:
-            type: array
-            items:
-              type: object
-              required:
-              - name
-              - type
-              properties:
-                name:
-                  type: string
-                type:
-                  type: string
-        domain:
-          type: object
-          required:
-          - name
-          - version
-          properties:
-            name:
-              type: string
-            version:
-              type: string
-        message:
-          type: object
-          required:
-          - voter
-          - proposal
-          - title
-          - choice
-          - reason
-          - revision
-          - chainId
-          - token
-          - balancesAt
-          - contentHash
-          properties:
-            voter:
-              type: string
-            proposal:
-              type: string
-            title:
-              type: string
-            choice:
-              type: string
-              description: "The choice in words, or the hash of a secret ballot"
-            reason:
-              type: string
-              description: "The reason as it will be stored, or empty"
-            revision:
-              type: integer
-            chainId:
-              type: string
-            token:
-              type: string
-              description: The address of the token's contract
-            balancesAt:
-              type: string
-              description: "The time of the balances, in UTC and whole seconds"
-            contentHash:
-              type: string
-    WholeNumber:
-      type: string
-      examples:
-      - "1250"
-      pattern: "^(0|[1-9][0-9]*)$"
-      description: "A whole number, as a string because it may have more digits than\
-        \ a JSON number holds"
-    ExactNumber:
-      type: string
-      examples:
-      - "1250"
-      - 521/84
-      pattern: "^(0|[1-9][0-9]*)(/[1-9][0-9]*)?$"
-      description: "A whole number or a fraction, as a string"
-    DecimalNumber:
-      type: string
-      examples:
-      - "6.25"
-      pattern: "^(0|[1-9][0-9]*)([.][0-9]+)?$"
-      description: "A decimal number, as a string"
-    Sha256:
-      type: string
-      pattern: "^[0-9a-f]{64}$"
-      description: A SHA-256 in lower-case hexadecimal digits
-    Choice:
-      description: "What a ballot says, in the form of the proposal's voting system.\
-        \ Options go by their numbers, from 1."
-      anyOf:
-      - $ref: "#/components/schemas/OneOption"
-      - $ref: "#/components/schemas/ApprovedOptions"
-      - $ref: "#/components/schemas/Ranking"
-      - $ref: "#/components/schemas/Points"
-      - $ref: "#/components/schemas/EncryptedChoice"
-      - $ref: "#/components/schemas/UrnChoice"
-    UrnChoice:
-      type: object
-      required:
-      - paper
-      description: Stands for the choice of a ballot that tellers have counted without
-        names
-      properties:
-        paper:
-          $ref: "#/components/schemas/Sha256"
-          description: Of the record with their totals
-    EncryptedChoice:
-      type: object
-      required:
-      - encrypted
-      description: "Stands for the choice of a secret ballot, which only its voter\
-        \ knows"
-      properties:
-        encrypted:
-          $ref: "#/components/schemas/Sha256"
-          description: Of the encrypted ballot
-    OneOption:
-      type: integer
-      examples:
-      - 1
-      description: "basic and optimistic: 1 for, 2 against, 3 abstain, and with a\
-        \ veto 4 against with veto. single-choice: any option."
-      minimum: 1
-    ApprovedOptions:
-      type: array
-      examples:
-      - - 1
-        - 3
-      items:
-        type: integer
-        minimum: 1
-      description: "approval and budget: every option that the voter approves of"
-    Ranking:
-      type: array
-      examples:
-      - - 2
-        - 1
-        - 3
-      - - - 1
-          - 2
-        - 3
-      - - 2
-        - []
-        - 1
-      items:
-        anyOf:
-        - type: integer
-          minimum: 1
-        - type: array
-          items:
-            type: integer
-            minimum: 1
-      description: "ranked-choice, stv, borda, copeland and schulze: the best rank\
-        \ first. A rank is an option, or a list where the rules let options share\
-        \ a rank or let a rank be empty."
-    Points:
-      type: object
-      examples:
-      - "1": 3
-        "2": 1
-      additionalProperties:
-        type: number
-        minimum: 0
-      description: "weighted, quadratic and score: points by option. Ballots are shown\
-        \ with whole numbers in the same proportion."
-    VoteState:
-      type: string
-      enum:
-      - PENDING
-      - ACTIVE
-      - TALLYING
-      - HELD
-      - CANCELED
-      - SUCCEEDED
-      - DEFEATED
-      - NO_QUORUM
-      - TIED
-      - VETOED
-      - SURVEY_DONE
-      description: "Where the vote stands, or its outcome once that is certified.\
-        \ HELD is a recount that disagreed."
-    Outcome:
-      type: string
-      enum:
-      - SUCCEEDED
-      - DEFEATED
-      - NO_QUORUM
-      - TIED
-      - VETOED
-      - SURVEY_DONE
-      description: How the vote ended
-    EmptySeatsList:
-      type: array
-      items:
-        $ref: "#/components/schemas/EmptySeats"
-      description: "The seats that an election has left empty, by reason"
-    EmptySeats:
-      type: object
-      required:
-      - reason
-      - seats
-      properties:
-        reason:
-          type: string
-          enum:
-          - TIE
-          - SECOND_ROUND
-          - TOO_FEW_VOTES
-          - WITHDRAWN
-          - NO_CANDIDATE
-        seats:
-          type: integer
-    ResultDocument:
-      type: object
-      required:
-      - proposalId
-      - spaceId
-      - startsAt
-      - endsAt
-      - scheduledEndsAt
-      - system
-      - rulesHash
-      - electorateRoot
-      - eligible
-      - cast
-      - scores
-      - quorum
-      - winners
-      - tied
-      - outcome
-      description: "The certified result. resultHash is the SHA-256 of its canonical\
-        \ form (RFC 8785). How a system came to its scores stands in rounds, pairs,\
-        \ paths, dropped, spending or election."
-      properties:
-        proposalId:
-          type: string
-          format: uuid
-        spaceId:
-          type: string
-          format: uuid
-        startsAt:
-          type: string
-          format: date-time
-        endsAt:
-          type: string
-          format: date-time
-          description: When voting ended
-        scheduledEndsAt:
-          type: string
-          format: date-time
-          description: When it was to end as it was published
-        system:
-          type: string
-          enum:
-          - basic
-          - optimistic
-          - single-choice
-          - approval
-          - weighted
-          - quadratic
-          - score
-          - borda
-          - ranked-choice
-          - stv
-          - copeland
-          - schulze
-          - budget
-        rulesHash:
-          $ref: "#/components/schemas/Sha256"
-        electorateRoot:
-          type:
-          - string
-          - "null"
-          pattern: "^[0-9a-f]{64}$"
-          description: The merkleRoot of the electorate
-        eligible:
-          type: object
-          required:
-          - weight
-          - voters
-          description: All who could have voted
-          properties:
-            weight:
-              $ref: "#/components/schemas/WholeNumber"
-            voters:
-              $ref: "#/components/schemas/WholeNumber"
-            represented:
-              $ref: "#/components/schemas/WholeNumber"
-              description: Voters without a ballot whose weight a delegate has cast.
-                Only if the quorum counts them.
-            proxyBallots:
-              $ref: "#/components/schemas/WholeNumber"
-              description: "Ballots of proxies without own weight, who are not among\
-                \ the voters. Missing if there are none."
-            present:
-              type: object
-              required:
-              - voters
-              - weight
-              description: The voters who attended in person or by proxy. Only in
-                a meeting.
-              properties:
-                voters:
-                  $ref: "#/components/schemas/WholeNumber"
-                weight:
-                  $ref: "#/components/schemas/WholeNumber"
-            withdrawn:
-              type: array
-              items:
-                type: integer
-              description: The candidates who have withdrawn. Missing if there are
-                none.
-        cast:
-          type: object
-          required:
-          - weight
-          - ballots
-          properties:
-            weight:
-              $ref: "#/components/schemas/WholeNumber"
-            ballots:
-              $ref: "#/components/schemas/WholeNumber"
-        scores:
-          type: array
-          items:
-            type: object
-            required:
-            - choice
-            - label
-            - score
-            properties:
-              choice:
-                type: integer
-              label:
-                type: string
-              score:
-                $ref: "#/components/schemas/DecimalNumber"
-              exact:
-                $ref: "#/components/schemas/ExactNumber"
-                description: Where the score is a fraction
-          description: "What each option came to, in the options' order"
-        quota:
-          $ref: "#/components/schemas/ExactNumber"
-          description: "stv: the weight that wins a seat"
-        rounds:
-          type: array
-          items:
-            type: object
-            required:
-            - standing
-            - continuing
-            - inactive
-            - eliminated
-            - elected
-            properties:
-              standing:
-                type: array
-                items:
-                  type: object
-                  required:
-                  - choice
-                  - weight
-                  properties:
-                    choice:
-                      type: integer
-                    weight:
-                      $ref: "#/components/schemas/ExactNumber"
-                description: The options that are in
-              continuing:
-                $ref: "#/components/schemas/ExactNumber"
-                description: The weight of the ballots that count
-              inactive:
-                type: object
-                required:
-                - exhausted
-                - overvoted
-                - repeated
-                - skipped
-                description: "The weight of those that do not any more, by what ended\
-                  \ it"
-                properties:
-                  exhausted:
-                    $ref: "#/components/schemas/ExactNumber"
-                  overvoted:
-                    $ref: "#/components/schemas/ExactNumber"
-                  repeated:
-                    $ref: "#/components/schemas/ExactNumber"
-                  skipped:
-                    $ref: "#/components/schemas/ExactNumber"
-              eliminated:
-                type: array
-                items:
-                  type: integer
-              elected:
-                type: array
-                items:
-                  type: integer
-              transfer:
-                type: object
-                required:
-                - choice
-                - surplus
-                - share
-                description: What is handed on of a winner's ballots
-                properties:
-                  choice:
-                    type: integer
-                  surplus:
-                    $ref: "#/components/schemas/ExactNumber"
-                  share:
-                    $ref: "#/components/schemas/ExactNumber"
-              tieBreak:
-                $ref: "#/components/schemas/TieBreak"
-          description: "ranked-choice and stv: who won or left, round by round"
-        pairs:
-          type: array
-          items:
-            type: array
-            items:
-              $ref: "#/components/schemas/WholeNumber"
-          description: "copeland and schulze: the weight that ranks an option (row)\
-            \ above another (column)"
-        paths:
-          type: array
-          items:
-            type: array
-            items:
-              $ref: "#/components/schemas/ExactNumber"
-          description: "schulze: the strength of the strongest path from an option\
-            \ (row) to another (column)"
-        dropped:
-          type: array
-          items:
-            type: object
-            required:
-            - choice
-            - by
-            properties:
-              choice:
-                type: integer
-              by:
-                $ref: "#/components/schemas/Hurdle"
-          description: "schulze: options that did not stand up to the default option"
-        spending:
-          type: array
-          items:
-            type: object
-            required:
-            - choice
-            - support
-            - cost
-            - left
-            - answer
-            properties:
-              choice:
-                type: integer
-              support:
-                $ref: "#/components/schemas/ExactNumber"
-              cost:
-                $ref: "#/components/schemas/WholeNumber"
-              left:
-                $ref: "#/components/schemas/WholeNumber"
-                description: What there was to spend
-              answer:
-                $ref: "#/components/schemas/Funding"
-              tieBreak:
-                $ref: "#/components/schemas/TieBreak"
-          description: "budget: the options in the order in which they were offered\
-            \ it"
-        election:
-          type: object
-          required:
-          - seats
-          - blank
-          - tooFew
-          description: "approval with seats: how the seats were filled"
-          properties:
-            seats:
-              type: integer
-            blank:
-              $ref: "#/components/schemas/WholeNumber"
-              description: The weight of the blank ballots
-            tooFew:
-              type: array
-              items:
-                type: integer
-              description: Candidates without a vote or below a threshold
-            secondRound:
-              type: array
-              items:
-                type: integer
-              description: "Its candidates, if a second round follows"
-        quorum:
-          $ref: "#/components/schemas/ResultBar"
-        approval:
-          $ref: "#/components/schemas/ResultBar"
-        minimumApproval:
-          $ref: "#/components/schemas/ResultBar"
-        veto:
-          $ref: "#/components/schemas/ResultBar"
-        winners:
-          type: array
-          items:
-            type: integer
-          description: "The options that carried, the first first"
-        tied:
-          type: array
-          items:
-            type: integer
-          description: Options that share the lead or the last places
-        drawn:
-          type: integer
-          description: "The one of them that the published seed took, or the first\
-            \ of several"
-        sealed:
-          type: string
-          enum:
-          - QUORUM
-          - FEW_BALLOTS
-          description: "Why the totals of a secret vote were never decrypted. All\
-            \ scores are then 0, and the quorum counts all weight that was cast"
-        outcome:
-          $ref: "#/components/schemas/Outcome"
-    ResultBar:
-      type: object
-      required:
-      - base
-      - measured
-      - whole
-      - numerator
-      - denominator
-      - left
-      - comparison
-      - right
-      - holds
-      description: "A bar that the rules set. left is measured × denominator, right\
-        \ is whole × numerator; both are multiplied until they are whole. holds tells\
-        \ whether left is more than right (GT), or at least as much (GE)."
-      properties:
-        base:
-          $ref: "#/components/schemas/Measure"
-        measured:
-          $ref: "#/components/schemas/ExactNumber"
-        whole:
-          $ref: "#/components/schemas/WholeNumber"
-        numerator:
-          $ref: "#/components/schemas/WholeNumber"
-        denominator:
-          $ref: "#/components/schemas/WholeNumber"
-        left:
-          $ref: "#/components/schemas/WholeNumber"
-        comparison:
-          $ref: "#/components/schemas/Comparison"
-        right:
-          $ref: "#/components/schemas/WholeNumber"
-        holds:
-          type: boolean
-    Measure:
-      type: string
-      enum:
-      - CAST
-      - FOR
-      - AGAINST
-      - FOR_ABSTAIN
-      - FOR_AGAINST
-      - ELIGIBLE
-      - TURNOUT
-      - PRESENT_OR_REPRESENTED
-      - PRESENT
-      - PRESENT_WEIGHT
-      description: "What a bar measures: weight cast, in favour, against, for or abstaining,\
-        \ for or against, all that is eligible; or the number of voters (TURNOUT),\
-        \ also with those whose weight a delegate has cast (PRESENT_OR_REPRESENTED);\
-        \ in a meeting those who attend in person or by proxy (PRESENT), or their\
-        \ weight (PRESENT_WEIGHT)"
-    Comparison:
-      type: string
-      enum:
-      - GT
-      - GE
-      description: "GT for more than, GE for at least"
-    Hurdle:
-      type: string
-      enum:
-      - QUORUM
-      - MAJORITY
-      description: What the default option kept an option from
-    Funding:
-      type: string
-      enum:
-      - FUNDED
-      - TOO_DEAR
-      - AFTER_THE_END
-      - NOT_APPROVED
-      description: "What became of an option at its turn: funded; it costs more than\
-        \ is left; one before it did, which was the end; too few approve of it"
-    TieBreak:
-      type: string
-      enum:
-      - LISTED
-      - REVERSED
-      - EARLIER_ROUNDS
-      - SEEDED
-      description: "What picked one of several level options: the order of the list,\
-        \ from its beginning or its end, the latest round in which they differed,\
-        \ or the published seed"
-    Steps:
-      type: array
-      items:
-        anyOf:
-        - $ref: "#/components/schemas/TurnoutStep"
-        - $ref: "#/components/schemas/ScoreStep"
-        - $ref: "#/components/schemas/QuotaStep"
-        - $ref: "#/components/schemas/RoundStep"
-        - $ref: "#/components/schemas/PairStep"
-        - $ref: "#/components/schemas/DroppedStep"
-        - $ref: "#/components/schemas/OfferStep"
-        - $ref: "#/components/schemas/BarStep"
-        - $ref: "#/components/schemas/ReasonStep"
-        - $ref: "#/components/schemas/OutcomeStep"
-      description: "With explain=true: the arithmetic step by step. Each step has\
-        \ a code, and the numbers and names of its sentence."
-    NamedOption:
-      type: object
-      required:
-      - choice
-      - label
-      properties:
-        choice:
-          type: integer
-          description: "Its number, from 1"
-        label:
-          type: string
-    TurnoutStep:
-      type: object
-      required:
-      - code
-      - text
-      - ballots
-      - weight
-      - eligibleVoters
-      - eligibleWeight
-      description: "How many voted, and how many could have"
-      properties:
-        code:
-          type: string
-          enum:
-          - TURNOUT
-        text:
-          type: string
-        ballots:
-          $ref: "#/components/schemas/WholeNumber"
-        weight:
-          $ref: "#/components/schemas/WholeNumber"
-        eligibleVoters:
-          $ref: "#/components/schemas/WholeNumber"
-        eligibleWeight:
-          $ref: "#/components/schemas/WholeNumber"
-        represented:
-          $ref: "#/components/schemas/WholeNumber"
-        presentVoters:
-          $ref: "#/components/schemas/WholeNumber"
-        presentWeight:
-          $ref: "#/components/schemas/WholeNumber"
-    ScoreStep:
-      type: object
-      required:
-      - code
-      - text
-      - choice
-      - label
-      - score
-      description: What an option came to
-      properties:
-        code:
-          type: string
-          enum:
-          - SCORE
-        text:
-          type: string
-        choice:
-          type: integer
-        label:
-          type: string
-        score:
-          $ref: "#/components/schemas/DecimalNumber"
-    QuotaStep:
-      type: object
-      required:
-      - code
-      - text
-      - quota
-      description: The weight that wins a seat
-      properties:
-        code:
-          type: string
-          enum:
-          - QUOTA
-        text:
-          type: string
-        quota:
-          $ref: "#/components/schemas/ExactNumber"
-    RoundStep:
-      type: object
-      required:
-      - code
-      - text
-      - round
-      - standing
-      - continuing
-      - exhausted
-      - overvoted
-      - repeated
-      - skipped
-      - elected
-      - transfer
-      - eliminated
-      - tieBreak
-      description: A round in which options win or leave
-      properties:
-        code:
-          type: string
-          enum:
-          - ROUND
-        text:
-          type: string
-        round:
-          type: integer
-          description: "Its number, from 1"
-        standing:
-          type: array
-          items:
-            type: object
-            required:
-            - choice
-            - label
-            - weight
-            properties:
-              choice:
-                type: integer
-              label:
-                type: string
-              weight:
-                $ref: "#/components/schemas/ExactNumber"
-          description: The options that are in
-        continuing:
-          $ref: "#/components/schemas/ExactNumber"
-        exhausted:
-          $ref: "#/components/schemas/ExactNumber"
-        overvoted:
-          $ref: "#/components/schemas/ExactNumber"
-        repeated:
-          $ref: "#/components/schemas/ExactNumber"
-        skipped:
-          $ref: "#/components/schemas/ExactNumber"
-        elected:
-          type: array
-          items:
-            $ref: "#/components/schemas/NamedOption"
-        transfer:
-          type:
-          - object
-          - "null"
-          required:
-          - choice
-          - label
-          - share
-          description: What share of each ballot of a winner is handed on
-          properties:
-            choice:
-              type: integer
-            label:
-              type: string
-            share:
-              $ref: "#/components/schemas/ExactNumber"
-        eliminated:
-          type: array
-          items:
-            $ref: "#/components/schemas/NamedOption"
-        tieBreak:
-          anyOf:
-          - $ref: "#/components/schemas/TieBreak"
-          - type: "null"
-    PairStep:
-      type: object
-      required:
-      - code
-      - text
-      - first
-      - second
-      description: Two options compared with each other
-      properties:
-        code:
-          type: string
-          enum:
-          - PAIR
-        text:
-          type: string
-        first:
-          $ref: "#/components/schemas/PairSide"
-        second:
-          $ref: "#/components/schemas/PairSide"
-    PairSide:
-      type: object
-      required:
-      - choice
-      - label
-      - weight
-      properties:
-        choice:
-          type: integer
-        label:
-          type: string
-        weight:
-          $ref: "#/components/schemas/WholeNumber"
-        path:
-          $ref: "#/components/schemas/ExactNumber"
-    DroppedStep:
-      type: object
-      required:
-      - code
-      - text
-      - choice
-      - label
-      - by
-      description: An option that did not stand up to the default option
-      properties:
-        code:
-          type: string
-          enum:
-          - DROPPED
-        text:
-          type: string
-        choice:
-          type: integer
-        label:
-          type: string
-        by:
-          $ref: "#/components/schemas/Hurdle"
-    OfferStep:
-      type: object
-      required:
-      - code
-      - text
-      - choice
-      - label
-      - support
-      - cost
-      - left
-      - answer
-      - tieBreak
-      description: An option's turn at the budget
-      properties:
-        code:
-          type: string
-          enum:
-          - OFFER
-        text:
-          type: string
-        choice:
-          type: integer
-        label:
-          type: string
-        support:
-          $ref: "#/components/schemas/ExactNumber"
-        cost:
-          $ref: "#/components/schemas/WholeNumber"
-        left:
-          $ref: "#/components/schemas/WholeNumber"
-        answer:
-          $ref: "#/components/schemas/Funding"
-        tieBreak:
-          anyOf:
-          - $ref: "#/components/schemas/TieBreak"
-          - type: "null"
-    BarStep:
-      type: object
-      required:
-      - code
-      - text
-      - base
-      - measured
-      - denominator
-      - left
-      - comparison
-      - whole
-      - numerator
-      - right
-      - holds
-      description: "A bar that the rules set, with the numbers of ResultBar"
-      properties:
-        code:
-          type: string
-          enum:
-          - QUORUM
-          - VETO
-          - APPROVAL
-          - MINIMUM_APPROVAL
-        text:
-          type: string
-        base:
-          $ref: "#/components/schemas/Measure"
-        measured:
-          $ref: "#/components/schemas/ExactNumber"
-        denominator:
-          $ref: "#/components/schemas/WholeNumber"
-        left:
-          $ref: "#/components/schemas/WholeNumber"
-        comparison:
-          $ref: "#/components/schemas/Comparison"
-        whole:
-          $ref: "#/components/schemas/WholeNumber"
-        numerator:
-          $ref: "#/components/schemas/WholeNumber"
-        right:
-          $ref: "#/components/schemas/WholeNumber"
-        holds:
-          type: boolean
-    ReasonStep:
-      type: object
-      required:
-      - code
-      - text
-      - options
-      description: "What decided the vote, and the options that its sentence names"
-      properties:
-        code:
-          type: string
-          enum:
-          - DRAWN
-          - SURVEY
-          - QUORUM_MISSED
-          - OBJECTION_REACHED
-          - OBJECTION_MISSED
-          - VETO_REACHED
-          - LEVEL
-          - LEVEL_DEFEATED
-          - NO_SUPPORT
-          - APPROVAL_REACHED
-          - APPROVAL_MISSED
-          - MINIMUM_APPROVAL_MISSED
-          - DEFAULT_OPTION_AHEAD
-          - AHEAD
-          - SEATS_WON
-          - SEATS_OPEN
-          - BUDGET_GRANTED
-          - BUDGET_UNUSED
-          - SEALED
-        text:
-          type: string
-        options:
-          type: array
-          items:
-            $ref: "#/components/schemas/NamedOption"
-    OutcomeStep:
-      type: object
-      required:
-      - code
-      - text
-      - outcome
-      description: How the vote ended
-      properties:
-        code:
-          type: string
-          enum:
-          - OUTCOME
-        text:
-          type: string
-        outcome:
-          $ref: "#/components/schemas/Outcome"
     AddendumRequest:
       type: object
       required:
@@ -993,6 +12,15 @@ components:
           type: string
           minLength: 1
           maxLength: 5000
+    ApprovedOptions:
+      type: array
+      examples:
+      - - 1
+        - 3
+      items:
+        type: integer
+        minimum: 1
+      description: "approval and budget: every option that the voter approves of"
     Attendee:
       type: object
       required:
@@ -1108,6 +136,7 @@ components:
       - record
       - letterCodes
       - names
+      - firstMeetingAt
       properties:
         meeting:
           type: object
@@ -1122,6 +151,12 @@ components:
           type: array
           items:
             $ref: "#/components/schemas/AuditedName"
+        firstMeetingAt:
+          description: "Of a second meeting: the start of the first"
+          anyOf:
+          - $ref: "#/components/schemas/Instant"
+            type: string
+          - type: "null"
     AuditedName:
       type: object
       required:
@@ -1405,6 +440,79 @@ components:
       properties:
         typedData:
           $ref: "#/components/schemas/BallotTypedData"
+    BallotTypedData:
+      type: object
+      required:
+      - primaryType
+      - types
+      - domain
+      - message
+      description: The argument of eth_signTypedData_v4 (EIP-712)
+      properties:
+        primaryType:
+          type: string
+        types:
+          type: object
+          additionalProperties:
+            type: array
+            items:
+              type: object
+              required:
+              - name
+              - type
+              properties:
+                name:
+                  type: string
+                type:
+                  type: string
+        domain:
+          type: object
+          required:
+          - name
+          - version
+          properties:
+            name:
+              type: string
+            version:
+              type: string
+        message:
+          type: object
+          required:
+          - voter
+          - proposal
+          - title
+          - choice
+          - reason
+          - revision
+          - chainId
+          - token
+          - balancesAt
+          - contentHash
+          properties:
+            voter:
+              type: string
+            proposal:
+              type: string
+            title:
+              type: string
+            choice:
+              type: string
+              description: "The choice in words, or the hash of a secret ballot"
+            reason:
+              type: string
+              description: "The reason as it will be stored, or empty"
+            revision:
+              type: integer
+            chainId:
+              type: string
+            token:
+              type: string
+              description: The address of the token's contract
+            balancesAt:
+              type: string
+              description: "The time of the balances, in UTC and whole seconds"
+            contentHash:
+              type: string
     Bar:
       type: object
       required:
@@ -1428,6 +536,49 @@ components:
           $ref: "#/components/schemas/WholeNumber"
           description: The required value on the same scale
         reached:
+          type: boolean
+    BarStep:
+      type: object
+      required:
+      - code
+      - text
+      - base
+      - measured
+      - denominator
+      - left
+      - comparison
+      - whole
+      - numerator
+      - right
+      - holds
+      description: "A bar that the rules set, with the numbers of ResultBar"
+      properties:
+        code:
+          type: string
+          enum:
+          - QUORUM
+          - VETO
+          - APPROVAL
+          - MINIMUM_APPROVAL
+        text:
+          type: string
+        base:
+          $ref: "#/components/schemas/Measure"
+        measured:
+          $ref: "#/components/schemas/ExactNumber"
+        denominator:
+          $ref: "#/components/schemas/WholeNumber"
+        left:
+          $ref: "#/components/schemas/WholeNumber"
+        comparison:
+          $ref: "#/components/schemas/Comparison"
+        whole:
+          $ref: "#/components/schemas/WholeNumber"
+        numerator:
+          $ref: "#/components/schemas/WholeNumber"
+        right:
+          $ref: "#/components/schemas/WholeNumber"
+        holds:
           type: boolean
     CallItemRequest:
       type: object
@@ -1468,6 +619,16 @@ components:
       - CERTIFICATE
       - POLYNOMIAL
       - SHARE
+    Choice:
+      description: "What a ballot says, in the form of the proposal's voting system.\
+        \ Options go by their numbers, from 1."
+      anyOf:
+      - $ref: "#/components/schemas/OneOption"
+      - $ref: "#/components/schemas/ApprovedOptions"
+      - $ref: "#/components/schemas/Ranking"
+      - $ref: "#/components/schemas/Points"
+      - $ref: "#/components/schemas/EncryptedChoice"
+      - $ref: "#/components/schemas/UrnChoice"
     CloseVoteRequest:
       type: object
       properties:
@@ -1482,6 +643,12 @@ components:
           type: boolean
           description: "Whether the tellers' sheet follows. If not, it is waived in\
             \ your name, unless it has had rows"
+    Comparison:
+      type: string
+      enum:
+      - GT
+      - GE
+      description: "GT for more than, GE for at least"
     DecidedBy:
       type: string
       enum:
@@ -1499,6 +666,12 @@ components:
       - LEAD
       - SEATS
       - BUDGET
+    DecimalNumber:
+      type: string
+      examples:
+      - "6.25"
+      pattern: "^(0|[1-9][0-9]*)([.][0-9]+)?$"
+      description: "A decimal number, as a string"
     DecryptionRequest:
       type: object
       required:
@@ -1586,6 +759,28 @@ components:
           - $ref: "#/components/schemas/Instant"
             type: string
           - type: "null"
+    DroppedStep:
+      type: object
+      required:
+      - code
+      - text
+      - choice
+      - label
+      - by
+      description: An option that did not stand up to the default option
+      properties:
+        code:
+          type: string
+          enum:
+          - DROPPED
+        text:
+          type: string
+        choice:
+          type: integer
+        label:
+          type: string
+        by:
+          $ref: "#/components/schemas/Hurdle"
     Electorate:
       type: object
       required:
@@ -1663,6 +858,44 @@ components:
           type: string
         time:
           $ref: "#/components/schemas/Instant"
+    EmptySeats:
+      type: object
+      required:
+      - reason
+      - seats
+      properties:
+        reason:
+          type: string
+          enum:
+          - TIE
+          - SECOND_ROUND
+          - TOO_FEW_VOTES
+          - WITHDRAWN
+          - NO_CANDIDATE
+        seats:
+          type: integer
+    EmptySeatsList:
+      type: array
+      items:
+        $ref: "#/components/schemas/EmptySeats"
+      description: "The seats that an election has left empty, by reason"
+    EncryptedChoice:
+      type: object
+      required:
+      - encrypted
+      description: "Stands for the choice of a secret ballot, which only its voter\
+        \ knows"
+      properties:
+        encrypted:
+          $ref: "#/components/schemas/Sha256"
+          description: Of the encrypted ballot
+    ExactNumber:
+      type: string
+      examples:
+      - "1250"
+      - 521/84
+      pattern: "^(0|[1-9][0-9]*)(/[1-9][0-9]*)?$"
+      description: "A whole number or a fraction, as a string"
     ExtendVoteRequest:
       type: object
       properties:
@@ -2035,6 +1268,15 @@ components:
           type: integer
           format: int32
           description: "The part that was delegated, in hundredths of a percent"
+    Funding:
+      type: string
+      enum:
+      - FUNDED
+      - TOO_DEAR
+      - AFTER_THE_END
+      - NOT_APPROVED
+      description: "What became of an option at its turn: funded; it costs more than\
+        \ is left; one before it did, which was the end; too few approve of it"
     HolderStanding:
       type: object
       required:
@@ -2080,6 +1322,12 @@ components:
           - $ref: "#/components/schemas/Unlisted"
             type: string
           - type: "null"
+    Hurdle:
+      type: string
+      enum:
+      - QUORUM
+      - MAJORITY
+      description: What the default option kept an option from
     IneligibleReason:
       type: string
       enum:
@@ -2279,6 +1527,24 @@ components:
           items:
             $ref: "#/components/schemas/PublishedKey"
           description: "Those that sign or have signed receipts, oldest first"
+    Measure:
+      type: string
+      enum:
+      - CAST
+      - FOR
+      - AGAINST
+      - FOR_ABSTAIN
+      - FOR_AGAINST
+      - ELIGIBLE
+      - TURNOUT
+      - PRESENT_OR_REPRESENTED
+      - PRESENT
+      - PRESENT_WEIGHT
+      description: "What a bar measures: weight cast, in favour, against, for or abstaining,\
+        \ for or against, all that is eligible; or the number of voters (TURNOUT),\
+        \ also with those whose weight a delegate has cast (PRESENT_OR_REPRESENTED);\
+        \ in a meeting those who attend in person or by proxy (PRESENT), or their\
+        \ weight (PRESENT_WEIGHT)"
     MeetingExtensionRequest:
       type: object
       required:
@@ -2293,6 +1559,42 @@ components:
       - ONLINE
       - HYBRID
       - POSTAL
+    MeetingMinutesFacts:
+      type: object
+      required:
+      - record
+      - space
+      - firstMeetingAt
+      - letterCodes
+      - trustees
+      - names
+      properties:
+        record:
+          $ref: "#/components/schemas/MeetingRecord"
+        space:
+          $ref: "#/components/schemas/AuditedSpace"
+        firstMeetingAt:
+          description: "Of a second meeting: the start of the first"
+          anyOf:
+          - $ref: "#/components/schemas/Instant"
+            type: string
+          - type: "null"
+        letterCodes:
+          type: object
+          description: "As GET /spaces/{idOrSlug}/meetings/{meetingId}/letter-codes\
+            \ has it. Empty for a rehearsal"
+        trustees:
+          type: object
+          additionalProperties:
+            type: array
+            items:
+              $ref: "#/components/schemas/KeyHolder"
+          description: By the ids of the secret votes
+        names:
+          type: array
+          items:
+            $ref: "#/components/schemas/AuditedName"
+          description: "Of all people in the meeting, its journal and these facts"
     MeetingPart:
       type: object
       required:
@@ -2622,6 +1924,60 @@ components:
           $ref: "#/components/schemas/MeetingPart"
           type: object
           description: Its place in a meeting. Missing in other votes.
+    NamedOption:
+      type: object
+      required:
+      - choice
+      - label
+      properties:
+        choice:
+          type: integer
+          description: "Its number, from 1"
+        label:
+          type: string
+    OfferStep:
+      type: object
+      required:
+      - code
+      - text
+      - choice
+      - label
+      - support
+      - cost
+      - left
+      - answer
+      - tieBreak
+      description: An option's turn at the budget
+      properties:
+        code:
+          type: string
+          enum:
+          - OFFER
+        text:
+          type: string
+        choice:
+          type: integer
+        label:
+          type: string
+        support:
+          $ref: "#/components/schemas/ExactNumber"
+        cost:
+          $ref: "#/components/schemas/WholeNumber"
+        left:
+          $ref: "#/components/schemas/WholeNumber"
+        answer:
+          $ref: "#/components/schemas/Funding"
+        tieBreak:
+          anyOf:
+          - $ref: "#/components/schemas/TieBreak"
+          - type: "null"
+    OneOption:
+      type: integer
+      examples:
+      - 1
+      description: "basic and optimistic: 1 for, 2 against, 3 abstain, and with a\
+        \ veto 4 against with veto. single-choice: any option."
+      minimum: 1
     OpenVoteRequest:
       type: object
       required:
@@ -2653,6 +2009,32 @@ components:
           $ref: "#/components/schemas/Instant"
           type: string
           description: "When it was held on paper, if it is entered afterwards"
+    Outcome:
+      type: string
+      enum:
+      - SUCCEEDED
+      - DEFEATED
+      - NO_QUORUM
+      - TIED
+      - VETOED
+      - SURVEY_DONE
+      description: How the vote ended
+    OutcomeStep:
+      type: object
+      required:
+      - code
+      - text
+      - outcome
+      description: How the vote ended
+      properties:
+        code:
+          type: string
+          enum:
+          - OUTCOME
+        text:
+          type: string
+        outcome:
+          $ref: "#/components/schemas/Outcome"
     PageFlow:
       type: object
       required:
@@ -2751,6 +2133,40 @@ components:
           type:
           - string
           - "null"
+    PairSide:
+      type: object
+      required:
+      - choice
+      - label
+      - weight
+      properties:
+        choice:
+          type: integer
+        label:
+          type: string
+        weight:
+          $ref: "#/components/schemas/WholeNumber"
+        path:
+          $ref: "#/components/schemas/ExactNumber"
+    PairStep:
+      type: object
+      required:
+      - code
+      - text
+      - first
+      - second
+      description: Two options compared with each other
+      properties:
+        code:
+          type: string
+          enum:
+          - PAIR
+        text:
+          type: string
+        first:
+          $ref: "#/components/schemas/PairSide"
+        second:
+          $ref: "#/components/schemas/PairSide"
     PaperCount:
       type: object
       required:
@@ -2856,6 +2272,123 @@ components:
           examples:
           - shares
           description: What the weight is called
+    Points:
+      type: object
+      examples:
+      - "1": 3
+        "2": 1
+      additionalProperties:
+        type: number
+        minimum: 0
+      description: "weighted, quadratic and score: points by option. Ballots are shown\
+        \ with whole numbers in the same proportion."
+    Problem:
+      type: object
+      required:
+      - type
+      - title
+      - status
+      - detail
+      - code
+      additionalProperties: true
+      description: An error (RFC 9457); some have more fields
+      properties:
+        type:
+          type: string
+          description: "urn:rechain-dao:problem: and the code"
+        title:
+          type: string
+          description: The same for every occurrence
+        status:
+          type: integer
+          description: The HTTP status
+        detail:
+          type: string
+          description: "What is wrong with this request, for people"
+        code:
+          type: string
+          enum:
+          - already-voted
+          - amendment-decided
+          - amendment-undecided
+          - bad-gateway
+          - chain-unavailable
+          - forbidden
+          - gateway-timeout
+          - headers-too-large
+          - idempotency-key-reused
+          - internal-error
+          - invalid-ballot
+          - invalid-sheet
+          - invalid-signature
+          - invalid-trustee-message
+          - item-voted
+          - join-closed
+          - journal-full
+          - malformed-request
+          - meeting-full
+          - meeting-state
+          - method-not-allowed
+          - no-result
+          - no-second-round
+          - no-weight-left
+          - not-acceptable
+          - not-eligible
+          - not-found
+          - not-present
+          - payload-too-large
+          - precondition-failed
+          - precondition-required
+          - proxy-chain
+          - proxy-changed
+          - proxy-limit
+          - request-timeout
+          - result-not-ready
+          - result-sealed
+          - second-officer-needed
+          - secret-vote
+          - sheet-changed
+          - sheet-closed
+          - sheet-not-due
+          - sheet-not-empty
+          - sheet-not-handed-over
+          - signature-required
+          - space-closed
+          - state-conflict
+          - text-changed
+          - too-many-requests
+          - unauthenticated
+          - unavailable
+          - unsupported-media-type
+          - uri-too-long
+          - vote-open
+          - vote-undecided
+          - withdrawal-not-allowed
+          - wrong-revision
+          description: "The stable code of the error, for programs"
+        traceId:
+          type: string
+          description: Finds the request in the logs
+        errors:
+          type: array
+          items:
+            type: object
+            required:
+            - field
+            - rule
+            - message
+            description: A rule that the request breaks
+            properties:
+              field:
+                type: string
+                description: "Where: a field, a parameter, a header, a line"
+              rule:
+                type: string
+                description: The stable name of the rule
+              message:
+                type: string
+                description: "What is wrong, for people"
+          description: The rules that the request breaks
     ProxyConfirmationRequest:
       type: object
       required:
@@ -2969,6 +2502,81 @@ components:
           description: The field of the attendance that must reach it
         least:
           $ref: "#/components/schemas/WholeNumber"
+    QuotaStep:
+      type: object
+      required:
+      - code
+      - text
+      - quota
+      description: The weight that wins a seat
+      properties:
+        code:
+          type: string
+          enum:
+          - QUOTA
+        text:
+          type: string
+        quota:
+          $ref: "#/components/schemas/ExactNumber"
+    Ranking:
+      type: array
+      examples:
+      - - 2
+        - 1
+        - 3
+      - - - 1
+          - 2
+        - 3
+      - - 2
+        - []
+        - 1
+      items:
+        anyOf:
+        - type: integer
+          minimum: 1
+        - type: array
+          items:
+            type: integer
+            minimum: 1
+      description: "ranked-choice, stv, borda, copeland and schulze: the best rank\
+        \ first. A rank is an option, or a list where the rules let options share\
+        \ a rank or let a rank be empty."
+    ReasonStep:
+      type: object
+      required:
+      - code
+      - text
+      - options
+      description: "What decided the vote, and the options that its sentence names"
+      properties:
+        code:
+          type: string
+          enum:
+          - DRAWN
+          - SURVEY
+          - QUORUM_MISSED
+          - OBJECTION_REACHED
+          - OBJECTION_MISSED
+          - VETO_REACHED
+          - LEVEL
+          - LEVEL_DEFEATED
+          - NO_SUPPORT
+          - APPROVAL_REACHED
+          - APPROVAL_MISSED
+          - MINIMUM_APPROVAL_MISSED
+          - DEFAULT_OPTION_AHEAD
+          - AHEAD
+          - SEATS_WON
+          - SEATS_OPEN
+          - BUDGET_GRANTED
+          - BUDGET_UNUSED
+          - SEALED
+        text:
+          type: string
+        options:
+          type: array
+          items:
+            $ref: "#/components/schemas/NamedOption"
     Receipt:
       type: object
       required:
@@ -3020,6 +2628,351 @@ components:
         signatureBlock:
           $ref: "#/components/schemas/WholeNumber"
           description: The block at which a contract wallet accepted the signature
+    ResultBar:
+      type: object
+      required:
+      - base
+      - measured
+      - whole
+      - numerator
+      - denominator
+      - left
+      - comparison
+      - right
+      - holds
+      description: "A bar that the rules set. left is measured × denominator, right\
+        \ is whole × numerator; both are multiplied until they are whole. holds tells\
+        \ whether left is more than right (GT), or at least as much (GE)."
+      properties:
+        base:
+          $ref: "#/components/schemas/Measure"
+        measured:
+          $ref: "#/components/schemas/ExactNumber"
+        whole:
+          $ref: "#/components/schemas/WholeNumber"
+        numerator:
+          $ref: "#/components/schemas/WholeNumber"
+        denominator:
+          $ref: "#/components/schemas/WholeNumber"
+        left:
+          $ref: "#/components/schemas/WholeNumber"
+        comparison:
+          $ref: "#/components/schemas/Comparison"
+        right:
+          $ref: "#/components/schemas/WholeNumber"
+        holds:
+          type: boolean
+    ResultDocument:
+      type: object
+      required:
+      - proposalId
+      - spaceId
+      - startsAt
+      - endsAt
+      - scheduledEndsAt
+      - system
+      - rulesHash
+      - electorateRoot
+      - eligible
+      - cast
+      - scores
+      - quorum
+      - winners
+      - tied
+      - outcome
+      description: "The certified result. resultHash is the SHA-256 of its canonical\
+        \ form (RFC 8785). How a system came to its scores stands in rounds, pairs,\
+        \ paths, dropped, spending or election."
+      properties:
+        proposalId:
+          type: string
+          format: uuid
+        spaceId:
+          type: string
+          format: uuid
+        startsAt:
+          type: string
+          format: date-time
+        endsAt:
+          type: string
+          format: date-time
+          description: When voting ended
+        scheduledEndsAt:
+          type: string
+          format: date-time
+          description: When it was to end as it was published
+        system:
+          type: string
+          enum:
+          - basic
+          - optimistic
+          - single-choice
+          - approval
+          - weighted
+          - quadratic
+          - score
+          - borda
+          - ranked-choice
+          - stv
+          - copeland
+          - schulze
+          - budget
+        rulesHash:
+          $ref: "#/components/schemas/Sha256"
+        electorateRoot:
+          type:
+          - string
+          - "null"
+          pattern: "^[0-9a-f]{64}$"
+          description: The merkleRoot of the electorate
+        eligible:
+          type: object
+          required:
+          - weight
+          - voters
+          description: All who could have voted
+          properties:
+            weight:
+              $ref: "#/components/schemas/WholeNumber"
+            voters:
+              $ref: "#/components/schemas/WholeNumber"
+            represented:
+              $ref: "#/components/schemas/WholeNumber"
+              description: Voters without a ballot whose weight a delegate has cast.
+                Only if the quorum counts them.
+            proxyBallots:
+              $ref: "#/components/schemas/WholeNumber"
+              description: "Ballots of proxies without own weight, who are not among\
+                \ the voters. Missing if there are none."
+            present:
+              type: object
+              required:
+              - voters
+              - weight
+              description: The voters who attended in person or by proxy. Only in
+                a meeting.
+              properties:
+                voters:
+                  $ref: "#/components/schemas/WholeNumber"
+                weight:
+                  $ref: "#/components/schemas/WholeNumber"
+            withdrawn:
+              type: array
+              items:
+                type: integer
+              description: The candidates who have withdrawn. Missing if there are
+                none.
+        cast:
+          type: object
+          required:
+          - weight
+          - ballots
+          properties:
+            weight:
+              $ref: "#/components/schemas/WholeNumber"
+            ballots:
+              $ref: "#/components/schemas/WholeNumber"
+        scores:
+          type: array
+          items:
+            type: object
+            required:
+            - choice
+            - label
+            - score
+            properties:
+              choice:
+                type: integer
+              label:
+                type: string
+              score:
+                $ref: "#/components/schemas/DecimalNumber"
+              exact:
+                $ref: "#/components/schemas/ExactNumber"
+                description: Where the score is a fraction
+          description: "What each option came to, in the options' order"
+        quota:
+          $ref: "#/components/schemas/ExactNumber"
+          description: "stv: the weight that wins a seat"
+        rounds:
+          type: array
+          items:
+            type: object
+            required:
+            - standing
+            - continuing
+            - inactive
+            - eliminated
+            - elected
+            properties:
+              standing:
+                type: array
+                items:
+                  type: object
+                  required:
+                  - choice
+                  - weight
+                  properties:
+                    choice:
+                      type: integer
+                    weight:
+                      $ref: "#/components/schemas/ExactNumber"
+                description: The options that are in
+              continuing:
+                $ref: "#/components/schemas/ExactNumber"
+                description: The weight of the ballots that count
+              inactive:
+                type: object
+                required:
+                - exhausted
+                - overvoted
+                - repeated
+                - skipped
+                description: "The weight of those that do not any more, by what ended\
+                  \ it"
+                properties:
+                  exhausted:
+                    $ref: "#/components/schemas/ExactNumber"
+                  overvoted:
+                    $ref: "#/components/schemas/ExactNumber"
+                  repeated:
+                    $ref: "#/components/schemas/ExactNumber"
+                  skipped:
+                    $ref: "#/components/schemas/ExactNumber"
+              eliminated:
+                type: array
+                items:
+                  type: integer
+              elected:
+                type: array
+                items:
+                  type: integer
+              transfer:
+                type: object
+                required:
+                - choice
+                - surplus
+                - share
+                description: What is handed on of a winner's ballots
+                properties:
+                  choice:
+                    type: integer
+                  surplus:
+                    $ref: "#/components/schemas/ExactNumber"
+                  share:
+                    $ref: "#/components/schemas/ExactNumber"
+              tieBreak:
+                $ref: "#/components/schemas/TieBreak"
+          description: "ranked-choice and stv: who won or left, round by round"
+        pairs:
+          type: array
+          items:
+            type: array
+            items:
+              $ref: "#/components/schemas/WholeNumber"
+          description: "copeland and schulze: the weight that ranks an option (row)\
+            \ above another (column)"
+        paths:
+          type: array
+          items:
+            type: array
+            items:
+              $ref: "#/components/schemas/ExactNumber"
+          description: "schulze: the strength of the strongest path from an option\
+            \ (row) to another (column)"
+        dropped:
+          type: array
+          items:
+            type: object
+            required:
+            - choice
+            - by
+            properties:
+              choice:
+                type: integer
+              by:
+                $ref: "#/components/schemas/Hurdle"
+          description: "schulze: options that did not stand up to the default option"
+        spending:
+          type: array
+          items:
+            type: object
+            required:
+            - choice
+            - support
+            - cost
+            - left
+            - answer
+            properties:
+              choice:
+                type: integer
+              support:
+                $ref: "#/components/schemas/ExactNumber"
+              cost:
+                $ref: "#/components/schemas/WholeNumber"
+              left:
+                $ref: "#/components/schemas/WholeNumber"
+                description: What there was to spend
+              answer:
+                $ref: "#/components/schemas/Funding"
+              tieBreak:
+                $ref: "#/components/schemas/TieBreak"
+          description: "budget: the options in the order in which they were offered\
+            \ it"
+        election:
+          type: object
+          required:
+          - seats
+          - blank
+          - tooFew
+          description: "approval with seats: how the seats were filled"
+          properties:
+            seats:
+              type: integer
+            blank:
+              $ref: "#/components/schemas/WholeNumber"
+              description: The weight of the blank ballots
+            tooFew:
+              type: array
+              items:
+                type: integer
+              description: Candidates without a vote or below a threshold
+            secondRound:
+              type: array
+              items:
+                type: integer
+              description: "Its candidates, if a second round follows"
+        quorum:
+          $ref: "#/components/schemas/ResultBar"
+        approval:
+          $ref: "#/components/schemas/ResultBar"
+        minimumApproval:
+          $ref: "#/components/schemas/ResultBar"
+        veto:
+          $ref: "#/components/schemas/ResultBar"
+        winners:
+          type: array
+          items:
+            type: integer
+          description: "The options that carried, the first first"
+        tied:
+          type: array
+          items:
+            type: integer
+          description: Options that share the lead or the last places
+        drawn:
+          type: integer
+          description: "The one of them that the published seed took, or the first\
+            \ of several"
+        sealed:
+          type: string
+          enum:
+          - QUORUM
+          - FEW_BALLOTS
+          description: "Why the totals of a secret vote were never decrypted. All\
+            \ scores are then 0, and the quorum counts all weight that was cast"
+        outcome:
+          $ref: "#/components/schemas/Outcome"
     ResultView:
       type: object
       required:
@@ -3055,6 +3008,87 @@ components:
           $ref: "#/components/schemas/PaperCount"
           type: object
           description: Only if tellers have entered ballots
+    RoundStep:
+      type: object
+      required:
+      - code
+      - text
+      - round
+      - standing
+      - continuing
+      - exhausted
+      - overvoted
+      - repeated
+      - skipped
+      - elected
+      - transfer
+      - eliminated
+      - tieBreak
+      description: A round in which options win or leave
+      properties:
+        code:
+          type: string
+          enum:
+          - ROUND
+        text:
+          type: string
+        round:
+          type: integer
+          description: "Its number, from 1"
+        standing:
+          type: array
+          items:
+            type: object
+            required:
+            - choice
+            - label
+            - weight
+            properties:
+              choice:
+                type: integer
+              label:
+                type: string
+              weight:
+                $ref: "#/components/schemas/ExactNumber"
+          description: The options that are in
+        continuing:
+          $ref: "#/components/schemas/ExactNumber"
+        exhausted:
+          $ref: "#/components/schemas/ExactNumber"
+        overvoted:
+          $ref: "#/components/schemas/ExactNumber"
+        repeated:
+          $ref: "#/components/schemas/ExactNumber"
+        skipped:
+          $ref: "#/components/schemas/ExactNumber"
+        elected:
+          type: array
+          items:
+            $ref: "#/components/schemas/NamedOption"
+        transfer:
+          type:
+          - object
+          - "null"
+          required:
+          - choice
+          - label
+          - share
+          description: What share of each ballot of a winner is handed on
+          properties:
+            choice:
+              type: integer
+            label:
+              type: string
+            share:
+              $ref: "#/components/schemas/ExactNumber"
+        eliminated:
+          type: array
+          items:
+            $ref: "#/components/schemas/NamedOption"
+        tieBreak:
+          anyOf:
+          - $ref: "#/components/schemas/TieBreak"
+          - type: "null"
     Score:
       type: object
       required:
@@ -3075,6 +3109,28 @@ components:
           $ref: "#/components/schemas/DecimalNumber"
           description: "The share of the weight cast, rounded to six decimals for\
             \ display"
+    ScoreStep:
+      type: object
+      required:
+      - code
+      - text
+      - choice
+      - label
+      - score
+      description: What an option came to
+      properties:
+        code:
+          type: string
+          enum:
+          - SCORE
+        text:
+          type: string
+        choice:
+          type: integer
+        label:
+          type: string
+        score:
+          $ref: "#/components/schemas/DecimalNumber"
     SecretStep:
       type: string
       enum:
@@ -3122,6 +3178,10 @@ components:
       properties:
         choice:
           $ref: "#/components/schemas/Choice"
+    Sha256:
+      type: string
+      pattern: "^[0-9a-f]{64}$"
+      description: A SHA-256 in lower-case hexadecimal digits
     Sheet:
       type: object
       required:
@@ -3323,6 +3383,22 @@ components:
           - type: "null"
         ownWeight:
           $ref: "#/components/schemas/WholeNumber"
+    Steps:
+      type: array
+      items:
+        anyOf:
+        - $ref: "#/components/schemas/TurnoutStep"
+        - $ref: "#/components/schemas/ScoreStep"
+        - $ref: "#/components/schemas/QuotaStep"
+        - $ref: "#/components/schemas/RoundStep"
+        - $ref: "#/components/schemas/PairStep"
+        - $ref: "#/components/schemas/DroppedStep"
+        - $ref: "#/components/schemas/OfferStep"
+        - $ref: "#/components/schemas/BarStep"
+        - $ref: "#/components/schemas/ReasonStep"
+        - $ref: "#/components/schemas/OutcomeStep"
+      description: "With explain=true: the arithmetic step by step. Each step has\
+        \ a code, and the numbers and names of its sentence."
     TallyView:
       type: object
       required:
@@ -3381,6 +3457,16 @@ components:
           - "null"
           format: int32
           description: "The option with the highest score, if there is one"
+    TieBreak:
+      type: string
+      enum:
+      - LISTED
+      - REVERSED
+      - EARLIER_ROUNDS
+      - SEEDED
+      description: "What picked one of several level options: the order of the list,\
+        \ from its beginning or its end, the latest round in which they differed,\
+        \ or the published seed"
     TotalsCorrection:
       type: object
       required:
@@ -3507,6 +3593,37 @@ components:
           format: int32
           description: How many of them must open a result; more than half
           minimum: 2
+    TurnoutStep:
+      type: object
+      required:
+      - code
+      - text
+      - ballots
+      - weight
+      - eligibleVoters
+      - eligibleWeight
+      description: "How many voted, and how many could have"
+      properties:
+        code:
+          type: string
+          enum:
+          - TURNOUT
+        text:
+          type: string
+        ballots:
+          $ref: "#/components/schemas/WholeNumber"
+        weight:
+          $ref: "#/components/schemas/WholeNumber"
+        eligibleVoters:
+          $ref: "#/components/schemas/WholeNumber"
+        eligibleWeight:
+          $ref: "#/components/schemas/WholeNumber"
+        represented:
+          $ref: "#/components/schemas/WholeNumber"
+        presentVoters:
+          $ref: "#/components/schemas/WholeNumber"
+        presentWeight:
+          $ref: "#/components/schemas/WholeNumber"
     UUID:
       type: string
       format: uuid
@@ -3517,6 +3634,16 @@ components:
       - NO_BALANCE
       - BELOW_MINIMUM
       - EXCLUDED
+    UrnChoice:
+      type: object
+      required:
+      - paper
+      description: Stands for the choice of a ballot that tellers have counted without
+        names
+      properties:
+        paper:
+          $ref: "#/components/schemas/Sha256"
+          description: Of the record with their totals
     UrnTotals:
       type: object
       required:
@@ -3634,6 +3761,22 @@ components:
             type: string
           description: The labels of the options that won; empty until the result
             is certified
+    VoteState:
+      type: string
+      enum:
+      - PENDING
+      - ACTIVE
+      - TALLYING
+      - HELD
+      - CANCELED
+      - SUCCEEDED
+      - DEFEATED
+      - NO_QUORUM
+      - TIED
+      - VETOED
+      - SURVEY_DONE
+      description: "Where the vote stands, or its outcome once that is certified.\
+        \ HELD is a recount that disagreed."
     VoteSummary:
       type: object
       required:
@@ -3801,6 +3944,13 @@ components:
       - FINALITY
       - HOLDERS
       - NODES
+    WholeNumber:
+      type: string
+      examples:
+      - "1250"
+      pattern: "^(0|[1-9][0-9]*)$"
+      description: "A whole number, as a string because it may have more digits than\
+        \ a JSON number holds"
     Withdrawals:
       type: object
       required:
@@ -3812,113 +3962,6 @@ components:
             type: integer
             format: int32
           description: "The numbers of the candidates, from 1"
-    Problem:
-      type: object
-      required:
-      - type
-      - title
-      - status
-      - detail
-      - code
-      additionalProperties: true
-      description: An error (RFC 9457); some have more fields
-      properties:
-        type:
-          type: string
-          description: "urn:rechain-dao:problem: and the code"
-        title:
-          type: string
-          description: The same for every occurrence
-        status:
-          type: integer
-          description: The HTTP status
-        detail:
-          type: string
-          description: "What is wrong with this request, for people"
-        code:
-          type: string
-          enum:
-          - already-voted
-          - amendment-decided
-          - amendment-undecided
-          - bad-gateway
-          - chain-unavailable
-          - forbidden
-          - gateway-timeout
-          - headers-too-large
-          - idempotency-key-reused
-          - internal-error
-          - invalid-ballot
-          - invalid-sheet
-          - invalid-signature
-          - invalid-trustee-message
-          - item-voted
-          - join-closed
-          - journal-full
-          - malformed-request
-          - meeting-full
-          - meeting-state
-          - method-not-allowed
-          - no-result
-          - no-second-round
-          - no-weight-left
-          - not-acceptable
-          - not-eligible
-          - not-found
-          - not-present
-          - payload-too-large
-          - precondition-failed
-          - precondition-required
-          - proxy-chain
-          - proxy-changed
-          - proxy-limit
-          - request-timeout
-          - result-not-ready
-          - result-sealed
-          - second-officer-needed
-          - secret-vote
-          - sheet-changed
-          - sheet-closed
-          - sheet-not-due
-          - sheet-not-empty
-          - sheet-not-handed-over
-          - signature-required
-          - space-closed
-          - state-conflict
-          - text-changed
-          - too-many-requests
-          - unauthenticated
-          - unavailable
-          - unsupported-media-type
-          - uri-too-long
-          - vote-open
-          - vote-undecided
-          - withdrawal-not-allowed
-          - wrong-revision
-          description: "The stable code of the error, for programs"
-        traceId:
-          type: string
-          description: Finds the request in the logs
-        errors:
-          type: array
-          items:
-            type: object
-            required:
-            - field
-            - rule
-            - message
-            description: A rule that the request breaks
-            properties:
-              field:
-                type: string
-                description: "Where: a field, a parameter, a header, a line"
-              rule:
-                type: string
-                description: The stable name of the rule
-              message:
-                type: string
-                description: "What is wrong, for people"
-          description: The rules that the request breaks
   securitySchemes:
     accessToken:
       description: The access token of a sign-in
@@ -5583,6 +5626,39 @@ paths:
                   $ref: "#/components/examples/MeetingState"
                 journal-full:
                   $ref: "#/components/examples/JournalFull"
+        default:
+          $ref: "#/components/responses/OtherError"
+      security:
+      - accessToken: []
+  /api/v1/meetings/{id}/floor/minutes:
+    get:
+      summary: The record of a meeting with the names that its minutes state
+      description: The link to the meeting may read it too. It has no ballots.
+      operationId: getMeetingMinutesFacts
+      tags:
+      - meetings
+      parameters:
+      - $ref: "#/components/parameters/Id"
+      responses:
+        "200":
+          description: The facts
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/MeetingMinutesFacts"
+        "400":
+          $ref: "#/components/responses/MalformedRequest"
+        "401":
+          $ref: "#/components/responses/Unauthenticated"
+        "403":
+          $ref: "#/components/responses/Forbidden"
+          description: "forbidden: you are no member"
+        "404":
+          $ref: "#/components/responses/NotFound"
+          description: "not-found: no such meeting, or you may not see it"
+        "503":
+          $ref: "#/components/responses/Unavailable"
+          description: "unavailable: repeat the request after Retry-After"
         default:
           $ref: "#/components/responses/OtherError"
       security:

@@ -57,7 +57,7 @@ public class AuditPeople {
                                 AuditApi.Name::id, one -> new AuditedName(one.id(), one.name())));
     }
 
-    AuditView.Space space(UUID spaceId) {
+    public AuditView.Space space(UUID spaceId) {
         return ask(() ->
                 new AuditView.Space(
                         spaceId,

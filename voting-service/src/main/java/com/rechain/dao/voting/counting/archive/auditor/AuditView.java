@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 /** The contents of an auditor's link. */
 @Schema(name = "Audit")
 @JsonInclude(JsonInclude.Include.ALWAYS)
-record AuditView(
+public record AuditView(
         Space space,
         AuditScope.Kind kind,
         Instant expiresAt,
@@ -36,7 +36,7 @@ record AuditView(
     /** The space as it is named now. */
     @Schema(name = "AuditedSpace")
     @JsonInclude(JsonInclude.Include.ALWAYS)
-    record Space(UUID id, String name, @Nullable String timeZone) {}
+    public record Space(UUID id, String name, @Nullable String timeZone) {}
 
     /** A vote that is over. */
     @Schema(name = "AuditedVote")
