@@ -25,7 +25,7 @@ const routes: Route[] = [
   {
     path: "/m/:id/minutes",
     load: () => import("./pages/meeting/minutes/minutes"),
-    messages: ["meeting", "meeting-minutes"],
+    messages: ["link", "meeting", "meeting-minutes"],
   },
   { path: "/m/:id/screen", load: () => import("./pages/meeting/screen/screen"), messages: ["meeting"] },
   { path: "/m/:id/sheet", load: () => import("./pages/meeting/sheet/sheet"), messages: ["meeting"] },

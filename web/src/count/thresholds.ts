@@ -70,7 +70,7 @@ export function checkQuorum(
 }
 
 /** All thresholds of the rules, with every number that is compared. */
-export function checkThresholds(vote: CountInput, measures: Measures): ThresholdChecks {
+export function checkThresholds(vote: Pick<CountInput, "rules" | "eligible">, measures: Measures): ThresholdChecks {
   const { approval, minimumApproval, veto }: Rules = vote.rules;
   const all = BigInt(vote.eligible.weight);
   const { inFavour, against, vetoing, weight } = measures;

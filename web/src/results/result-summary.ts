@@ -3,6 +3,7 @@ import type { Schemas } from "../api/types";
 import { emptySeats } from "../count/empty-seats";
 import { noneOption, type ResultDocument } from "../count/model";
 import { Ratio } from "../count/ratio";
+import { shortfalls } from "../count/shortfalls";
 import { messages } from "../i18n/messages";
 import { formatList } from "../i18n/numbers";
 import { formatMajority, formatRatioShare, formatScore, formatScoreWithUnit, formatVotes } from "./format";
@@ -94,6 +95,9 @@ function whyOf(result: ResultDocument, decidedBy: Schemas["DecidedBy"], model: T
   if (result.election && ["SEATS", "APPROVAL", "TIE", "NO_SUPPORT", "DEFAULT_OPTION"].includes(decidedBy)) {
     return seatsOf(result, model);
   }
+  if (result.spending && decidedBy === "APPROVAL") {
+    return shortfallsOf(result, model);
+  }
   switch (decidedBy) {
     case "QUORUM":
       return (
@@ -127,24 +131,37 @@ function whyOf(result: ResultDocument, decidedBy: Schemas["DecidedBy"], model: T
     case "BUDGET":
       return spentOf(result, model);
     case "TIE":
-      return text(result.outcome === "TIED" ? "why.TIE" : "why.TIE.lost", { names: namesOf(result, result.tied) });
+      return result.outcome === "TIED"
+        ? tieRuleOf(model)
+        : text("why.TIE.lost", { names: namesOf(result, result.tied) });
     case "NO_SUPPORT":
     case "SURVEY":
       return text(`why.${decidedBy}`);
   }
 }
 
+const tieRuleOf = ({ rules }: TallyViewModel) => text(rules.ties === "RUNOFF" ? "why.TIE.runoff" : "why.TIE");
+
+const shortfallsOf = (result: ResultDocument, { rules }: TallyViewModel) =>
+  shortfalls(rules, result)
+    .map(({ rule, options }) => text(`short.${rule}`, { names: namesOf(result, options) }))
+    .join(" ");
+
 /** Why seats went as they did, and which stay empty. */
 function seatsOf(result: ResultDocument, model: TallyViewModel): string {
   const { winners, tied, drawn, election, eligible } = result;
   const seats = election?.seats ?? Number(model.rules.method?.seats ?? 1);
   const empty = emptySeats(model.rules, result).map(({ reason }) => {
-    const who = reason === "TIE" ? tied : reason === "SECOND_ROUND" ? election?.secondRound : election?.tooFew;
-    const isNameless = reason === "TOO_FEW_VOTES" && !who?.length;
-    return (
-      reason !== "WITHDRAWN" &&
-      text(isNameless ? "empty.no-votes" : `empty.${reason}`, { names: namesOf(result, who ?? []) })
-    );
+    switch (reason) {
+      case "TOO_FEW_VOTES":
+        return shortfallsOf(result, model) || text("empty.no-votes");
+      case "TIE":
+        return `${text("empty.TIE", { names: namesOf(result, tied) })} ${tieRuleOf(model)}`;
+      default:
+        return (
+          reason !== "WITHDRAWN" && text(`empty.${reason}`, { names: namesOf(result, election?.secondRound ?? []) })
+        );
+    }
   });
   return [
     text("seats.filled", { filled: winners.length, seats }),

@@ -16,7 +16,13 @@ export async function openMeetingLink(
 ): Promise<OpenedMeetingLink> {
   const exchange = (signal: AbortSignal) => api.post("/api/v1/meeting-links", { body, signal });
   const { grant, token } = await openLink(exchange, onFailure, onRenewed);
-  const covered = [`meetings/${body.meetingId}`, "proposals/", `spaces/${grant.spaceId}/members`, "uploads/addresses"];
+  const covered = [
+    `meetings/${body.meetingId}`,
+    "proposals/",
+    `spaces/${grant.spaceId}/members`,
+    "uploads/addresses",
+    "pdfs",
+  ];
   const covers = (address: string) => covered.some((path) => address.startsWith(`/api/v1/${path}`));
   return { grant, access: { voterId: grant.voter.id, covers, token } };
 }

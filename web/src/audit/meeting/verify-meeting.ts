@@ -14,7 +14,8 @@ import { type CanceledVote, checkCanceled } from "./canceled";
 import { checkOrder, type Span, spanOf } from "./check-order";
 import { deskShares } from "./desk-shares";
 import { Item } from "./item";
-import { checkAgainstJournal, checkLines } from "./journal";
+import { checkAgainstJournal } from "./journal";
+import { checkLines } from "./journal-authority";
 import { checkLogged, type Fields } from "./logged";
 import { type Correction, checkCorrection, isCorrection } from "./notices";
 import { markOtherRegisters } from "./register";
@@ -143,7 +144,8 @@ async function follow(
   let items = agendaOf(terms.notice, findings);
   let notice = terms.notice;
   const journal = (await archive.allLines("journal.jsonl")).map((line) => readForm("journal", line, findings));
-  checkLines(journal, read.notice.form, terms.officers, findings);
+  const notices = records.filter(({ kind }) => kind === "NOTICE");
+  checkLines(journal, notices, terms.officers, findings);
   const steps = records.filter(
     (record) => record.kind === "AMENDED" || record.kind === "OPENED" || isCorrection(record),
   );

@@ -43,7 +43,7 @@ export interface Counted extends Share {
 /** What rests on the lines that officers have entered for other members. */
 export interface DeskShares {
   all: Share;
-  parts: [name: "entered" | "ended" | "lapsed" | "idle" | "out", share: Share][];
+  parts: [name: "entered" | "carried" | "ended" | "lapsed" | "idle" | "out" | "undone", share: Share][];
   /** The attendance at the end of the vote and as it was counted, if lines were dated back. */
   late: [atEnd: Share, counted: Share] | null;
 }

@@ -21,14 +21,17 @@ export function useLinkToken(): string {
 
 /** Makes this tab forget the token of the current page. */
 export function forgetLinkToken(): void {
-  tabStorage.removeItem(`link${location.pathname}`);
+  tabStorage.removeItem(storageKey());
   history.replaceState(history.state, "", location.pathname + location.search);
   dispatchEvent(new Event("hashchange"));
 }
 
+/** The link to a meeting also opens its minutes. */
+const storageKey = () => `link${location.pathname.replace(/\/minutes$/, "")}`;
+
 function takeToken(): string {
   const { pathname, search, hash } = location;
-  const key = `link${pathname}`;
+  const key = storageKey();
   // Shorter fragments are anchors.
   if (hash.length > 10 && tabStorage.setItem(key, hash.slice(1))) {
     history.replaceState(history.state, "", pathname + search);

@@ -131,7 +131,7 @@ it.each([
   [
     { method: { seats: "1" }, ...majority("CAST") },
     {},
-    "No one is elected. Seats filled: 0 of 1. Too few votes: A, B, and C.",
+    "No one is elected. Seats filled: 0 of 1. Without the required majority: A, B, and C.",
   ],
   [
     { method: { seats: "1", secondRound: true }, ...majority("CAST") },

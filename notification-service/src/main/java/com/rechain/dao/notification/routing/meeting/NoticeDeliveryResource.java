@@ -81,9 +81,10 @@ public class NoticeDeliveryResource {
             return ProblemResponses.of(stranger.get());
         }
         boolean seesPeople =
-                meeting.officers().includes(userId)
-                        || admins.refusal(meeting.spaceId(), userId, FORBIDDEN, NOT_FOUND)
-                                .isEmpty();
+                !caller.require().hasBallotLink()
+                        && (meeting.officers().includes(userId)
+                                || admins.refusal(meeting.spaceId(), userId, FORBIDDEN, NOT_FOUND)
+                                        .isEmpty());
         NoticeDeliveryView delivery = mailings.noticeDelivery(id);
         return Response.ok(
                         seesPeople

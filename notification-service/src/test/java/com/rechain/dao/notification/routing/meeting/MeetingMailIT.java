@@ -19,6 +19,7 @@ import com.rechain.dao.test.fake.FakeProposalService;
 import com.rechain.dao.test.fake.FakeSpace;
 import com.rechain.dao.test.fake.FakeUserService;
 import com.rechain.dao.test.fake.FakeVotingService;
+import com.rechain.dao.test.security.TestTokens;
 import io.quarkus.mailer.Mail;
 import io.quarkus.mailer.MockMailbox;
 import io.quarkus.test.junit.QuarkusTest;
@@ -113,6 +114,16 @@ class MeetingMailIT {
         assertThat(delivery(space.aMember("ADMIN", 1)).jsonPath().getList("unreached.state"))
                 .containsExactlyInAnyOrder("NO_ADDRESS", "DROPPED", "ADDED_LATER");
         assertThat(delivery(ada).jsonPath().getMap(""))
+                .containsEntry("sent", 3)
+                .containsEntry("unreached", List.of());
+        String token = TestTokens.ofMeetingLink(chair, space.id(), meeting.id());
+        assertThat(
+                        RestAssured.given()
+                                .auth()
+                                .oauth2(token)
+                                .get("/api/v1/meetings/{id}/notice-delivery", meeting.id())
+                                .jsonPath()
+                                .getMap(""))
                 .containsEntry("sent", 3)
                 .containsEntry("unreached", List.of());
         auditedDelivery().then().statusCode(404);

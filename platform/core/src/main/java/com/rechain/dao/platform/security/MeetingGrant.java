@@ -34,6 +34,12 @@ public record MeetingGrant(UUID spaceId, UUID meetingId, boolean byLetter, boole
     private static final Set<String> RESULT_ROUTES =
             Set.of("GET ", "GET /calendar", "GET /floor", "GET /floor/me", "GET /floor/stream");
 
+    /** The minutes are worded from these. The archive is not among them, since it has ballots. */
+    private static final Set<String> MINUTES_ROUTES =
+            Set.of("GET /floor/minutes", "GET /floor/journal", "GET /notice-delivery");
+
+    private static final String TYPESETTING = "POST /api/v1/pdfs";
+
     private static final Set<String> ROUTES =
             Set.of(
                     "PUT /floor/me/presence",
@@ -75,11 +81,14 @@ public record MeetingGrant(UUID spaceId, UUID meetingId, boolean byLetter, boole
         if (path.startsWith(meeting)) {
             String route =
                     method + " " + ID.matcher(path.substring(meeting.length())).replaceAll("{id}");
-            return RESULT_ROUTES.contains(route) || (!readOnly && ROUTES.contains(route));
+            return RESULT_ROUTES.contains(route)
+                    || MINUTES_ROUTES.contains(route)
+                    || (!readOnly && ROUTES.contains(route));
         }
         // A member looks for the holder of their proxy among the members.
         String request = method + " " + path;
         return request.equals(BallotGrant.FILES)
+                || request.equals(TYPESETTING)
                 || (!readOnly && request.equals("GET /api/v1/spaces/" + spaceId + "/members"));
     }
 }

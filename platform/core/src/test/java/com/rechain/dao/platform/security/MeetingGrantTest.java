@@ -21,6 +21,12 @@ class MeetingGrantTest {
                     GET, /meetings/THIS/floor/stream, true, true
                     GET, /proposals/OTHER/result, true, true
                     POST, /uploads/addresses, true, true
+                    GET, /meetings/THIS/floor/minutes, true, true
+                    GET, /meetings/THIS/floor/journal, true, true
+                    GET, /meetings/THIS/notice-delivery, true, true
+                    POST, /pdfs, true, true
+                    GET, /meetings/THIS/floor/archive, false, false
+                    GET, /meetings/OTHER/floor/minutes, false, false
                     PUT, /meetings/THIS/floor/me/proxy, true, false
                     DELETE, /meetings/THIS/amendments/OTHER, true, false
                     PUT, /proposals/OTHER//ballot/, true, false

@@ -7,6 +7,7 @@ import com.rechain.dao.tally.json.Sha256;
 import com.rechain.dao.tally.json.StrictJson;
 import com.rechain.dao.tally.meeting.Attendance;
 import com.rechain.dao.tally.meeting.Journal;
+import com.rechain.dao.tally.meeting.JournalFile;
 import com.rechain.dao.tally.meeting.Urn;
 import com.rechain.dao.tally.outcome.Present;
 import com.rechain.dao.tally.record.VoteRecord.Kind;
@@ -109,6 +110,13 @@ public final class MeetingRecords {
 
     public static VoteRecord minutes(
             UUID meetingId, Journal journal, String notes, UUID by, Instant at) {
+        JournalFile file =
+                new JournalFile(journal.lines().stream().map(JournalFile.Entry::of).toList());
+        return minutes(meetingId, file, notes, by, at);
+    }
+
+    public static VoteRecord minutes(
+            UUID meetingId, JournalFile journal, String notes, UUID by, Instant at) {
         return new VoteRecord(Kind.MINUTES, meetingId)
                 .with("journalHash", journal.hash())
                 .with("notesHash", Sha256.hex(notes))

@@ -5,7 +5,6 @@ import com.rechain.dao.user.spaces.list.column.ColumnChoice;
 import java.nio.charset.Charset;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -30,34 +29,4 @@ public record ListOptions(
         Map<String, Boolean> groups,
         RepeatedPeople.@Nullable Handling repeated,
         @Nullable Boolean rounded,
-        List<ListCell> corrections) {
-    public static final ListOptions NONE =
-            new ListOptions(
-                    null, null, List.of(), null, false, false, false, false, false, Map.of(), null,
-                    null, List.of());
-
-    public ListOptions with(@Nullable List<ListCell> corrected) {
-        return with(corrected, addressless);
-    }
-
-    public ListOptions withAddressless(boolean withNames) {
-        return with(corrections, withNames);
-    }
-
-    private ListOptions with(@Nullable List<ListCell> corrected, boolean withNames) {
-        return new ListOptions(
-                sheet,
-                encoding,
-                columns,
-                decimalMark,
-                confirmRoles,
-                skipInvalid,
-                guess,
-                withNames,
-                update,
-                groups,
-                repeated,
-                rounded,
-                Objects.requireNonNullElse(corrected, List.of()));
-    }
-}
+        List<ListCell> corrections) {}

@@ -4,6 +4,7 @@ import com.rechain.dao.platform.domain.meeting.Meeting;
 import com.rechain.dao.platform.domain.meeting.MeetingDetails;
 import com.rechain.dao.platform.domain.meeting.MeetingForm;
 import com.rechain.dao.platform.domain.meeting.MeetingState;
+import com.rechain.dao.platform.domain.meeting.MeetingStep;
 import com.rechain.dao.platform.problem.ProblemException;
 import com.rechain.dao.tally.meeting.Journal;
 import com.rechain.dao.voting.VotingProblem;
@@ -40,9 +41,14 @@ public record FloorState(Meeting meeting, @Nullable UUID subjectId, DeskState de
     /** Whether members can check themselves in. A tap weeks ahead must not count for the quorum. */
     public boolean canJoin(Instant now) {
         MeetingDetails details = meeting.details();
+        Instant postponedAt =
+                NoticeEntries.lastPostponement(meeting.steps())
+                        .map(MeetingStep::at)
+                        .orElse(Instant.MIN);
         boolean hasBegun =
                 subjectId != null
-                        || !meeting.votes().isEmpty()
+                        || meeting.votes().stream()
+                                .anyMatch(vote -> vote.openedAt().isAfter(postponedAt))
                         || !now.isBefore(details.startsAt().minus(DOORS_OPEN));
         return hasBegun
                 && meeting.state() == MeetingState.NOTICED

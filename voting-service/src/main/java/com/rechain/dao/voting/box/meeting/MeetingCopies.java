@@ -33,16 +33,19 @@ class MeetingCopies {
 
     private final Set<UUID> fetching = ConcurrentHashMap.newKeySet();
     private final MeetingsApi meetings;
+    private final NoticeJournal journal;
     private final Primary primary;
     private final Invalidations invalidations;
     private final ObjectMapper json;
 
     MeetingCopies(
             @RestClient MeetingsApi meetings,
+            NoticeJournal journal,
             Primary primary,
             Invalidations invalidations,
             ObjectMapper json) {
         this.meetings = meetings;
+        this.journal = journal;
         this.primary = primary;
         this.invalidations = invalidations;
         this.json = json;
@@ -96,18 +99,23 @@ class MeetingCopies {
 
     /** An older version changes nothing. */
     void store(Meeting meeting) {
-        if (!has(meeting.id(), meeting.version())
-                && primary.transact(connection -> store(connection, meeting))) {
+        if (has(meeting.id(), meeting.version())) {
+            return;
+        }
+        List<JournalEntry> carriedOver = journal.carriedOver(meeting);
+        if (primary.transact(connection -> store(connection, meeting, carriedOver))) {
             invalidations.now(List.of(Floors.tag(meeting.id())));
         }
     }
 
-    private boolean store(Connection connection, Meeting meeting) throws SQLException {
+    private boolean store(Connection connection, Meeting meeting, List<JournalEntry> carriedOver)
+            throws SQLException {
         MeetingRows.Head stored = MeetingRows.lockOrCreate(connection, meeting.id());
         if (stored.version() >= meeting.version()) {
             return false;
         }
         MeetingRows.replace(connection, meeting, UncheckedJson.text(json, meeting));
+        journal.follow(connection, meeting, stored, carriedOver);
         for (VoteRecord step : new StepRecords(meeting).after(stored.loggedSteps())) {
             LogRecordRows.append(connection, step);
         }

@@ -20,6 +20,7 @@ import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
+import java.time.Instant;
 import java.util.List;
 import java.util.UUID;
 import org.eclipse.microprofile.openapi.annotations.Operation;
@@ -73,7 +74,9 @@ public class AuditedMeetingResource {
                             description =
                                     "As GET /spaces/{idOrSlug}/meetings/{meetingId}/letter-codes has it")
                     ObjectNode letterCodes,
-            List<AuditedName> names) {}
+            List<AuditedName> names,
+            @Schema(description = "Of a second meeting: the start of the first")
+                    @Nullable Instant firstMeetingAt) {}
 
     @GET
     @Path("/minutes")
@@ -100,7 +103,8 @@ public class AuditedMeetingResource {
                                 floor.meeting().spaceId(),
                                 meeting,
                                 json.valueToTree(record),
-                                json.valueToTree(floor.journal().lines()))));
+                                json.valueToTree(floor.journal().lines())),
+                        records.firstMeetingAt(floor.meeting())));
     }
 
     @GET

@@ -2,6 +2,7 @@ package com.rechain.dao.voting.meeting.record;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.rechain.dao.platform.domain.meeting.Meeting;
+import com.rechain.dao.platform.domain.meeting.MeetingOrigin;
 import com.rechain.dao.platform.domain.meeting.MeetingPart;
 import com.rechain.dao.platform.storage.sql.Primary;
 import com.rechain.dao.tally.json.StrictJson;
@@ -13,6 +14,7 @@ import com.rechain.dao.voting.box.BoxState;
 import com.rechain.dao.voting.box.BoxStatus;
 import com.rechain.dao.voting.box.Boxes;
 import com.rechain.dao.voting.box.meeting.FloorState;
+import com.rechain.dao.voting.box.meeting.Floors;
 import com.rechain.dao.voting.box.paper.ConfirmedSheet;
 import com.rechain.dao.voting.counting.result.ResultRows;
 import com.rechain.dao.voting.counting.result.StoredResult;
@@ -20,6 +22,7 @@ import com.rechain.dao.voting.log.store.LogRecordRows;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -28,16 +31,19 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /** Collects the facts for a meeting's minutes from its votes. */
 @ApplicationScoped
 class MeetingRecordService {
 
+    private final Floors floors;
     private final Boxes boxes;
     private final Primary primary;
     private final MinutesLifecycle minutes;
 
-    MeetingRecordService(Boxes boxes, Primary primary, MinutesLifecycle minutes) {
+    MeetingRecordService(Floors floors, Boxes boxes, Primary primary, MinutesLifecycle minutes) {
+        this.floors = floors;
         this.boxes = boxes;
         this.primary = primary;
         this.minutes = minutes;
@@ -70,6 +76,15 @@ class MeetingRecordService {
                     held,
                     addenda);
         });
+    }
+
+    /** The start of the meeting that this one is the second of. */
+    @Nullable Instant firstMeetingAt(Meeting meeting) {
+        return Optional.ofNullable(meeting.origin())
+                .filter(origin -> origin.kind() == MeetingOrigin.CopyKind.SECOND_MEETING)
+                .flatMap(origin -> floors.find(origin.meetingId()))
+                .map(first -> first.meeting().details().startsAt())
+                .orElse(null);
     }
 
     /** Also adds those who attended the vote to {@code people}. */

@@ -114,7 +114,7 @@ class MinutesLifecycle {
                     connection,
                     MeetingRecords.minutes(
                             meetingId,
-                            floor.journal(),
+                            floor.desk().file(),
                             MeetingArchives.notes(floor.meeting()),
                             Objects.requireNonNull(finished.by()),
                             finished.at()));

@@ -125,7 +125,7 @@ class SheetLifecycle {
                                         ? storeWaiver(connection, facts, officer)
                                         : storeBallots(connection, facts, officer);
                         closing.makeFinal(
-                                connection, box, facts.status(), floor.journal(), uncounted);
+                                connection, box, facts.status(), floor.desk().file(), uncounted);
                     }
                     return refusal;
                 });
@@ -154,7 +154,7 @@ class SheetLifecycle {
                                 connection,
                                 box,
                                 status,
-                                floor.journal(),
+                                floor.desk().file(),
                                 UncountedPaper.ofUnused(officer));
                     }
                     return refusal;

@@ -127,7 +127,7 @@ public final class MeetingCheck {
         takeAgenda(notice);
         Officers officers = Officers.of(records, findings);
         JournalCheck journal =
-                new JournalCheck(archive, records.of(Kind.NOTICE).getLast(), statements, findings);
+                new JournalCheck(archive, records.of(Kind.NOTICE), statements, findings);
         journal.checkLines(officers);
         for (JsonNode record : records.all()) {
             if (LoggedRecords.is(record, Kind.OFFICERS)) {

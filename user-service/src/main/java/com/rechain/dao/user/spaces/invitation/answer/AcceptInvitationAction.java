@@ -17,6 +17,7 @@ import com.rechain.dao.user.shared.security.SecurityLog;
 import com.rechain.dao.user.shared.text.Handle;
 import com.rechain.dao.user.shared.text.email.EmailAddress;
 import com.rechain.dao.user.shared.web.Client;
+import com.rechain.dao.user.shared.web.UserProblem;
 import com.rechain.dao.user.spaces.invitation.Invitation;
 import com.rechain.dao.user.spaces.invitation.answer.AnswerOutcome.AlreadyMember;
 import com.rechain.dao.user.spaces.invitation.answer.AnswerOutcome.Banned;
@@ -47,6 +48,9 @@ import java.util.function.Supplier;
  */
 @ApplicationScoped
 public class AcceptInvitationAction implements SignInAction {
+    /** The last of the handles that are proposed has a random number. */
+    private static final int HANDLE_ATTEMPTS = 10;
+
     private final InvitationAnswers answering;
     private final NewcomerRegistration newcomers;
     private final MailedInvitations mailed;
@@ -123,9 +127,22 @@ public class AcceptInvitationAction implements SignInAction {
     @Override
     public Proof prove(MailLink link, LinkAnswers answers) {
         return mailed.ofNewcomer(link)
-                .map(invitation ->
-                        register(link, invitation, completed(answers, invitation), !login.byMail()))
+                .map(invitation -> registerWithFreeHandle(link, invitation, answers))
                 .orElseGet(Proof.Spent::new);
+    }
+
+    /** A namesake who accepts at the same time can take the handle, which no one has chosen. */
+    private Proof registerWithFreeHandle(
+            MailLink link, Invitation invitation, LinkAnswers answers) {
+        for (int attempt = 1; ; attempt++) {
+            Proof proof =
+                    register(link, invitation, completed(answers, invitation), !login.byMail());
+            if (attempt == HANDLE_ATTEMPTS
+                    || !(proof instanceof Proof.Refused(Problem problem))
+                    || !problem.code().equals(UserProblem.HANDLE_TAKEN.code())) {
+                return proof;
+            }
+        }
     }
 
     /**

@@ -22,8 +22,12 @@ import io.restassured.http.ContentType;
 import io.restassured.response.Response;
 import jakarta.inject.Inject;
 import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import java.util.stream.Gatherers;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -260,6 +264,33 @@ class InvitationMailIT {
                 .then()
                 .body("user.id", equalTo(uwe.id().toString()))
                 .body("user.emailVerifiedAt", notNullValue());
+    }
+
+    @Test
+    void namesakesAcceptAtTheSameTime() {
+        Person owner = Person.create();
+        UUID space = owner.founds("PRIVATE");
+        String name = Person.newHandle();
+        List<String> paths = new ArrayList<>();
+        for (int i = 0; i < 4; i++) {
+            String email = Person.newHandle() + "@example.org";
+            invites(owner, space, email);
+            paths.add(mailbox.path(email, LinkKind.ACCEPT_INVITATION));
+        }
+
+        Stream<Response> answers =
+                paths.stream()
+                        .map(path ->
+                                Map.of(
+                                        "token",
+                                        path.substring(path.lastIndexOf('/') + 1),
+                                        "displayName",
+                                        name))
+                        .gather(
+                                Gatherers.mapConcurrent(
+                                        4, body -> use("/api/v1/auth/login/link", body)));
+
+        assertThat(answers.map(Response::statusCode)).containsExactly(200, 200, 200, 200);
     }
 
     @Test

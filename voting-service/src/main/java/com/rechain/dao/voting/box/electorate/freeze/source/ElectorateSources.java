@@ -99,6 +99,6 @@ public class ElectorateSources {
                         floor.id(),
                         members.acceptances(box.spaceId(), noticedAt.toString()),
                         signer::keyedHash);
-        return new MeetingTerms(box, part, floor.journal(), register);
+        return new MeetingTerms(box, part, floor.desk().file(), register);
     }
 }

@@ -4,7 +4,7 @@ import com.rechain.dao.platform.domain.meeting.MeetingForm;
 import com.rechain.dao.platform.domain.meeting.MeetingPart;
 import com.rechain.dao.platform.domain.userservice.ElectorateApi;
 import com.rechain.dao.platform.domain.userservice.IdsRequest;
-import com.rechain.dao.tally.meeting.Journal;
+import com.rechain.dao.tally.meeting.JournalFile;
 import com.rechain.dao.tally.power.Delegation;
 import com.rechain.dao.tally.power.Scope;
 import com.rechain.dao.tally.record.MeetingRecords;
@@ -20,7 +20,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Gatherers;
 
 /** The exclusions and proxies with which the electorate of a meeting's vote is frozen. */
-record MeetingTerms(Box box, MeetingPart part, Journal journal, RegisterHash register) {
+record MeetingTerms(Box box, MeetingPart part, JournalFile file, RegisterHash register) {
     private static final int IDS_AT_ONCE = 1_000;
 
     /**
@@ -43,7 +43,7 @@ record MeetingTerms(Box box, MeetingPart part, Journal journal, RegisterHash reg
 
     /** The proxies at the vote's start, by giver. An excluded member holds none. */
     Map<UUID, List<Delegation>> proxies() {
-        Map<UUID, UUID> proxies = journal.proxiesAt(box.startsAt());
+        Map<UUID, UUID> proxies = file.journal().proxiesAt(box.startsAt());
         Scope scope = new Scope.Proposal(box.proposalId());
         return proxies.entrySet().stream()
                 .filter(proxy -> mayVote(proxy.getValue()))
@@ -64,7 +64,7 @@ record MeetingTerms(Box box, MeetingPart part, Journal journal, RegisterHash reg
      * member without weight.
      */
     Set<UUID> giversWithoutHolder(Set<UUID> withWeight, ElectorateApi users) {
-        Map<UUID, UUID> proxies = new HashMap<>(journal.proxiesAt(box.startsAt()));
+        Map<UUID, UUID> proxies = new HashMap<>(file.journal().proxiesAt(box.startsAt()));
         proxies.values().removeAll(withWeight);
         Set<UUID> members =
                 proxies.values().stream()
@@ -87,7 +87,7 @@ record MeetingTerms(Box box, MeetingPart part, Journal journal, RegisterHash reg
 
     VoteRecord addTo(VoteRecord electorate, BigInteger excludedWeight) {
         return MeetingRecords.electorate(
-                electorate, part.excluded(), journal.size(), excludedWeight, register.hash());
+                electorate, part.excluded(), file.size(), excludedWeight, register.hash());
     }
 
     private boolean mayVote(UUID memberId) {
