@@ -1427,6 +1427,7 @@ components:
       - startsAt
       - endsAt
       - place
+      - rehearsal
       properties:
         id:
           $ref: "#/components/schemas/UUID"
@@ -1446,6 +1447,8 @@ components:
           type:
           - string
           - "null"
+        rehearsal:
+          type: boolean
     MeetingText:
       type: object
       required:
@@ -3385,8 +3388,9 @@ paths:
       - accessToken: []
     get:
       summary: "Lists meetings, the newest first"
-      description: "With spaceId, those of a space; admins also get its drafts. With\
-        \ mine=true, those of my spaces that lie ahead or are under way."
+      description: "With spaceId, those of a space; members also get its rehearsals,\
+        \ and admins its drafts. With mine=true, those of my spaces that lie ahead\
+        \ or are under way."
       operationId: listMeetings
       tags:
       - meetings
@@ -3473,8 +3477,9 @@ paths:
       security:
       - accessToken: []
     delete:
-      summary: Deletes a draft meeting
-      description: For admins.
+      summary: Deletes a draft meeting or a rehearsal
+      description: For admins. The chair and the secretary can delete a rehearsal
+        too.
       operationId: discardMeeting
       tags:
       - meetings
@@ -3482,7 +3487,7 @@ paths:
       - $ref: "#/components/parameters/Id"
       responses:
         "204":
-          description: The draft was deleted
+          description: It was deleted
         "400":
           $ref: "#/components/responses/MalformedRequest"
         "401":
