@@ -99,6 +99,13 @@ final class ListMatches {
     /** The line of the person whom the space knows by an address, or else the first that is new. */
     private Optional<ListLine> holder(
             List<ListLine> lines, List<KnownPerson> holders, List<KnownPerson> sharers) {
+        ListLine first = lines.getFirst();
+        // Most rows of a long list need no comparing.
+        if (lines.size() == 1
+                && sharers.isEmpty()
+                && holders.stream().anyMatch(person -> isSpelledAlike(first, person))) {
+            return Optional.of(first);
+        }
         return lines.stream()
                 .filter(line ->
                         best(line, sharers) < Likeness.SAME_NUMBER
@@ -120,17 +127,13 @@ final class ListMatches {
 
     /** From the surest sign to the weakest. The list may have another shared address, or none. */
     private void matchAll() {
-        BiPredicate<ListLine, KnownPerson> isSpelledAlike =
-                (line, person) ->
-                        person.name().equalsIgnoreCase(line.name())
-                                && !likeness.hasOtherNumber(line, person);
         BiPredicate<ListLine, KnownPerson> hasMailbox =
                 (line, person) -> person.mailbox().equals(mailbox(line));
         Stream.<BiPredicate<ListLine, KnownPerson>>of(
                         likeness::hasSameNumber,
-                        hasMailbox.and(isSpelledAlike),
+                        hasMailbox.and(this::isSpelledAlike),
                         hasMailbox.and(likeness::hasSameName),
-                        isSpelledAlike,
+                        this::isSpelledAlike,
                         likeness::hasSameName)
                 .forEach(this::matchByName);
         match(
@@ -139,6 +142,11 @@ final class ListMatches {
                 (line, person) ->
                         likeness.isConfirmed(line, person, likeness.commonWords(line, person) > 0));
         matchByName((line, person) -> likeness.isConfirmed(line, person, false));
+    }
+
+    private boolean isSpelledAlike(ListLine line, KnownPerson person) {
+        return person.name().equalsIgnoreCase(line.name())
+                && !likeness.hasOtherNumber(line, person);
     }
 
     private void matchByName(BiPredicate<ListLine, KnownPerson> fits) {
