@@ -113,6 +113,11 @@ components:
           - "null"
           description: The address of a member or invitee; null for a person who gets
             letters
+        ownAddress:
+          type: boolean
+          readOnly: true
+          description: "Whether that address is the member's own, so that its reader\
+            \ can take the membership over"
     AddresslessMemberRequest:
       type: object
       required:
@@ -484,8 +489,8 @@ components:
           type: string
           examples:
           - "5"
-          description: "For ADDRESSLESS: ADDED, FROM_INVITATION, RENAMED, READDRESSED\
-            \ or ERASED. For LETTER_CODE: PRINTED or REPRINTED"
+          description: "For ADDRESSLESS: ADDED, FROM_INVITATION, RENAMED, READDRESSED,\
+            \ ERASED, INVITED, TAKEN_OVER or MOVED. For LETTER_CODE: PRINTED or REPRINTED"
         weightDecimals:
           type: integer
           format: int32
@@ -2087,6 +2092,22 @@ components:
           type: boolean
           description: "True for a member without an address of their own, who cannot\
             \ sign in; missing for all others"
+    MemberDetails:
+      type: object
+      properties:
+        number:
+          type: string
+          examples:
+          - "0042"
+          maxLength: 40
+        postalAddress:
+          type: string
+          examples:
+          - |-
+            Lindenweg 4
+            12345 Neustadt
+          maxLength: 300
+          description: "Up to 5 lines, without the name"
     NewAuthenticatorApp:
       type: object
       required:
@@ -2252,6 +2273,15 @@ components:
           type: array
           items:
             $ref: "#/components/schemas/Operator"
+    OwnAddressRequest:
+      type: object
+      required:
+      - email
+      properties:
+        email:
+          type: string
+          examples:
+          - eva@example.org
     OwnInvitation:
       type: object
       required:
@@ -3165,6 +3195,8 @@ components:
       - locale
       - codeIssuedAt
       - codeUsed
+      - number
+      - postalAddress
       properties:
         id:
           $ref: "#/components/schemas/UUID"
@@ -3206,6 +3238,22 @@ components:
           - type: "null"
         codeUsed:
           type: boolean
+        number:
+          type:
+          - string
+          - "null"
+          examples:
+          - "0042"
+          description: The member number
+        postalAddress:
+          type:
+          - string
+          - "null"
+          examples:
+          - |-
+            Lindenweg 4
+            12345 Neustadt
+          description: Only for those who may print letters
     RegisterRequest:
       type: object
       required:
@@ -4337,6 +4385,7 @@ components:
           - space-closed
           - space-limit-reached
           - state-conflict
+          - takeover-waits
           - token-refused
           - too-many-delegations
           - too-many-holders
@@ -5099,6 +5148,14 @@ components:
         detail: Explains what is wrong with this request.
         code: state-conflict
         traceId: 0af7651916cd43dd8448eb211c80319c
+    TakeoverWaits:
+      value:
+        type: urn:rechain-dao:problem:takeover-waits
+        title: The membership can move to this account after the running votes
+        status: 409
+        detail: Explains what is wrong with this request.
+        code: takeover-waits
+        traceId: 0af7651916cd43dd8448eb211c80319c
     TokenRefused:
       value:
         type: urn:rechain-dao:problem:token-refused
@@ -5338,6 +5395,12 @@ components:
         format: int32
     MeetingId:
       name: meetingId
+      in: path
+      required: true
+      schema:
+        $ref: "#/components/schemas/UUID"
+    PersonId:
+      name: personId
       in: path
       required: true
       schema:
@@ -6853,8 +6916,8 @@ paths:
         "404":
           $ref: "#/components/responses/NotFound"
         "409":
-          description: invitation-closed; joining-by-invitation; user-banned; space-closed;
-            space-limit-reached
+          description: invitation-closed; joining-by-invitation; user-banned; already-member;
+            takeover-waits; space-closed; space-limit-reached
           content:
             application/problem+json:
               schema:
@@ -6866,6 +6929,10 @@ paths:
                   $ref: "#/components/examples/JoiningByInvitation"
                 user-banned:
                   $ref: "#/components/examples/UserBanned"
+                already-member:
+                  $ref: "#/components/examples/AlreadyMember"
+                takeover-waits:
+                  $ref: "#/components/examples/TakeoverWaits"
                 space-closed:
                   $ref: "#/components/examples/SpaceClosed"
                 space-limit-reached:
@@ -6937,8 +7004,19 @@ paths:
         "404":
           $ref: "#/components/responses/NotFound"
         "409":
-          $ref: "#/components/responses/EmailTaken"
-          description: "email-taken: another account has the address"
+          description: "email-taken: another account has the address; already-member;\
+            \ takeover-waits"
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                email-taken:
+                  $ref: "#/components/examples/EmailTaken"
+                already-member:
+                  $ref: "#/components/examples/AlreadyMember"
+                takeover-waits:
+                  $ref: "#/components/examples/TakeoverWaits"
         "410":
           $ref: "#/components/responses/LinkClosed"
           description: "link-closed, with state and kind"
@@ -6978,8 +7056,9 @@ paths:
   /api/v1/meeting-links:
     post:
       summary: Get an access token for one meeting
-      description: "Takes a personal link, as often as needed. The member is told\
-        \ of its first use. For 90 days after the meeting, the token reads the results."
+      description: "Takes a personal link, as often as needed. A member with an address\
+        \ is told of the first use of a letter's code. For 400 days after the minutes\
+        \ are finished, the token reads them and the results."
       operationId: openMeetingLink
       tags:
       - links
@@ -7838,7 +7917,8 @@ paths:
       - accessToken: []
     put:
       summary: Correct the name and shared address of such a member
-      description: Another address ends the links that were mailed to the old one.
+      description: "Another address ends the links that were mailed to the old one,\
+        \ whose reader then cannot take the membership over."
       operationId: correctAddresslessMember
       tags:
       - spaces
@@ -7869,6 +7949,67 @@ paths:
           $ref: "#/components/responses/PayloadTooLarge"
         "415":
           $ref: "#/components/responses/UnsupportedMediaType"
+        default:
+          $ref: "#/components/responses/OtherError"
+      security:
+      - accessToken: []
+  /api/v1/spaces/{idOrSlug}/addressless-members/{userId}/address:
+    put:
+      summary: Enter an address of their own for a member without one
+      description: The address gets an invitation and the member's mails. Whoever
+        proves it takes over the membership with its history. The log of the space
+        tells of both steps.
+      operationId: inviteAddresslessMember
+      tags:
+      - spaces
+      parameters:
+      - $ref: "#/components/parameters/IdOrSlug"
+      - $ref: "#/components/parameters/UserId"
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/OwnAddressRequest"
+        required: true
+      responses:
+        "204":
+          description: Invited
+        "400":
+          $ref: "#/components/responses/MalformedRequest"
+        "401":
+          $ref: "#/components/responses/Unauthenticated"
+        "403":
+          $ref: "#/components/responses/Forbidden"
+          description: "forbidden: only owners and admins may"
+        "404":
+          $ref: "#/components/responses/NotFound"
+          description: "not-found: no space that I may see, or no such member without\
+            \ an address"
+        "409":
+          description: already-invited; already-member; user-banned; space-closed;
+            space-limit-reached
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+              examples:
+                already-invited:
+                  $ref: "#/components/examples/AlreadyInvited"
+                already-member:
+                  $ref: "#/components/examples/AlreadyMember"
+                user-banned:
+                  $ref: "#/components/examples/UserBanned"
+                space-closed:
+                  $ref: "#/components/examples/SpaceClosed"
+                space-limit-reached:
+                  $ref: "#/components/examples/SpaceLimitReached"
+        "413":
+          $ref: "#/components/responses/PayloadTooLarge"
+        "415":
+          $ref: "#/components/responses/UnsupportedMediaType"
+        "429":
+          $ref: "#/components/responses/TooManyRequests"
+          description: "too-many-requests: too many mails today"
         default:
           $ref: "#/components/responses/OtherError"
       security:
@@ -8773,7 +8914,8 @@ paths:
             \ space add its members"
         "409":
           description: "joining-by-request; joining-by-invitation: the space does\
-            \ not let everyone join; user-banned; space-closed; space-limit-reached"
+            \ not let everyone join; user-banned; space-closed; space-limit-reached;\
+            \ takeover-waits"
           content:
             application/problem+json:
               schema:
@@ -8789,6 +8931,8 @@ paths:
                   $ref: "#/components/examples/SpaceClosed"
                 space-limit-reached:
                   $ref: "#/components/examples/SpaceLimitReached"
+                takeover-waits:
+                  $ref: "#/components/examples/TakeoverWaits"
         "422":
           $ref: "#/components/responses/IdempotencyKeyReused"
         default:
@@ -8956,7 +9100,8 @@ paths:
           $ref: "#/components/responses/NotFound"
           description: "not-found: no such space that I may see, or no such request"
         "409":
-          description: space-closed; space-limit-reached; not-in-token-space
+          description: "space-closed; space-limit-reached; already-member: the space\
+            \ keeps a membership for their address; not-in-token-space"
           content:
             application/problem+json:
               schema:
@@ -8966,6 +9111,8 @@ paths:
                   $ref: "#/components/examples/SpaceClosed"
                 space-limit-reached:
                   $ref: "#/components/examples/SpaceLimitReached"
+                already-member:
+                  $ref: "#/components/examples/AlreadyMember"
                 not-in-token-space:
                   $ref: "#/components/examples/NotInTokenSpace"
         "413":
@@ -9034,10 +9181,11 @@ paths:
       - accessToken: []
   /api/v1/spaces/{idOrSlug}/meetings/{meetingId}/admissions:
     post:
-      summary: Make an invitee a member without an address
+      summary: "Make an invitee a member, to check them in or to enter a proxy"
       description: "The member gets the weight of the invitation and its place in\
-        \ running votes, with the role MEMBER. An invited account joins as itself.\
-        \ If the invitation was accepted before, the answer has that member."
+        \ running votes. An invited account joins as itself. Others become members\
+        \ without an address, whose invitation still works: it takes the membership\
+        \ over. If the invitation was accepted before, the answer has that member."
       operationId: admitInvitee
       tags:
       - spaces
@@ -9071,7 +9219,7 @@ paths:
             \ see"
         "409":
           description: "invitation-closed; space-closed; space-limit-reached; state-conflict:\
-            \ the notice is not sent, or the meeting is over"
+            \ the notice is not sent, the meeting is over, or it is a rehearsal"
           content:
             application/problem+json:
               schema:
@@ -9130,7 +9278,7 @@ paths:
           description: "not-found: no such space or meeting that I may see"
         "409":
           description: "letter-code-exists; space-closed; state-conflict: the notice\
-            \ is not sent, or the meeting is over"
+            \ is not sent, the meeting is over, or it is a rehearsal"
           content:
             application/problem+json:
               schema:
@@ -9250,7 +9398,8 @@ paths:
       summary: "All members of a space as a table, for spreadsheets"
       description: "With roles, weights as amounts such as 12.5, and since when they\
         \ are members, sorted by id. Owners and admins also get the addresses that\
-        \ members have confirmed. The CSV can be changed and sent to /spaces/{idOrSlug}/weights.\
+        \ members have confirmed, and their numbers and postal addresses if the space\
+        \ keeps any. The CSV can be changed and sent to /spaces/{idOrSlug}/weights.\
         \ The SHA-256 of the file follows it in the trailer Repr-Digest. In CSV, an\
         \ apostrophe is put before text that a spreadsheet would calculate."
       operationId: exportMembers
@@ -9355,8 +9504,8 @@ paths:
           description: "not-found: no such space that I may see, or no such user"
         "409":
           description: "member-without-address; last-owner: name another owner first;\
-            \ user-banned: lift the ban first; space-closed; space-limit-reached;\
-            \ not-in-token-space"
+            \ user-banned: lift the ban first; already-member: the space keeps a membership\
+            \ for their address; space-closed; space-limit-reached; not-in-token-space"
           content:
             application/problem+json:
               schema:
@@ -9368,6 +9517,8 @@ paths:
                   $ref: "#/components/examples/LastOwner"
                 user-banned:
                   $ref: "#/components/examples/UserBanned"
+                already-member:
+                  $ref: "#/components/examples/AlreadyMember"
                 space-closed:
                   $ref: "#/components/examples/SpaceClosed"
                 space-limit-reached:
@@ -9507,6 +9658,78 @@ paths:
           description: "not-in-token-space: a time is given"
         default:
           $ref: "#/components/responses/OtherError"
+  /api/v1/spaces/{idOrSlug}/register/{personId}:
+    get:
+      summary: The number and postal address of a member or invitee
+      description: "The id is that of a member, or of an invitation."
+      operationId: getMemberDetails
+      tags:
+      - spaces
+      parameters:
+      - $ref: "#/components/parameters/IdOrSlug"
+      - $ref: "#/components/parameters/PersonId"
+      responses:
+        "200":
+          description: OK
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/MemberDetails"
+        "400":
+          $ref: "#/components/responses/MalformedRequest"
+        "401":
+          $ref: "#/components/responses/Unauthenticated"
+        "403":
+          $ref: "#/components/responses/Forbidden"
+          description: "forbidden: only owners and admins may"
+        "404":
+          $ref: "#/components/responses/NotFound"
+          description: "not-found: no space that I may see, or no such member or invitation"
+        default:
+          $ref: "#/components/responses/OtherError"
+      security:
+      - accessToken: []
+    patch:
+      summary: Change the number and postal address of a member or invitee
+      description: "A missing field stays as it is, and an empty text removes it.\
+        \ An invitee keeps both as a member."
+      operationId: changeMemberDetails
+      tags:
+      - spaces
+      parameters:
+      - $ref: "#/components/parameters/IdOrSlug"
+      - $ref: "#/components/parameters/PersonId"
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/MemberDetails"
+        required: true
+      responses:
+        "200":
+          description: OK
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/MemberDetails"
+        "400":
+          $ref: "#/components/responses/MalformedRequest"
+        "401":
+          $ref: "#/components/responses/Unauthenticated"
+        "403":
+          $ref: "#/components/responses/Forbidden"
+          description: "forbidden: only owners and admins may"
+        "404":
+          $ref: "#/components/responses/NotFound"
+          description: "not-found: no space that I may see, or no such member or invitation"
+        "413":
+          $ref: "#/components/responses/PayloadTooLarge"
+        "415":
+          $ref: "#/components/responses/UnsupportedMediaType"
+        default:
+          $ref: "#/components/responses/OtherError"
+      security:
+      - accessToken: []
   /api/v1/spaces/{idOrSlug}/settings:
     get:
       summary: The governance settings of a space
@@ -10247,7 +10470,8 @@ paths:
           $ref: "#/components/responses/NotFound"
           description: "not-found: no invitation of mine"
         "409":
-          description: invitation-closed; user-banned; space-closed; space-limit-reached
+          description: invitation-closed; user-banned; space-closed; space-limit-reached;
+            already-member; takeover-waits
           content:
             application/problem+json:
               schema:
@@ -10261,6 +10485,10 @@ paths:
                   $ref: "#/components/examples/SpaceClosed"
                 space-limit-reached:
                   $ref: "#/components/examples/SpaceLimitReached"
+                already-member:
+                  $ref: "#/components/examples/AlreadyMember"
+                takeover-waits:
+                  $ref: "#/components/examples/TakeoverWaits"
         default:
           $ref: "#/components/responses/OtherError"
       security:

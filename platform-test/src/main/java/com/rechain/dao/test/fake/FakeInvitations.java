@@ -18,6 +18,7 @@ public final class FakeInvitations {
     private final Map<UUID, String> contacts = new ConcurrentHashMap<>();
     private final Map<UUID, Long> weights = new ConcurrentHashMap<>();
     private final Map<UUID, UUID> acceptedBy = new ConcurrentHashMap<>();
+    private final Map<UUID, Instant> acceptedAt = new ConcurrentHashMap<>();
     private final Map<UUID, Instant> joinedAt = new ConcurrentHashMap<>();
     private final Set<UUID> readdressed = ConcurrentHashMap.newKeySet();
 
@@ -51,6 +52,12 @@ public final class FakeInvitations {
 
     /** Lets an account accept an invitation now. A member keeps role and weight. */
     public void accept(UUID invitationId, UUID userId) {
+        accept(invitationId, userId, Instant.now());
+    }
+
+    /** The same, with the time that the list of acceptances names. */
+    public void accept(UUID invitationId, UUID userId, Instant at) {
+        acceptedAt.put(invitationId, at);
         acceptedBy.put(invitationId, userId);
         contacts.put(
                 invitationId,
@@ -107,8 +114,11 @@ public final class FakeInvitations {
         return acceptedBy.entrySet().stream()
                 .filter(accepted -> space.member(accepted.getValue()).isPresent())
                 .map(accepted ->
-                        "{%s,\"userId\":\"%s\"}"
-                                .formatted(fields(accepted.getKey()), accepted.getValue()))
+                        "{%s,\"userId\":\"%s\",\"acceptedAt\":\"%s\"}"
+                                .formatted(
+                                        fields(accepted.getKey()),
+                                        accepted.getValue(),
+                                        acceptedAt.get(accepted.getKey())))
                 .collect(Collectors.joining(",", "[", "]"));
     }
 

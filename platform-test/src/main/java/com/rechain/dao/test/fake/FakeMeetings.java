@@ -19,6 +19,26 @@ public final class FakeMeetings {
         service.on(
                 "GET /internal/v1/meetings/waiting-with-amounts",
                 request -> withAmounts.getOrDefault(request.query("spaceId", ""), List.of()));
+        service.on(
+                "GET /internal/v1/under-way",
+                request ->
+                        Map.of(
+                                "proposalIds",
+                                List.of(),
+                                "meetingIds",
+                                meetings.values().stream()
+                                        .map(FakeMeeting::json)
+                                        .filter(one ->
+                                                one.path("spaceId")
+                                                                .asText()
+                                                                .equals(
+                                                                        request.query(
+                                                                                "spaceId", ""))
+                                                        && one.path("state")
+                                                                .asText()
+                                                                .matches("NOTICED|ENDED"))
+                                        .map(one -> one.path("id").asText())
+                                        .toList()));
         on("GET", "", (meeting, _) -> meeting.json());
         on(
                 "GET",

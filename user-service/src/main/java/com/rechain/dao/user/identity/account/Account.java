@@ -149,6 +149,25 @@ public class Account {
         updatedAt = now;
     }
 
+    /** Makes an {@link #addressless} account that of the person who had {@code own} until now. */
+    void become(AccountView own, @Nullable String key, Instant now) {
+        handle = own.handle();
+        displayName = own.displayName();
+        email = own.email();
+        emailKey = key == null ? NO_ADDRESS_KEY + id : key;
+        emailVerifiedAt = own.emailVerifiedAt();
+        locale = own.locale() == null ? locale : own.locale();
+        timeZone = own.timeZone();
+        homeSpaceId = null;
+        sharedAddress = null;
+        updatedAt = now;
+    }
+
+    /** The key of the address; null if the account has none. */
+    @Nullable String addressKey() {
+        return hasAddress() ? emailKey : null;
+    }
+
     /** Gives the account an address that its holder has proved to read. */
     void confirmAddress(EmailAddress address, Instant now) {
         email = address.text();

@@ -1,6 +1,7 @@
 package com.rechain.dao.user.identity.address;
 
 import com.rechain.dao.user.identity.account.AddressOwnership;
+import com.rechain.dao.user.identity.account.ProvedAddresses;
 import com.rechain.dao.user.identity.account.lookup.WalletView;
 import com.rechain.dao.user.identity.link.LinkKind;
 import com.rechain.dao.user.identity.link.MailLink;
@@ -27,13 +28,16 @@ public class ConfirmAddressAction implements LinkAction {
     private final NotificationAddresses notifications;
     private final AccountPlaceholders words;
     private final SecurityLog log;
+    private final ProvedAddresses proved;
 
     ConfirmAddressAction(
             AddressLinks addressLinks,
             AddressOwnership addresses,
             NotificationAddresses notifications,
             AccountPlaceholders words,
-            SecurityLog log) {
+            SecurityLog log,
+            ProvedAddresses proved) {
+        this.proved = proved;
         this.addressLinks = addressLinks;
         this.addresses = addresses;
         this.notifications = notifications;
@@ -64,7 +68,8 @@ public class ConfirmAddressAction implements LinkAction {
                         account -> account.email().equals(link.address()),
                         (account, address) -> addresses.give(account.id(), address));
         if (outcome instanceof Done) {
-            log.addressConfirmed(Objects.requireNonNull(link.accountId()));
+            log.addressConfirmed(Objects.requireNonNull(id));
+            proved.takeOverMemberships(id);
         }
         return outcome;
     }

@@ -1,6 +1,7 @@
 package com.rechain.dao.user.identity.credential;
 
 import com.rechain.dao.user.identity.account.AccountClosingStep;
+import com.rechain.dao.user.identity.account.AccountMergeStep;
 import com.rechain.dao.user.identity.credential.method.SignInMethod;
 import com.rechain.dao.user.identity.password.PasswordHash;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -13,7 +14,7 @@ import java.util.UUID;
 
 /** Stores the password hashes of accounts. */
 @ApplicationScoped
-public class CredentialService implements AccountClosingStep, SignInMethod {
+public class CredentialService implements AccountClosingStep, AccountMergeStep, SignInMethod {
     private final CredentialRepository credentials;
     private final Clock clock;
 
@@ -72,5 +73,10 @@ public class CredentialService implements AccountClosingStep, SignInMethod {
     @Override
     public void close(UUID accountId) {
         credentials.deleteAllOf(accountId);
+    }
+
+    @Override
+    public void pass(UUID from, UUID to) {
+        password(from).ifPresent(hash -> create(to, hash));
     }
 }

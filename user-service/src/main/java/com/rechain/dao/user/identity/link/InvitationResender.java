@@ -6,7 +6,8 @@ import com.rechain.dao.user.shared.text.email.EmailAddress;
 public interface InvitationResender {
     /**
      * Mails the newest open invitation to this address again, in the current transaction, unless an
-     * account has confirmed the address. The invitation and its link stay as they are.
+     * account has confirmed the address. The invitation and its link stay as they are. Without one,
+     * it mails a link to a membership that is kept for the address.
      */
     void resendTo(EmailAddress address);
 }

@@ -99,6 +99,12 @@ class LinkRows {
                         .update(c));
     }
 
+    void pass(UUID from, UUID to) {
+        primary.call(
+                Sql.of("UPDATE mail_link SET account_id = ? WHERE account_id = ?").with(to, from)
+                        ::update);
+    }
+
     /** Revokes all links of the account and removes its addresses from them. */
     void forget(UUID accountId, Instant now) {
         primary.call(c ->

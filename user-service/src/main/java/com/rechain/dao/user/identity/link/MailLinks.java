@@ -2,6 +2,7 @@ package com.rechain.dao.user.identity.link;
 
 import com.rechain.dao.platform.id.Ids;
 import com.rechain.dao.user.identity.account.AccountClosingStep;
+import com.rechain.dao.user.identity.account.AccountMergeStep;
 import com.rechain.dao.user.identity.mail.MailRequested;
 import com.rechain.dao.user.identity.mail.Mails;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -19,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Creates, opens, uses and revokes the links in mails. Each link can be used once. */
 @ApplicationScoped
-public class MailLinks implements AccountClosingStep {
+public class MailLinks implements AccountClosingStep, AccountMergeStep {
     private final LinkRows rows;
     private final LinkTokens tokens;
     private final Mails mails;
@@ -193,6 +194,11 @@ public class MailLinks implements AccountClosingStep {
     @Override
     public void close(UUID accountId) {
         rows.forget(accountId, clock.instant());
+    }
+
+    @Override
+    public void pass(UUID from, UUID to) {
+        rows.pass(from, to);
     }
 
     private Optional<StoredLink> find(String token) {

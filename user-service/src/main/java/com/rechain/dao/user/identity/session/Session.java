@@ -75,6 +75,22 @@ class Session {
         return session;
     }
 
+    /** The same sign-in under another id and account. */
+    Session copyFor(UUID newId, UUID newAccountId) {
+        Session copy = new Session();
+        copy.id = newId;
+        copy.accountId = newAccountId;
+        copy.userAgent = userAgent;
+        copy.address = address;
+        copy.generation = generation;
+        copy.createdAt = createdAt;
+        copy.lastUsedAt = lastUsedAt;
+        copy.idleExpiresAt = idleExpiresAt;
+        copy.expiresAt = expiresAt;
+        copy.passwordConfirmedAt = passwordConfirmedAt;
+        return copy;
+    }
+
     /** Counts up the generation: each refresh token has its own. */
     void rotate(Client client, Instant now, SessionConfig config) {
         generation++;

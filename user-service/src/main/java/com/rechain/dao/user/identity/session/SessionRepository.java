@@ -49,6 +49,15 @@ class SessionRepository implements PanacheRepositoryBase<Session, UUID> {
                 .executeUpdate();
     }
 
+    /** Stores {@code next}, and gives it the refresh tokens of {@code old}. */
+    void succeed(Session old, Session next) {
+        persistAndFlush(next);
+        entities.createQuery("update RefreshToken t set t.sessionId = ?1 where t.sessionId = ?2")
+                .setParameter(1, next.id())
+                .setParameter(2, old.id())
+                .executeUpdate();
+    }
+
     void persist(RefreshToken token) {
         entities.persist(token);
     }

@@ -6,6 +6,7 @@ import com.rechain.dao.platform.id.Ids;
 import com.rechain.dao.platform.security.session.EndedSessions;
 import com.rechain.dao.platform.storage.sql.AfterCommit;
 import com.rechain.dao.user.identity.account.AccountClosingStep;
+import com.rechain.dao.user.identity.account.AccountMergeStep;
 import com.rechain.dao.user.identity.account.AccountService;
 import com.rechain.dao.user.identity.account.lookup.AccountView;
 import com.rechain.dao.user.identity.account.lookup.WalletView;
@@ -33,7 +34,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Starts, refreshes, lists and ends sessions. All of their state is in the database. */
 @ApplicationScoped
-public class SessionService implements AccountClosingStep {
+public class SessionService implements AccountClosingStep, AccountMergeStep {
 
     // The owners of a contract can change, and a former one must not stay signed in.
     private static final Duration CONTRACT_LIFETIME = Duration.ofDays(1);
@@ -183,6 +184,18 @@ public class SessionService implements AccountClosingStep {
     public void close(UUID accountId) {
         endAll(accountId, null, EndReason.ACCOUNT_CLOSED);
         sessions.forgetClients(accountId);
+    }
+
+    /**
+     * The refresh tokens go on in sessions of {@code to}. The access tokens name the old account,
+     * so they end with the old sessions.
+     */
+    @Override
+    public void pass(UUID from, UUID to) {
+        for (Session old : sessions.openOf(from, clock.instant())) {
+            sessions.lock(old.id())
+                    .ifPresent(locked -> sessions.succeed(locked, locked.copyFor(Ids.next(), to)));
+        }
     }
 
     @Override

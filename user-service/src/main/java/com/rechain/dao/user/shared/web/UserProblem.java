@@ -30,6 +30,7 @@ public enum UserProblem implements ProblemType {
     ALREADY_INVITED(409, "The person has another invitation to the space"),
     ALREADY_MEMBER(409, "The person is a member of the space"),
     MEMBER_WITHOUT_ADDRESS(409, "A member without an address can have no other role or space"),
+    TAKEOVER_WAITS(409, "The membership can move to this account after the running votes"),
     LETTER_CODE_EXISTS(409, "A member has a letter with a code already"),
     USER_BANNED(409, "The person is banned from the space"),
     INVITATION_CLOSED(409, "The invitation cannot be accepted any more"),

@@ -18,7 +18,12 @@ public record AddresslessDetails(
                         description =
                                 "The address of a member or invitee; null for a person who gets letters")
                 @EmailForm
-                @Nullable String sharedAddress) {
+                @Nullable String sharedAddress,
+        @Schema(
+                        readOnly = true,
+                        description =
+                                "Whether that address is the member's own, so that its reader can take the membership over")
+                @Nullable Boolean ownAddress) {
 
     /** Normalizes the name. */
     @SuppressWarnings("NullAway") // A missing name is refused by the validation, which comes later.

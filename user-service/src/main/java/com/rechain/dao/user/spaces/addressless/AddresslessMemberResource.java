@@ -100,7 +100,8 @@ public class AddresslessMemberResource {
     @Operation(
             operationId = "correctAddresslessMember",
             summary = "Correct the name and shared address of such a member",
-            description = "Another address ends the links that were mailed to the old one.")
+            description =
+                    "Another address ends the links that were mailed to the old one, whose reader then cannot take the membership over.")
     @APIResponse(responseCode = "204", description = "Corrected")
     public Response correct(
             @PathParam("idOrSlug") String idOrSlug,

@@ -12,6 +12,7 @@ import com.rechain.dao.user.spaces.changelog.Change;
 import com.rechain.dao.user.spaces.changelog.ChangeKind;
 import com.rechain.dao.user.spaces.changelog.ChangeLog;
 import com.rechain.dao.user.spaces.list.ListAccess;
+import com.rechain.dao.user.spaces.register.KeptMemberships;
 import com.rechain.dao.user.spaces.roster.MemberView;
 import com.rechain.dao.user.spaces.roster.MembershipState;
 import com.rechain.dao.user.spaces.roster.Roster;
@@ -26,6 +27,7 @@ import jakarta.transaction.Transactional;
 import jakarta.transaction.Transactional.TxType;
 import java.time.Instant;
 import java.util.List;
+import java.util.Objects;
 import java.util.UUID;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -51,6 +53,7 @@ public class AddresslessMembers {
     private final WeightLedger ledger;
     private final ChangeLog log;
     private final Primary primary;
+    private final KeptMemberships kept;
 
     AddresslessMembers(
             AddresslessAccounts accounts,
@@ -59,7 +62,9 @@ public class AddresslessMembers {
             Roster roster,
             WeightLedger ledger,
             ChangeLog log,
-            Primary primary) {
+            Primary primary,
+            KeptMemberships kept) {
+        this.kept = kept;
         this.accounts = accounts;
         this.closing = closing;
         this.access = access;
@@ -75,7 +80,13 @@ public class AddresslessMembers {
         FROM_INVITATION,
         RENAMED,
         READDRESSED,
-        ERASED
+        ERASED,
+        /** An admin has entered an address of the member's own. */
+        INVITED,
+        /** The member signs in now, under the same id. */
+        TAKEN_OVER,
+        /** The membership has moved to the account that has made the change. */
+        MOVED
     }
 
     /**
@@ -87,7 +98,7 @@ public class AddresslessMembers {
     public MemberView admit(UUID spaceId, NewMember person, Step step, UUID by, Instant now) {
         UUID id = accounts.create(spaceId, person.name(), person.sharedAddress(), person.locale());
         note(spaceId, id, step, by, now);
-        return roster.admit(
+        return roster.admitNew(
                 spaceId,
                 id,
                 SpaceRole.MEMBER,
@@ -108,7 +119,8 @@ public class AddresslessMembers {
     @Transactional
     AddresslessDetails details(SpaceKey key, UUID editorId, UUID accountId) {
         KnownPerson person = require(access.require(key, editorId).space().id(), accountId);
-        return new AddresslessDetails(person.name(), person.address());
+        return new AddresslessDetails(
+                person.name(), person.address(), kept.ofMember(accountId).isPresent());
     }
 
     /** Another address ends the links that were mailed to the old one. */
@@ -120,7 +132,7 @@ public class AddresslessMembers {
         boolean moves = !before.mailbox().equals(KnownPerson.mailbox(wanted.sharedAddress()));
         if (moves) {
             requireShareable(spaceId, wanted.sharedAddress(), now);
-            primary.call(Sql.of(END_MAILED_LINKS).with(now, accountId)::update);
+            endMailedLinks(accountId, now);
             note(spaceId, accountId, Step.READDRESSED, editorId, now);
         }
         if (!before.name().equals(wanted.name())) {
@@ -136,6 +148,7 @@ public class AddresslessMembers {
         UUID spaceId = access.require(key, editorId).space().id();
         Instant now = ledger.lockExisting(spaceId);
         if (require(spaceId, accountId).isCurrent()) {
+            kept.release(accountId);
             roster.exclude(
                     spaceId,
                     accountId,
@@ -148,6 +161,33 @@ public class AddresslessMembers {
                             "Only the operators of the platform can release this account."));
         }
         note(spaceId, accountId, Step.ERASED, editorId, now);
+    }
+
+    /**
+     * Sends the mails of a present member to another address, or nowhere. Needs the lock of the
+     * roster.
+     *
+     * @return the member's name
+     */
+    @Transactional(TxType.MANDATORY)
+    public String readdress(UUID spaceId, UUID accountId, @Nullable String address, Instant now) {
+        KnownPerson person = require(spaceId, accountId);
+        if (!person.isCurrent()) {
+            throw new ProblemException(
+                    PlatformProblem.NOT_FOUND.with("This person is not a member any more."));
+        }
+        if (Objects.equals(person.address(), address)) {
+            kept.release(accountId);
+        } else {
+            endMailedLinks(accountId, now);
+        }
+        accounts.correct(accountId, person.name(), address);
+        return person.name();
+    }
+
+    private void endMailedLinks(UUID accountId, Instant now) {
+        kept.release(accountId);
+        primary.call(Sql.of(END_MAILED_LINKS).with(now, accountId)::update);
     }
 
     private KnownPerson require(UUID spaceId, UUID accountId) {

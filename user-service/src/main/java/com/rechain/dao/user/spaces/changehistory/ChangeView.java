@@ -24,7 +24,7 @@ record ChangeView(
         @Schema(
                         examples = "5",
                         description =
-                                "For ADDRESSLESS: ADDED, FROM_INVITATION, RENAMED, READDRESSED or ERASED. For LETTER_CODE: PRINTED or REPRINTED")
+                                "For ADDRESSLESS: ADDED, FROM_INVITATION, RENAMED, READDRESSED, ERASED, INVITED, TAKEN_OVER or MOVED. For LETTER_CODE: PRINTED or REPRINTED")
                 String after,
         @Schema(description = "The decimals that weights had then") int weightDecimals,
         @Nullable String weightUnit,

@@ -11,7 +11,10 @@ public enum ChangeKind {
     JOINING,
     /** An invitation was replaced by one to another address. The values are their ids. */
     INVITATION,
-    /** A member without an address: ADDED, FROM_INVITATION, RENAMED, READDRESSED or ERASED. */
+    /**
+     * A member without an address: ADDED, FROM_INVITATION, RENAMED, READDRESSED, ERASED, INVITED,
+     * TAKEN_OVER or MOVED.
+     */
     ADDRESSLESS,
     /** The code of a member's letter: PRINTED or REPRINTED. */
     LETTER_CODE

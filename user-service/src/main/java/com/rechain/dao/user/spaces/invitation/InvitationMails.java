@@ -9,6 +9,7 @@ import com.rechain.dao.user.identity.link.LinkKind;
 import com.rechain.dao.user.identity.link.MailLink;
 import com.rechain.dao.user.identity.link.MailLinks;
 import com.rechain.dao.user.shared.text.email.EmailAddress;
+import com.rechain.dao.user.spaces.register.KeptMemberships;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.transaction.Transactional;
 import jakarta.transaction.Transactional.TxType;
@@ -59,6 +60,15 @@ public class InvitationMails implements InvitationResender {
                 AND NOT EXISTS (SELECT 1 FROM account WHERE email_key = ? AND email_verified_at IS NOT NULL)
             ORDER BY i.sent_at DESC LIMIT 1\
             """;
+
+    private static final String KEEPING =
+            "SELECT i.* FROM invitation i WHERE i.mailbox = ? AND %s AND NOT EXISTS (SELECT 1 FROM account WHERE email_key = ? AND email_verified_at IS NOT NULL) ORDER BY i.sent_at DESC LIMIT 1"
+                    .formatted(KeptMemberships.IS_KEEPING);
+
+    /**
+     * How long the link lasts that a member asks for whose membership is kept for their address.
+     */
+    private static final Duration ASKED_FOR = Duration.ofDays(7);
 
     private final MailLinks links;
     private final Contacts contacts;
@@ -141,13 +151,37 @@ public class InvitationMails implements InvitationResender {
                                         Map.entry(
                                                 Columns.id(row, "link_id"),
                                                 InvitationRows.invitation(row))))
-                .ifPresent(found -> {
-                    Facts facts = facts(found.getValue(), address.text());
-                    Map<String, String> words = new HashMap<>(facts.words());
-                    // A mail that its reader has asked for is sent also after unsubscribing.
-                    words.put("requestedByReader", "true");
-                    links.mailAgain(found.getKey(), facts.locale(), words);
+                .ifPresentOrElse(
+                        found -> {
+                            Facts facts = asked(found.getValue(), address);
+                            links.mailAgain(found.getKey(), facts.locale(), facts.words());
+                        },
+                        () -> offerKeptMembership(address));
+    }
+
+    /** Makes a new link, because a membership is kept also after its invitation has expired. */
+    private void offerKeptMembership(EmailAddress address) {
+        Sql keeping = Sql.of(KEEPING).with(address.mailbox(), address.key());
+        primary.call(c -> keeping.first(c, InvitationRows::invitation))
+                .ifPresent(invitation -> {
+                    Facts facts = asked(invitation, address);
+                    String to = ((Invitee.Address) invitation.invitee()).text();
+                    links.offer(
+                            LinkKind.ACCEPT_INVITATION,
+                            to,
+                            invitation.id(),
+                            ASKED_FOR,
+                            facts.locale(),
+                            facts.words());
                 });
+    }
+
+    private Facts asked(Invitation invitation, EmailAddress address) {
+        Facts facts = facts(invitation, address.text());
+        Map<String, String> words = new HashMap<>(facts.words());
+        // A mail that its reader has asked for is sent also after unsubscribing.
+        words.put("requestedByReader", "true");
+        return new Facts(facts.locale(), words);
     }
 
     private Duration timeLeft(Invitation invitation) {

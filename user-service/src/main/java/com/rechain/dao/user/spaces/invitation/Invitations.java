@@ -156,6 +156,33 @@ public class Invitations implements AccountClosingStep {
     @Transactional(TxType.MANDATORY)
     public boolean close(Invitation invitation, InvitationState state, UUID by) {
         revokeLinks(invitation);
+        return closeKeepingLinks(invitation, state, by);
+    }
+
+    /**
+     * Closes a pending invitation for a person who has not answered, and may still use its mail.
+     */
+    @Transactional(TxType.MANDATORY)
+    public boolean acceptFor(Invitation invitation, UUID memberId) {
+        return closeKeepingLinks(invitation, InvitationState.ACCEPTED, memberId);
+    }
+
+    /**
+     * Mails an invitation that keeps the membership of a member without an account for this
+     * address.
+     */
+    @Transactional(TxType.MANDATORY)
+    public void keepFor(
+            UUID spaceId, UUID memberId, Invitee.Address to, Offer offer, UUID inviter) {
+        Invitation sent =
+                replace(null, spaceId, to, offer, outlastingMeetings(spaceId, USUAL_TIME), inviter);
+        // It was open at no instant, so no electorate counts it beside the member.
+        primary.call(c ->
+                InvitationRows.close(
+                        c, sent.id(), InvitationState.ACCEPTED, memberId, sent.createdAt()));
+    }
+
+    private boolean closeKeepingLinks(Invitation invitation, InvitationState state, UUID by) {
         boolean wasOpen =
                 primary.call(
                         c -> InvitationRows.close(c, invitation.id(), state, by, clock.instant()));

@@ -142,6 +142,7 @@ public class JoinRequestResource {
     @Problems("forbidden: my role does not allow this")
     @Problems("not-found: no such space that I may see, or no such request")
     @Problems({"space-closed", "space-limit-reached"})
+    @Problems("already-member: the space keeps a membership for their address")
     @Problems("not-in-token-space")
     public Response admit(
             @PathParam("idOrSlug") String idOrSlug,

@@ -94,6 +94,7 @@ public class MembershipResource {
     @Problems("not-found: no space that I may see. The owners of a private space add its members")
     @Problems({"joining-by-request", "joining-by-invitation: the space does not let everyone join"})
     @Problems({"user-banned", "space-closed", "space-limit-reached", "idempotency-key-reused"})
+    @Problems("takeover-waits")
     public Response join(
             @PathParam("idOrSlug") String idOrSlug,
             @HeaderParam(IdempotentRequest.HEADER) @Nullable String key) {
@@ -173,6 +174,7 @@ public class MembershipResource {
     @Problems("not-found: no such space that I may see, or no such user")
     @Problems("last-owner: name another owner first")
     @Problems("user-banned: lift the ban first")
+    @Problems("already-member: the space keeps a membership for their address")
     @Problems({"space-closed", "space-limit-reached"})
     @Problems("not-in-token-space")
     public Response put(

@@ -84,7 +84,7 @@ public class MembershipService {
         if (before != null && before.isBanned()) {
             return new JoinOutcome.Banned();
         }
-        return answers.acceptPending(space.id(), accountId)
+        return answers.acceptPending(space.id(), accountId, now)
                 .<JoinOutcome>map(Joined::new)
                 .orElseGet(() -> joinUninvited(space, accountId, before, now));
     }

@@ -3,6 +3,7 @@ package com.rechain.dao.user.spaces.personaldata;
 import com.rechain.dao.platform.background.schedule.DueWork;
 import com.rechain.dao.platform.storage.sql.Primary;
 import com.rechain.dao.platform.storage.sql.Sql;
+import com.rechain.dao.user.spaces.register.KeptMemberships;
 import com.rechain.dao.user.spaces.register.RegisterDetails;
 import io.quarkus.scheduler.Scheduled;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -12,7 +13,8 @@ import java.time.Instant;
 
 /**
  * Removes the addresses, names and numbers from old invitations. Many of them belong to people who
- * never had an account that they could close.
+ * never had an account that they could close. One that keeps a membership for its address still
+ * needs it.
  */
 @ApplicationScoped
 class OldInvitationErasure {
@@ -21,9 +23,10 @@ class OldInvitationErasure {
     private static final Duration LOOKED_AT = Duration.ofDays(30);
     private static final String FORGET =
             """
-            UPDATE invitation SET address = '', mailbox = '', invitee_name = NULL
-            WHERE expires_at > ? AND expires_at <= ? AND mailbox <> '' LIMIT 1000\
-            """;
+            UPDATE invitation i SET address = '', mailbox = '', invitee_name = NULL
+            WHERE expires_at > ? AND expires_at <= ? AND mailbox <> '' AND NOT %s LIMIT 1000\
+            """
+                    .formatted(KeptMemberships.IS_KEEPING);
 
     private static final String WITH_DETAILS =
             """

@@ -1,5 +1,6 @@
 package com.rechain.dao.user.spaces.register;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import com.rechain.dao.platform.problem.FieldError;
 import com.rechain.dao.platform.text.TextRule;
 import com.rechain.dao.platform.text.WrittenText;
@@ -16,6 +17,7 @@ import org.jspecify.annotations.Nullable;
  * The number and the postal address of a member or an invitee. In a change, null keeps a value and
  * an empty text removes it. What is read has null for a missing value.
  */
+@JsonInclude(JsonInclude.Include.NON_NULL)
 public record MemberDetails(
         @Schema(examples = "0042", maxLength = MAX_NUMBER) @PlainText(max = MAX_NUMBER)
                 @Nullable String number,

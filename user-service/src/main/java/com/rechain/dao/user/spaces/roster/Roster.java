@@ -4,7 +4,9 @@ import com.rechain.dao.platform.domain.space.SpaceRole;
 import com.rechain.dao.platform.problem.ProblemException;
 import com.rechain.dao.platform.storage.sql.Primary;
 import com.rechain.dao.platform.storage.sql.Sql;
+import com.rechain.dao.user.shared.web.UserProblem;
 import com.rechain.dao.user.spaces.limit.SpaceLimits;
+import com.rechain.dao.user.spaces.register.KeptMemberships;
 import com.rechain.dao.user.spaces.roster.RosterChanges.Reason;
 import com.rechain.dao.user.spaces.weight.Weight;
 import com.rechain.dao.user.spaces.weight.WeightLedger;
@@ -35,12 +37,15 @@ public class Roster {
     private final RosterChanges changes;
     private final SpaceLimits limits;
     private final Primary primary;
+    private final KeptMemberships kept;
 
     Roster(
             MembershipRepository memberships,
             RosterChanges changes,
             SpaceLimits limits,
-            Primary primary) {
+            Primary primary,
+            KeptMemberships kept) {
+        this.kept = kept;
         this.memberships = memberships;
         this.changes = changes;
         this.limits = limits;
@@ -67,10 +72,23 @@ public class Roster {
      *
      * @param weight null for the weight that the space gives: 1, or 0 if people join it without
      *     weight, and for those who had 0 before or were removed
-     * @throws ProblemException if the space is closed or has as many members as it can have
+     * @throws ProblemException if the space is closed or has as many members as it can have, or if
+     *     it keeps a membership for the account's address
      */
     @Transactional(TxType.MANDATORY)
     public MemberView admit(
+            UUID spaceId, UUID accountId, SpaceRole role, @Nullable Weight weight, Reason reason) {
+        if (kept.forAccount(spaceId, accountId).isPresent()) {
+            throw new ProblemException(
+                    UserProblem.ALREADY_MEMBER.with(
+                            "This person is in the register under their address. They take that membership over by accepting their invitation."));
+        }
+        return admitNew(spaceId, accountId, role, weight, reason);
+    }
+
+    /** Like {@link #admit}, for an account that has no address. */
+    @Transactional(TxType.MANDATORY)
+    public MemberView admitNew(
             UUID spaceId, UUID accountId, SpaceRole role, @Nullable Weight weight, Reason reason) {
         limits.requirePlace(spaceId);
         Membership former = memberships.find(spaceId, accountId).orElse(null);

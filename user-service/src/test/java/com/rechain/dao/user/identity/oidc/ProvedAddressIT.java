@@ -72,6 +72,25 @@ class ProvedAddressIT {
     }
 
     @Test
+    void aVerifiedAddressTakesOverTheMembershipThatIsKeptForIt() {
+        Person owner = Person.create();
+        UUID space = owner.founds("PRIVATE");
+        String finn = owner.adds(space, Map.of("name", "Finn")).toString();
+        Map<String, Object> claims = newPerson();
+        owner.sends(Map.of("email", claims.get("email")))
+                .put("/api/v1/spaces/{id}/addressless-members/{finn}/address", space, finn)
+                .then()
+                .statusCode(204);
+
+        claims.put("email_verified", false);
+        ProviderVisit.of(provider, claims).finish().then().body("user.id", not(equalTo(finn)));
+        claims.put("email_verified", true);
+        for (int time = 1; time <= 2; time++) {
+            ProviderVisit.of(provider, claims).finish().then().body("user.id", equalTo(finn));
+        }
+    }
+
+    @Test
     void anUnverifiedAddressProvesNothingUntilItIsConfirmed() {
         Person stranger = Person.create();
         Map<String, Object> claims = newPerson();

@@ -68,9 +68,9 @@ class MeetingLinkIT {
                 .then()
                 .statusCode(404);
 
-        meeting.finished(Duration.ofDays(89));
+        meeting.finished(Duration.ofDays(399));
         holder(open(token)).get(meeting.ofSpace("/members")).then().statusCode(403);
-        meeting.finished(Duration.ofDays(91));
+        meeting.finished(Duration.ofDays(401));
         open(token).then().statusCode(410).body("state", equalTo("EXPIRED"));
     }
 

@@ -120,7 +120,7 @@ class RegisterIT {
                 .get("/internal/v1/memberships?userId=" + jo)
                 .then()
                 .body("invitationId", contains(invitation));
-        assertThat(mailbox.hasOpenLink(address, LinkKind.ACCEPT_INVITATION)).isFalse();
+        assertThat(mailbox.hasOpenLink(address, LinkKind.ACCEPT_INVITATION)).isTrue();
         owner.asks()
                 .contentType("text/csv")
                 .body(address)
@@ -143,6 +143,17 @@ class RegisterIT {
     }
 
     @Test
+    void anOfficerDoesNotLearnTheAccountBehindAnAddress() {
+        Person ada = mailbox.aConfirmedPerson();
+
+        admit(Map.of("invitationId", invite(ada.email()), "name", "Ada"))
+                .statusCode(200)
+                .body("userId", not(equalTo(ada.id().toString())));
+
+        Mailbox.press(mailbox.path(ada.email(), LinkKind.ACCEPT_INVITATION)).then().statusCode(200);
+    }
+
+    @Test
     void anInvitationThatWasTakenBackAdmitsNoOne() {
         String invitation = invite(Person.newHandle() + "@example.org");
         owner.asks().delete(meeting.ofSpace("/invitations/" + invitation)).then().statusCode(204);
@@ -155,7 +166,8 @@ class RegisterIT {
     @Test
     void earlierAndLaterInvitationsOutlastAMeetingWhoseNoticeIsMailed() {
         String address = Person.newHandle() + "@example.org";
-        invite(address);
+        admit(Map.of("invitationId", invite(address), "name", "Jo")).statusCode(200);
+        invite(Person.newHandle() + "@example.org");
         String expired = invite(Person.newHandle() + "@example.org");
         primary.call(
                 Sql.of(
@@ -187,7 +199,7 @@ class RegisterIT {
         FreshReads.fresh(owner.asks())
                 .get(meeting.ofSpace("/invitations"))
                 .then()
-                .body("items", hasSize(4))
+                .body("items", hasSize(5))
                 .body("items.expiresAt", everyItem(containsString("2100-01-15")));
         owner.sends(Map.of("openLink", true))
                 .post(meeting.ofSpace("/invitations"))

@@ -141,9 +141,14 @@ public interface ElectorateApi {
      * A personal invitation, and the member who has accepted it.
      *
      * @param readdressed true if the person has that invitation by a corrected address
+     * @param acceptedAt null from an older release
      */
     @JsonIgnoreProperties(ignoreUnknown = true)
-    record Acceptance(UUID invitationId, UUID userId, @Nullable Boolean readdressed) {}
+    record Acceptance(
+            UUID invitationId,
+            UUID userId,
+            @Nullable Boolean readdressed,
+            @Nullable Instant acceptedAt) {}
 
     /**
      * The person behind a frozen invitation.

@@ -1,6 +1,7 @@
 package com.rechain.dao.user.identity.address.change;
 
 import com.rechain.dao.user.identity.account.AddressOwnership;
+import com.rechain.dao.user.identity.account.ProvedAddresses;
 import com.rechain.dao.user.identity.account.lookup.AccountView;
 import com.rechain.dao.user.identity.address.AddressLinks;
 import com.rechain.dao.user.identity.link.LinkKind;
@@ -21,6 +22,7 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.UUID;
 
 /** Gives an account its new address, and tells both addresses. */
 @ApplicationScoped
@@ -33,6 +35,7 @@ public class ChangeAddressAction implements LinkAction {
     private final Mails mails;
     private final AccountPlaceholders words;
     private final SecurityLog log;
+    private final ProvedAddresses proved;
 
     ChangeAddressAction(
             AddressLinks addressLinks,
@@ -40,7 +43,9 @@ public class ChangeAddressAction implements LinkAction {
             MailLinks links,
             Mails mails,
             AccountPlaceholders words,
-            SecurityLog log) {
+            SecurityLog log,
+            ProvedAddresses proved) {
+        this.proved = proved;
         this.addressLinks = addressLinks;
         this.addresses = addresses;
         this.links = links;
@@ -63,7 +68,9 @@ public class ChangeAddressAction implements LinkAction {
     public LinkOutcome perform(MailLink link, LinkAnswers answers, Client client) {
         LinkOutcome outcome = addressLinks.use(link, _ -> true, this::change);
         if (outcome instanceof Done) {
-            log.addressChanged(Objects.requireNonNull(link.accountId()));
+            UUID id = Objects.requireNonNull(link.accountId());
+            log.addressChanged(id);
+            proved.takeOverMemberships(id);
         }
         return outcome;
     }

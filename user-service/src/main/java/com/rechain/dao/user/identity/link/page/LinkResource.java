@@ -62,6 +62,7 @@ public class LinkResource {
     @APIResponseSchema(UsedLinkView.class)
     @Problems("malformed-request: the new password cannot be used")
     @Problems("email-taken: another account has the address")
+    @Problems({"already-member", "takeover-waits"})
     @Problems("too-many-requests: hashing is overloaded")
     public Response use(
             @PathParam("token") String token,

@@ -3,6 +3,7 @@ package com.rechain.dao.user.identity.login.mail;
 import com.rechain.dao.platform.problem.PlatformProblem;
 import com.rechain.dao.platform.problem.Problem;
 import com.rechain.dao.user.identity.account.AccountService;
+import com.rechain.dao.user.identity.account.ProvedAddresses;
 import com.rechain.dao.user.identity.account.lookup.AccountView;
 import com.rechain.dao.user.identity.link.MailLinks;
 import com.rechain.dao.user.identity.link.action.LinkActions;
@@ -42,6 +43,7 @@ class MailSignIns {
     private final LoginThrottle throttle;
     private final SecurityLog log;
     private final MeterRegistry metrics;
+    private final ProvedAddresses proved;
 
     MailSignIns(
             LinkActions actions,
@@ -52,7 +54,9 @@ class MailSignIns {
             SignIns signIns,
             LoginThrottle throttle,
             SecurityLog log,
-            MeterRegistry metrics) {
+            MeterRegistry metrics,
+            ProvedAddresses proved) {
+        this.proved = proved;
         this.actions = actions;
         this.signInLinks = signInLinks;
         this.links = links;
@@ -108,7 +112,8 @@ class MailSignIns {
     }
 
     /** Empty if the account was closed or suspended meanwhile. */
-    private Optional<MailSignInOutcome> complete(UUID accountId, Client client) {
+    private Optional<MailSignInOutcome> complete(UUID holderId, Client client) {
+        UUID accountId = proved.takeOverMemberships(holderId);
         return accounts.findActive(accountId)
                 .flatMap(account -> {
                     Optional<Problem> next = secondStep.after(account);

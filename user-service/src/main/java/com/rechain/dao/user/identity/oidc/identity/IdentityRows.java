@@ -69,6 +69,13 @@ class IdentityRows {
         primary.call(c -> Sql.of("DELETE FROM linked_identity WHERE id = ?").with(id).update(c));
     }
 
+    void pass(UUID from, UUID to) {
+        primary.call(
+                Sql.of("UPDATE linked_identity SET account_id = ? WHERE account_id = ?")
+                                .with(to, from)
+                        ::update);
+    }
+
     void deleteAll(UUID accountId) {
         primary.call(c ->
                 Sql.of("DELETE FROM linked_identity WHERE account_id = ?")

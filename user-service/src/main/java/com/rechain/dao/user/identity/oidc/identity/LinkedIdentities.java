@@ -2,6 +2,7 @@ package com.rechain.dao.user.identity.oidc.identity;
 
 import com.rechain.dao.platform.id.Ids;
 import com.rechain.dao.user.identity.account.AccountClosingStep;
+import com.rechain.dao.user.identity.account.AccountMergeStep;
 import com.rechain.dao.user.identity.credential.method.SignInMethod;
 import com.rechain.dao.user.identity.oidc.config.OidcConfig;
 import com.rechain.dao.user.identity.oidc.config.ProviderSettings;
@@ -18,7 +19,7 @@ import java.util.UUID;
 
 /** Stores which identities at the provider belong to which accounts. */
 @ApplicationScoped
-public class LinkedIdentities implements AccountClosingStep, SignInMethod {
+public class LinkedIdentities implements AccountClosingStep, AccountMergeStep, SignInMethod {
     private final IdentityRows rows;
     private final Optional<ProviderSettings> provider;
     private final Clock clock;
@@ -97,5 +98,10 @@ public class LinkedIdentities implements AccountClosingStep, SignInMethod {
     @Override
     public void close(UUID accountId) {
         rows.deleteAll(accountId);
+    }
+
+    @Override
+    public void pass(UUID from, UUID to) {
+        rows.pass(from, to);
     }
 }

@@ -3,7 +3,7 @@ package com.rechain.dao.user.identity.oidc.signin;
 import com.rechain.dao.platform.problem.PlatformProblem;
 import com.rechain.dao.platform.problem.Problem;
 import com.rechain.dao.user.identity.account.AccountService;
-import com.rechain.dao.user.identity.account.lookup.AccountView;
+import com.rechain.dao.user.identity.account.ProvedAddresses;
 import com.rechain.dao.user.identity.oidc.proof.IdentityProof;
 import com.rechain.dao.user.identity.oidc.proof.IdentityProofs;
 import com.rechain.dao.user.identity.oidc.provider.ProviderClaims;
@@ -16,6 +16,7 @@ import com.rechain.dao.user.shared.web.UserProblem;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.quarkus.narayana.jta.QuarkusTransaction;
 import jakarta.enterprise.context.ApplicationScoped;
+import java.util.UUID;
 
 /** Signs people in whom the provider knows. */
 @ApplicationScoped
@@ -28,6 +29,7 @@ public class ProviderSignIns {
     private final SessionService sessions;
     private final SecurityLog log;
     private final MeterRegistry metrics;
+    private final ProvedAddresses proved;
 
     ProviderSignIns(
             IdentityProofs proofs,
@@ -35,7 +37,9 @@ public class ProviderSignIns {
             AccountService accounts,
             SessionService sessions,
             SecurityLog log,
-            MeterRegistry metrics) {
+            MeterRegistry metrics,
+            ProvedAddresses proved) {
+        this.proved = proved;
         this.proofs = proofs;
         this.providerAccounts = providerAccounts;
         this.accounts = accounts;
@@ -70,7 +74,12 @@ public class ProviderSignIns {
     private ProviderSignInOutcome signIn(ProviderClaims claims, Client client) {
         for (int attempt = 1; attempt <= MAX_ATTEMPTS; attempt++) {
             try {
-                return QuarkusTransaction.requiringNew().call(() -> open(claims, client));
+                UUID known =
+                        QuarkusTransaction.requiringNew()
+                                .call(() -> providerAccounts.of(claims))
+                                .id();
+                UUID accountId = proved.takeOverMemberships(known);
+                return QuarkusTransaction.requiringNew().call(() -> open(accountId, client));
             } catch (AddressTakenException _) {
                 return new Refused(addressTaken());
             } catch (ConcurrentSignUpException _) {
@@ -80,10 +89,10 @@ public class ProviderSignIns {
         return new Refused(PlatformProblem.UNAVAILABLE.with("Begin again in a moment."));
     }
 
-    private ProviderSignInOutcome open(ProviderClaims claims, Client client) {
-        AccountView account = providerAccounts.of(claims);
-        return accounts.lockIfActive(account.id())
-                ? new SignedIn(sessions.start(account.id(), client), account)
+    private ProviderSignInOutcome open(UUID accountId, Client client) {
+        return accounts.lockIfActive(accountId)
+                ? new SignedIn(
+                        sessions.start(accountId, client), accounts.find(accountId).orElseThrow())
                 : new Refused(
                         UserProblem.ACCOUNT_SUSPENDED.with(
                                 "Write to the operators of this platform."));

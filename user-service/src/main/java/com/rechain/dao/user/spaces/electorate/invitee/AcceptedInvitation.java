@@ -7,6 +7,7 @@ import com.rechain.dao.platform.storage.sql.Sql;
 import com.rechain.dao.user.shared.text.email.EmailAddress;
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -22,7 +23,8 @@ import java.util.stream.Stream;
  *
  * @param mailboxes the invited one, and the one that the account has confirmed
  */
-record AcceptedInvitation(UUID id, UUID spaceId, UUID accountId, List<String> mailboxes) {
+record AcceptedInvitation(
+        UUID id, UUID spaceId, UUID accountId, List<String> mailboxes, Instant acceptedAt) {
     private static final String ENDED =
             """
             SELECT i.id, i.space_id, i.account_id, i.mailbox, i.state = 'ACCEPTED' AS is_accepted, c.id AS corrected_id
@@ -53,7 +55,8 @@ record AcceptedInvitation(UUID id, UUID spaceId, UUID accountId, List<String> ma
                 Columns.id(row, "id"),
                 Columns.id(row, "space_id"),
                 Columns.id(row, "account_id"),
-                Stream.concat(confirmed.stream(), invited.stream()).distinct().toList());
+                Stream.concat(confirmed.stream(), invited.stream()).distinct().toList(),
+                Columns.instant(row, "answered_at"));
     }
 
     /** For each of these, its own id and then those that it stands for. */

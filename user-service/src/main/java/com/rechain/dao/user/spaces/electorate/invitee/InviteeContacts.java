@@ -46,7 +46,7 @@ public class InviteeContacts {
             FROM mail_link l JOIN invitation i ON i.id = l.subject_id
             LEFT JOIN account inviter ON inviter.id = i.invited_by
             WHERE l.used_at IS NULL AND l.revoked_at IS NULL AND l.expires_at > ?
-                AND NOT (i.mail_state <=> 'REFUSED') AND l.subject_id IN \
+                AND i.state = 'PENDING' AND NOT (i.mail_state <=> 'REFUSED') AND l.subject_id IN \
             """;
 
     private final Contacts contacts;

@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
 public class InviteeService {
     private static final String ACCEPTED =
             """
-            SELECT i.id, m.space_id, m.account_id, i.mailbox, a.email FROM invitation i
+            SELECT i.id, m.space_id, m.account_id, i.mailbox, a.email, i.answered_at FROM invitation i
             JOIN membership m ON m.space_id = i.space_id AND m.account_id = i.answered_by
             LEFT JOIN account a ON a.id = i.answered_by AND a.email_verified_at IS NOT NULL
             WHERE i.space_id = ? AND i.state = 'ACCEPTED' AND i.expires_at > ? AND i.answered_at > ?
@@ -33,7 +33,8 @@ public class InviteeService {
             """;
     private static final String MEMBERSHIPS =
             """
-            SELECT m.space_id, m.joined_at, i.id, m.role, m.account_id, i.mailbox, a.email FROM membership m
+            SELECT m.space_id, m.joined_at, i.id, m.role, m.account_id, i.mailbox, a.email, i.answered_at
+            FROM membership m
             LEFT JOIN invitation i FORCE INDEX (ix_invitation_answered_by)
                 ON i.answered_by = m.account_id AND i.space_id = m.space_id AND i.state = 'ACCEPTED'
             LEFT JOIN account a ON a.id = i.answered_by AND a.email_verified_at IS NOT NULL
@@ -49,7 +50,8 @@ public class InviteeService {
     }
 
     /** A personal invitation, and the member who has accepted it or a later one. */
-    public record Acceptance(UUID invitationId, UUID userId, boolean readdressed) {}
+    public record Acceptance(
+            UUID invitationId, UUID userId, boolean readdressed, Instant acceptedAt) {}
 
     /**
      * A space of which an account is a member.
@@ -94,7 +96,8 @@ public class InviteeService {
                                         new Acceptance(
                                                 claim.invitationId(),
                                                 one.accountId(),
-                                                claim.readdressed())))
+                                                claim.readdressed(),
+                                                one.acceptedAt())))
                 .toList();
     }
 

@@ -28,6 +28,7 @@ import com.rechain.dao.user.spaces.invitation.sending.SingleInvitations;
 import com.rechain.dao.user.spaces.invitation.sending.SingleInvitations.Sent;
 import com.rechain.dao.user.spaces.invitation.validity.InvitationReview;
 import com.rechain.dao.user.spaces.list.cell.PersonReference;
+import com.rechain.dao.user.spaces.register.KeptMemberships;
 import com.rechain.dao.user.spaces.roster.Roster;
 import com.rechain.dao.user.spaces.space.SpaceService;
 import com.rechain.dao.user.spaces.space.lookup.NotInTokenSpace;
@@ -62,6 +63,7 @@ class InvitationService {
     private final InvitationMails mails;
     private final WeightLedger ledger;
     private final Primary primary;
+    private final KeptMemberships kept;
 
     InvitationService(
             SpaceService spaces,
@@ -72,7 +74,9 @@ class InvitationService {
             InvitationReview review,
             InvitationMails mails,
             WeightLedger ledger,
-            Primary primary) {
+            Primary primary,
+            KeptMemberships kept) {
+        this.kept = kept;
         this.spaces = spaces;
         this.roster = roster;
         this.invitations = invitations;
@@ -108,6 +112,9 @@ class InvitationService {
         Invitee invitee = invitee(request, known).orElse(null);
         if (invitee == null) {
             return new UnknownUser();
+        }
+        if (isKept(space.id(), invitee)) {
+            return new AlreadyMember();
         }
         if (invitee.kind() != InvitationKind.LINK && !mails.allows(space.id(), 1)) {
             return new TooManyMails(Duration.ofHours(1));
@@ -191,6 +198,16 @@ class InvitationService {
         return mayOffer(space.id(), editorId, invitation.offer().role())
                 ? change.apply(invitation, now)
                 : new NotAllowed();
+    }
+
+    /** A second invitation would count a member without an account twice. */
+    private boolean isKept(UUID spaceId, Invitee invitee) {
+        return switch (invitee) {
+            case Invitee.Account(UUID id) -> kept.forAccount(spaceId, id).isPresent();
+            case Invitee.Address(_, String mailbox) ->
+                    !kept.forMailboxes(spaceId, List.of(mailbox)).isEmpty();
+            case Invitee.LinkHolder _ -> false;
+        };
     }
 
     private boolean mayOffer(UUID spaceId, UUID editorId, SpaceRole offered) {

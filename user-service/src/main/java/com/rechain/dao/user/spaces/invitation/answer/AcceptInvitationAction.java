@@ -19,6 +19,7 @@ import com.rechain.dao.user.shared.text.email.EmailAddress;
 import com.rechain.dao.user.shared.web.Client;
 import com.rechain.dao.user.shared.web.UserProblem;
 import com.rechain.dao.user.spaces.invitation.Invitation;
+import com.rechain.dao.user.spaces.invitation.InvitationState;
 import com.rechain.dao.user.spaces.invitation.answer.AnswerOutcome.AlreadyMember;
 import com.rechain.dao.user.spaces.invitation.answer.AnswerOutcome.Banned;
 import com.rechain.dao.user.spaces.invitation.answer.AnswerOutcome.Closed;
@@ -27,6 +28,7 @@ import com.rechain.dao.user.spaces.invitation.answer.AnswerOutcome.Joined;
 import com.rechain.dao.user.spaces.invitation.answer.AnswerOutcome.NeedsOwnInvitation;
 import com.rechain.dao.user.spaces.invitation.answer.AnswerOutcome.UnknownInvitation;
 import com.rechain.dao.user.spaces.invitation.answer.InvitedNewcomer.Reading;
+import com.rechain.dao.user.spaces.invitation.takeover.Takeovers;
 import com.rechain.dao.user.spaces.roster.MemberView;
 import io.quarkus.narayana.jta.QuarkusTransaction;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -57,6 +59,7 @@ public class AcceptInvitationAction implements SignInAction {
     private final LoginConfig login;
     private final SecurityLog log;
     private final UnconfirmedAccounts unconfirmed;
+    private final Takeovers takeovers;
 
     AcceptInvitationAction(
             InvitationAnswers answering,
@@ -64,7 +67,9 @@ public class AcceptInvitationAction implements SignInAction {
             MailedInvitations mailed,
             LoginConfig login,
             SecurityLog log,
-            UnconfirmedAccounts unconfirmed) {
+            UnconfirmedAccounts unconfirmed,
+            Takeovers takeovers) {
+        this.takeovers = takeovers;
         this.answering = answering;
         this.newcomers = newcomers;
         this.mailed = mailed;
@@ -185,7 +190,10 @@ public class AcceptInvitationAction implements SignInAction {
                 () -> {
                     UUID account = newcomers.register(newcomer, hash);
                     log.registered(account);
-                    return account;
+                    // Only an account that is in no space yet can be merged into a member's.
+                    return invitation.state() == InvitationState.PENDING
+                            ? takeovers.takeOverMemberships(account)
+                            : account;
                 });
     }
 

@@ -7,9 +7,11 @@ import com.rechain.dao.user.spaces.invitation.InvitationRows;
 import com.rechain.dao.user.spaces.invitation.InvitationState;
 import com.rechain.dao.user.spaces.invitation.Invitations;
 import com.rechain.dao.user.spaces.invitation.Invitee;
+import com.rechain.dao.user.spaces.invitation.takeover.Takeovers;
 import com.rechain.dao.user.spaces.invitation.validity.InvitationAssessment;
 import com.rechain.dao.user.spaces.invitation.validity.InvitationReview;
 import com.rechain.dao.user.spaces.invitation.validity.InvitedPerson;
+import com.rechain.dao.user.spaces.roster.MemberView;
 import com.rechain.dao.user.spaces.roster.MembershipState;
 import com.rechain.dao.user.spaces.roster.Roster;
 import com.rechain.dao.user.spaces.roster.RosterChanges;
@@ -36,13 +38,16 @@ class Admissions {
     private final Roster roster;
     private final WeightLedger ledger;
     private final Primary primary;
+    private final Takeovers takeovers;
 
     Admissions(
             Invitations invitations,
             InvitationReview review,
             Roster roster,
             WeightLedger ledger,
-            Primary primary) {
+            Primary primary,
+            Takeovers takeovers) {
+        this.takeovers = takeovers;
         this.invitations = invitations;
         this.review = review;
         this.roster = roster;
@@ -55,6 +60,10 @@ class Admissions {
     AnswerOutcome accept(Invitation presented, UUID accountId) {
         Instant now = ledger.lockExisting(presented.spaceId());
         Invitation invitation = usable(presented, now).orElse(null);
+        Optional<MemberView> taken = takeovers.take(presented, accountId, now);
+        if (taken.isPresent()) {
+            return new AnswerOutcome.Joined(taken.get());
+        }
         if (invitation == null) {
             return acceptedBefore(presented, accountId).orElseGet(AnswerOutcome.Closed::new);
         }

@@ -16,6 +16,7 @@ import com.rechain.dao.user.spaces.invitation.answer.AnswerOutcome.Closed;
 import com.rechain.dao.user.spaces.invitation.answer.AnswerOutcome.Declined;
 import com.rechain.dao.user.spaces.invitation.answer.AnswerOutcome.Joined;
 import com.rechain.dao.user.spaces.invitation.answer.AnswerOutcome.UnknownInvitation;
+import com.rechain.dao.user.spaces.invitation.takeover.Takeovers;
 import com.rechain.dao.user.spaces.invitation.validity.InvitationReview;
 import com.rechain.dao.user.spaces.roster.MemberView;
 import com.rechain.dao.user.spaces.weight.WeightLedger;
@@ -40,6 +41,7 @@ public class InvitationAnswers {
     private final Admissions admissions;
     private final WeightLedger ledger;
     private final UnconfirmedAccounts unconfirmed;
+    private final Takeovers takeovers;
 
     InvitationAnswers(
             AccountService accounts,
@@ -49,7 +51,9 @@ public class InvitationAnswers {
             InvitationReview review,
             Admissions admissions,
             WeightLedger ledger,
-            UnconfirmedAccounts unconfirmed) {
+            UnconfirmedAccounts unconfirmed,
+            Takeovers takeovers) {
+        this.takeovers = takeovers;
         this.accounts = accounts;
         this.invitations = invitations;
         this.links = links;
@@ -70,7 +74,11 @@ public class InvitationAnswers {
 
     /** Accepts the invitation by which an account may join this space, if there is one. */
     @Transactional(TxType.MANDATORY)
-    public Optional<MemberView> acceptPending(UUID spaceId, UUID accountId) {
+    public Optional<MemberView> acceptPending(UUID spaceId, UUID accountId, Instant now) {
+        Optional<MemberView> taken = takeovers.take(spaceId, accountId, now);
+        if (taken.isPresent()) {
+            return taken;
+        }
         return review.person(spaceId, new Invitee.Account(accountId))
                 .map(found -> admissions.accept(found, accountId))
                 .flatMap(outcome ->
@@ -93,7 +101,8 @@ public class InvitationAnswers {
         boolean declined =
                 admissions.usable(invitation, now).isPresent()
                         ? invitations.close(invitation, InvitationState.DECLINED, accountId)
-                        : admissions.is(invitation, InvitationState.DECLINED);
+                        : takeovers.decline(invitation, now)
+                                || admissions.is(invitation, InvitationState.DECLINED);
         return declined ? new Declined() : new Closed();
     }
 
@@ -127,7 +136,12 @@ public class InvitationAnswers {
     private AnswerOutcome join(MailLink mailed, Invitation invitation, UUID accountId) {
         Optional<AnswerOutcome> outcome = acceptMailed(mailed, invitation, () -> accountId);
         if (outcome.isPresent()) {
-            unconfirmed.confirm(accountId, mailed);
+            // Taking a membership over can give the account another id.
+            unconfirmed.confirm(
+                    outcome.get() instanceof Joined(MemberView member)
+                            ? member.userId()
+                            : accountId,
+                    mailed);
         }
         return outcome.or(() -> admissions.acceptedBefore(invitation, accountId))
                 .orElseGet(Closed::new);

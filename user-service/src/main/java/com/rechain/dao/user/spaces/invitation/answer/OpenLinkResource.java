@@ -75,6 +75,7 @@ public class OpenLinkResource {
             description = "I was a member already",
             content = @Content(schema = @Schema(implementation = MemberView.class)))
     @Problems({"not-found", "invitation-closed", "joining-by-invitation", "user-banned"})
+    @Problems({"already-member", "takeover-waits"})
     @Problems({"space-closed", "space-limit-reached"})
     public Response join(@PathParam("token") String token) {
         return AnswerResponses.of(answers.join(token, caller.require().userId()));

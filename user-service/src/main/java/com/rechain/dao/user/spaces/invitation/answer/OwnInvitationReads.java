@@ -11,6 +11,7 @@ import com.rechain.dao.user.spaces.invitation.Invitation;
 import com.rechain.dao.user.spaces.invitation.InvitationRows;
 import com.rechain.dao.user.spaces.invitation.OpenLinks;
 import com.rechain.dao.user.spaces.invitation.answer.OwnInvitationView.SpaceOffer;
+import com.rechain.dao.user.spaces.register.KeptMemberships;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -20,7 +21,10 @@ import java.util.Optional;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
-/** Reads from the replica the invitations that a person can accept. */
+/**
+ * Reads from the replica the invitations that a person can accept, also those that keep a
+ * membership.
+ */
 @ApplicationScoped
 public class OwnInvitationReads {
     private static final UUID AFTER_ALL = new UUID(-1, -1);
@@ -29,8 +33,9 @@ public class OwnInvitationReads {
             SELECT i.*, s.slug, s.name, s.about, s.logo, a.display_name AS inviter
             FROM invitation i JOIN space s ON s.id = i.space_id
             LEFT JOIN account a ON a.id = i.invited_by
-            WHERE i.state = 'PENDING' AND i.expires_at > ? AND \
-            """;
+            WHERE ((i.state = 'PENDING' AND i.expires_at > ?) OR %s) AND \
+            """
+                    .formatted(KeptMemberships.IS_KEEPING);
     private static final String OWN =
             """
             (i.account_id = ? OR i.mailbox = ?) AND i.id < ? AND NOT EXISTS (

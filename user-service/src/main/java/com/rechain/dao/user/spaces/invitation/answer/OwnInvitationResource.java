@@ -80,6 +80,7 @@ public class OwnInvitationResource {
             content = @Content(schema = @Schema(implementation = MemberView.class)))
     @Problems("not-found: no invitation of mine")
     @Problems({"invitation-closed", "user-banned", "space-closed", "space-limit-reached"})
+    @Problems({"already-member", "takeover-waits"})
     public Response accept(@PathParam("invitationId") UUID invitationId) {
         return AnswerResponses.of(answers.accept(invitationId, caller.require().userId()));
     }

@@ -14,6 +14,8 @@ import com.rechain.dao.user.spaces.invitation.validity.InvitationReview;
 import com.rechain.dao.user.spaces.invitation.validity.InvitedPerson;
 import com.rechain.dao.user.spaces.invitation.validity.SpaceFacts;
 import com.rechain.dao.user.spaces.limit.SpaceLimits;
+import com.rechain.dao.user.spaces.register.KeptMembership;
+import com.rechain.dao.user.spaces.register.KeptMemberships;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.transaction.Transactional;
 import jakarta.transaction.Transactional.TxType;
@@ -29,6 +31,7 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -44,6 +47,7 @@ public class BulkInvitations {
     private final SpaceLimits limits;
     private final Primary primary;
     private final Clock clock;
+    private final KeptMemberships kept;
 
     BulkInvitations(
             Invitations invitations,
@@ -51,7 +55,9 @@ public class BulkInvitations {
             InvitationMails mails,
             SpaceLimits limits,
             Primary primary,
-            Clock clock) {
+            Clock clock,
+            KeptMemberships kept) {
+        this.kept = kept;
         this.invitations = invitations;
         this.review = review;
         this.mails = mails;
@@ -113,6 +119,7 @@ public class BulkInvitations {
                         .collect(Collectors.toSet());
         Map<String, InvitedPerson> answerers =
                 primary.call(c -> new SpaceFacts(c, spaceId).answerers(mailboxes));
+        Set<String> keptFor = keptForAccounts(spaceId, entries, assessment);
         Instant now = clock.instant();
         Set<InvitedPerson> seen = new HashSet<>();
         List<InviteeStatus> statuses = new ArrayList<>();
@@ -123,13 +130,28 @@ public class BulkInvitations {
                             .valid(entry.invitee())
                             .filter(one -> one.isPendingAt(now))
                             .orElse(null);
-            statuses.add(
-                    seen.add(person)
-                            ? InviteeStatus.of(
-                                    person, answerers.get(mailbox(entry)), pending, entry.offer())
-                            : InviteeStatus.REPEATED);
+            InviteeStatus status =
+                    keptFor.contains(person.mailbox())
+                            ? InviteeStatus.MEMBER
+                            : InviteeStatus.of(
+                                    person, answerers.get(mailbox(entry)), pending, entry.offer());
+            statuses.add(seen.add(person) ? status : InviteeStatus.REPEATED);
         }
         return statuses;
+    }
+
+    /** The confirmed addresses of the listed accounts for which the space keeps a membership. */
+    private Set<String> keptForAccounts(
+            UUID spaceId, List<Entry> entries, InvitationAssessment assessment) {
+        List<String> confirmed =
+                entries.stream()
+                        .filter(entry -> mailbox(entry) == null)
+                        .flatMap(entry ->
+                                Stream.ofNullable(assessment.person(entry.invitee()).mailbox()))
+                        .toList();
+        return kept.forMailboxes(spaceId, confirmed).stream()
+                .map(KeptMembership::mailbox)
+                .collect(Collectors.toCollection(HashSet::new));
     }
 
     private static @Nullable String mailbox(Entry entry) {

@@ -94,6 +94,16 @@ public class InvitationReview {
         return ending.map(InvitationEnding::reason);
     }
 
+    /** Whether the sender of an invitation could still give its role. */
+    public boolean isBacked(Invitation invitation) {
+        return InvitationRules.isBacked(
+                invitation,
+                primary.call(c ->
+                                new SpaceFacts(c, invitation.spaceId())
+                                        .senders(List.of(invitation)))
+                        .apply(invitation.invitedBy()));
+    }
+
     /**
      * Ends those of the invitations whose sender could not send them now, and returns the others.
      */

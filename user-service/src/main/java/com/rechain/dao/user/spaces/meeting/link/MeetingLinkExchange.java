@@ -20,6 +20,7 @@ import com.rechain.dao.user.spaces.meeting.link.MeetingLinkRows.Key;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.transaction.Transactional;
 import java.time.Clock;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.UUID;
@@ -30,6 +31,9 @@ import java.util.UUID;
  */
 @ApplicationScoped
 class MeetingLinkExchange {
+
+    /** Minutes are approved by the next meeting, a year later. */
+    private static final Duration MINUTES_SHOWN = Duration.ofDays(400);
 
     private final Cache<UUID, Status> lastSeen = Caffeine.newBuilder().maximumSize(1_000).build();
     private final LinkHolders holders;
@@ -69,7 +73,8 @@ class MeetingLinkExchange {
                     meeting.spaceId(),
                     meeting.step(MeetingStep.StepKind.FINISHED)
                             .or(() -> meeting.step(MeetingStep.StepKind.CANCELED))
-                            .map(MeetingStep::at),
+                            // An addendum is a later step.
+                            .map(_ -> meeting.steps().getLast().at()),
                     meeting.isRehearsal());
         }
     }
@@ -122,7 +127,7 @@ class MeetingLinkExchange {
         }
         Instant now = clock.instant();
         Optional<Instant> over = meeting.overAt();
-        if (over.filter(at -> at.plus(LinkHolders.RESULT_SHOWN).isBefore(now)).isPresent()) {
+        if (over.filter(at -> at.plus(MINUTES_SHOWN).isBefore(now)).isPresent()) {
             return new ExchangeOutcome.VoteOver();
         }
         BallotLinkRows.Holder holder = link.holder();

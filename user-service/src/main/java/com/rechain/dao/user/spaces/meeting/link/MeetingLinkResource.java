@@ -32,7 +32,7 @@ public class MeetingLinkResource {
             operationId = "openMeetingLink",
             summary = "Get an access token for one meeting",
             description =
-                    "Takes a personal link, as often as needed. The member is told of its first use. For 90 days after the meeting, the token reads the results.")
+                    "Takes a personal link, as often as needed. A member with an address is told of the first use of a letter's code. For 400 days after the minutes are finished, the token reads them and the results.")
     @APIResponseSchema(MeetingAccessView.class)
     @Problems("full-sign-in-required: the space requires it, or the account has a second factor")
     @Problems("not-found")

@@ -12,7 +12,6 @@ import com.rechain.dao.user.spaces.addressless.NewMember;
 import com.rechain.dao.user.spaces.invitation.Invitation;
 import com.rechain.dao.user.spaces.invitation.InvitationKind;
 import com.rechain.dao.user.spaces.invitation.InvitationRows;
-import com.rechain.dao.user.spaces.invitation.InvitationState;
 import com.rechain.dao.user.spaces.invitation.Invitations;
 import com.rechain.dao.user.spaces.invitation.Invitee;
 import com.rechain.dao.user.spaces.invitation.validity.InvitationReview;
@@ -30,9 +29,9 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Turns an open invitation into a member without an address. The invitation counts as accepted, so
- * the member takes its place in running votes. Mails keep going to the invited address, whose
- * reader so learns of it.
+ * Makes the person of an open invitation a member, who takes its place in running votes. An invited
+ * account joins as itself. For all others the membership is kept: mails and the invitation's link
+ * go on, and the reader of the address takes it over.
  */
 @ApplicationScoped
 class DeskAdmissions {
@@ -86,6 +85,7 @@ class DeskAdmissions {
                     .flatMap(id -> roster.member(spaceId, id))
                     .orElseThrow(DeskAdmissions::closed);
         }
+        // Officers must not learn the account behind an invited address.
         if (invitation.invitee() instanceof Invitee.Account(UUID accountId)) {
             return admitAccount(invitation, accountId, by, now);
         }
@@ -97,25 +97,29 @@ class DeskAdmissions {
                         invitation.offer().locale());
         MemberView member =
                 members.admit(spaceId, person, AddresslessMembers.Step.FROM_INVITATION, by, now);
-        if (!invitations.close(invitation, InvitationState.ACCEPTED, member.userId())) {
+        if (!invitations.acceptFor(invitation, member.userId())) {
             throw closed();
         }
         return member;
     }
 
-    /** An invited account joins as itself and is told so. It gets no code. */
+    /** The account gets what accepting would give, and is told so. It gets no code. */
     private MemberView admitAccount(Invitation invitation, UUID accountId, UUID by, Instant now) {
-        if (!invitations.close(invitation, InvitationState.ACCEPTED, accountId)) {
+        if (!invitations.acceptFor(invitation, accountId)) {
             throw closed();
         }
         members.note(
                 invitation.spaceId(), accountId, AddresslessMembers.Step.FROM_INVITATION, by, now);
+        SpaceRole role = invitation.offer().role();
         return roster.admit(
                 invitation.spaceId(),
                 accountId,
-                SpaceRole.MEMBER,
+                role,
                 invitation.offer().weight(),
-                new RosterChanges.Reason(by, now, WeightSource.SET));
+                new RosterChanges.Reason(
+                        role == SpaceRole.MEMBER ? by : invitation.invitedBy(),
+                        now,
+                        WeightSource.SET));
     }
 
     /** An officer names only a person whom the invitation does not name. */

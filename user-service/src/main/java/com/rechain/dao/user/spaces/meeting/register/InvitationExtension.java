@@ -3,17 +3,20 @@ package com.rechain.dao.user.spaces.meeting.register;
 import com.rechain.dao.platform.domain.meeting.Meeting;
 import com.rechain.dao.platform.storage.sql.Primary;
 import com.rechain.dao.platform.storage.sql.Sql;
+import com.rechain.dao.user.spaces.register.KeptMemberships;
 import com.rechain.dao.user.spaces.weight.WeightLedger;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.transaction.Transactional;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Collections;
 import java.util.List;
 import java.util.stream.Gatherers;
 
 /**
  * Keeps open and later invitations from expiring between the notice of a meeting and its end, which
- * would cost their readers the vote.
+ * would cost their readers the vote. Each mailing about the meeting asks for it, also that of a
+ * postponement.
  */
 @ApplicationScoped
 class InvitationExtension {
@@ -24,7 +27,8 @@ class InvitationExtension {
     private static final String LATER_ONES =
             "UPDATE roster SET invitations_until = ? WHERE space_id = ? AND (invitations_until IS NULL OR invitations_until < ?)";
     private static final String DUE =
-            "SELECT id FROM invitation WHERE space_id = ? AND state = 'PENDING' AND kind <> 'LINK' AND expires_at > ? AND expires_at < ?";
+            "SELECT i.id FROM invitation i WHERE i.space_id = ? AND (i.state = 'PENDING' OR %s) AND i.kind <> 'LINK' AND i.expires_at > ? AND i.expires_at < ?"
+                    .formatted(KeptMemberships.IS_KEEPING);
     private static final String LINKS =
             "UPDATE mail_link SET expires_at = ? WHERE used_at IS NULL AND revoked_at IS NULL AND subject_id IN ";
     private static final String INVITATIONS = "UPDATE invitation SET expires_at = ? WHERE id IN ";
@@ -40,7 +44,8 @@ class InvitationExtension {
     @Transactional
     void outlast(Meeting meeting) {
         Instant now = ledger.lockExisting(meeting.spaceId());
-        Instant until = meeting.details().endsAt().plus(AFTER_THE_END);
+        Instant until =
+                Collections.max(List.of(meeting.details().endsAt(), now)).plus(AFTER_THE_END);
         primary.call(Sql.of(LATER_ONES).with(until, meeting.spaceId(), until)::update);
         primary.call(Sql.of(DUE).with(meeting.spaceId(), now, until)::ids).stream()
                 .gather(Gatherers.windowFixed(1_000))

@@ -118,9 +118,9 @@ public class RegisterResource {
     @Path("/admissions")
     @Operation(
             operationId = "admitInvitee",
-            summary = "Make an invitee a member without an address",
+            summary = "Make an invitee a member, to check them in or to enter a proxy",
             description =
-                    "The member gets the weight of the invitation and its place in running votes, with the role MEMBER. An invited account joins as itself. If the invitation was accepted before, the answer has that member.")
+                    "The member gets the weight of the invitation and its place in running votes. An invited account joins as itself. Others become members without an address, whose invitation still works: it takes the membership over. If the invitation was accepted before, the answer has that member.")
     @APIResponseSchema(MemberView.class)
     @Problems({"invitation-closed", "space-closed", "space-limit-reached"})
     @Problems("state-conflict: the notice is not sent, the meeting is over, or it is a rehearsal")

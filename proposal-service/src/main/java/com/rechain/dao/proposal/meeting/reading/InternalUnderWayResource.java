@@ -1,0 +1,41 @@
+package com.rechain.dao.proposal.meeting.reading;
+
+import com.rechain.dao.platform.domain.proposalservice.UnderWayApi;
+import com.rechain.dao.platform.http.internal.InternalOnly;
+import com.rechain.dao.platform.storage.sql.Primary;
+import com.rechain.dao.platform.storage.sql.Sql;
+import io.smallrye.common.annotation.RunOnVirtualThread;
+import jakarta.validation.constraints.NotNull;
+import jakarta.ws.rs.GET;
+import jakarta.ws.rs.Path;
+import jakarta.ws.rs.Produces;
+import jakarta.ws.rs.QueryParam;
+import jakarta.ws.rs.core.MediaType;
+import java.util.UUID;
+import org.eclipse.microprofile.openapi.annotations.Operation;
+
+/** Tells user-service whether a vote or a meeting depends on the ids of a space's members. */
+@Path("/internal/v1/under-way")
+@InternalOnly
+@Produces(MediaType.APPLICATION_JSON)
+@RunOnVirtualThread
+public class InternalUnderWayResource {
+    private static final String VOTE =
+            "SELECT id FROM proposal WHERE space_id = ? AND status = 'PUBLISHED' AND outcome IS NULL LIMIT 10";
+    private static final String MEETING =
+            "SELECT id FROM meeting WHERE space_id = ? AND state IN ('NOTICED', 'ENDED') ORDER BY id LIMIT 10";
+
+    private final Primary primary;
+
+    InternalUnderWayResource(Primary primary) {
+        this.primary = primary;
+    }
+
+    @GET
+    @Operation(hidden = true)
+    public UnderWayApi.UnderWay underWay(@QueryParam("spaceId") @NotNull UUID spaceId) {
+        return new UnderWayApi.UnderWay(
+                primary.call(Sql.of(MEETING).with(spaceId)::ids),
+                primary.call(Sql.of(VOTE).with(spaceId)::ids));
+    }
+}

@@ -1,0 +1,16 @@
+package com.rechain.dao.user.identity.account;
+
+import java.util.UUID;
+
+/** Gives an account the memberships that spaces keep for the address that it has confirmed. */
+public interface ProvedAddresses {
+
+    /**
+     * Call it when the holder has just proved the address, and after that has been committed: it
+     * locks rosters, which come before accounts.
+     *
+     * @return the id under which the person goes on. It is another one if the account was merged
+     *     into that of a member
+     */
+    UUID takeOverMemberships(UUID accountId);
+}
