@@ -12,7 +12,7 @@ import java.util.Optional;
 import java.util.UUID;
 
 /**
- * Finds a voter's weight as callers may see it. A caller who has just accepted an invitation is
+ * Finds a voter's weight as callers may see it. A person who has just accepted an invitation is
  * admitted first.
  */
 @ApplicationScoped
@@ -39,11 +39,20 @@ public class VoterLookup {
     public Optional<Found> find(Box box, UUID userId, boolean isCaller) {
         return electorates
                 .entry(box.proposalId(), userId)
-                .or(() -> isCaller ? admitted(box, userId) : Optional.empty())
+                .or(() -> isCaller ? admitted(box, userId) : admittedWithAll(box, userId))
                 .map(entry -> {
                     VoterView view = electorates.explained(box, entry);
                     return new Found(boxes.isSealed(box) ? view.sealed() : view, entry.hasBallot());
                 });
+    }
+
+    /** Asks user-service only while the vote has invitees without an account. */
+    private Optional<ElectorateRows.Entry> admittedWithAll(Box box, UUID userId) {
+        if (!box.rules().inviteesEligible()) {
+            return Optional.empty();
+        }
+        invitees.tryToAdmitAll(box);
+        return electorates.entry(box.proposalId(), userId);
     }
 
     private Optional<ElectorateRows.Entry> admitted(Box box, UUID userId) {

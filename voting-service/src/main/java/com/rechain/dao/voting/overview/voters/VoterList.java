@@ -45,6 +45,9 @@ class VoterList {
     /** A page of the voters, in the order of their ids. */
     Page<ListedVoter> page(Box box, Optional<UUID> reader, int limit, @Nullable String cursor) {
         UUID after = Cursor.after(cursor);
+        if (cursor == null) {
+            invitees.tryToAdmitAll(box);
+        }
         List<ListedVoter> all =
                 new ArrayList<>(
                         reads.read(connection ->

@@ -100,8 +100,8 @@ public final class InviteeRows {
     }
 
     /**
-     * The ids of the invitees without an account, by invitation; none unless the vote is open or
-     * waits for paper.
+     * The ids of the invitees without an account, by invitation; none unless the vote waits for
+     * paper, or is open and ends after {@code now}.
      */
     static Map<UUID, UUID> unclaimed(Connection connection, UUID proposalId, Instant now)
             throws SQLException {

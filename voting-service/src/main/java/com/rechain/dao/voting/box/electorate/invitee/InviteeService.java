@@ -4,18 +4,22 @@ import com.rechain.dao.platform.domain.userservice.ElectorateApi;
 import com.rechain.dao.platform.domain.userservice.ElectorateApi.Acceptance;
 import com.rechain.dao.platform.domain.userservice.PeopleApi.JoinedSpace;
 import com.rechain.dao.platform.domain.userservice.UserServiceClient;
+import com.rechain.dao.platform.runtime.failure.RetryLog;
 import com.rechain.dao.platform.storage.replica.PrimaryFirstReads;
 import com.rechain.dao.platform.storage.sql.Primary;
 import com.rechain.dao.voting.box.Box;
+import com.rechain.dao.voting.box.BoxRows;
 import com.rechain.dao.voting.box.Boxes;
 import com.rechain.dao.voting.box.electorate.invitee.InviteeRows.Invitee;
 import com.rechain.dao.voting.box.electorate.store.VoterSpaceRows;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.time.Clock;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import org.eclipse.microprofile.rest.client.inject.RestClient;
+import org.jboss.logging.Logger;
 
 /**
  * Admits people who have accepted an invitation to the open votes that count them. It asks
@@ -24,6 +28,8 @@ import org.eclipse.microprofile.rest.client.inject.RestClient;
  */
 @ApplicationScoped
 public class InviteeService {
+    private static final Logger LOG = Logger.getLogger(InviteeService.class);
+
     private final UserServiceClient users;
     private final ElectorateApi spaces;
     private final Boxes boxes;
@@ -73,18 +79,51 @@ public class InviteeService {
      * @throws RuntimeException if user-service does not answer
      */
     public void admitAll(Box box) {
+        if (box.rules().inviteesEligible()) {
+            admitAll(box, clock.instant(), Instant.MAX);
+        }
+    }
+
+    /** Like {@link #admitAll(Box)}, for work that goes on without user-service. */
+    public void tryToAdmitAll(Box box) {
+        tryTo(box, () -> admitAll(box));
+    }
+
+    /**
+     * Admits those who have accepted before the end of a vote that is about to be closed. They
+     * could have voted, and later no one can be admitted.
+     */
+    public void admitBeforeClose(Box box) {
+        tryTo(
+                box,
+                () ->
+                        primary.call(connection -> BoxRows.status(connection, box.proposalId()))
+                                .ifPresent(
+                                        status -> admitAll(box, Instant.EPOCH, status.endsAt())));
+    }
+
+    private static void tryTo(Box box, Runnable admission) {
         if (!box.rules().inviteesEligible()) {
             return;
         }
+        try {
+            admission.run();
+        } catch (RuntimeException e) {
+            RetryLog.failedTo("admit the invitees of " + box.proposalId(), LOG, e);
+        }
+    }
+
+    private void admitAll(Box box, Instant endsAfter, Instant acceptedBefore) {
         Map<UUID, UUID> unclaimed =
                 reads.read(connection ->
-                        InviteeRows.unclaimed(connection, box.proposalId(), clock.instant()));
+                        InviteeRows.unclaimed(connection, box.proposalId(), endsAfter));
         if (unclaimed.isEmpty()) {
             return;
         }
         for (Acceptance accepted : spaces.acceptances(box.spaceId(), box.startsAt().toString())) {
             UUID inviteeId = unclaimed.get(accepted.invitationId());
-            if (inviteeId != null) {
+            Instant at = accepted.acceptedAt();
+            if (inviteeId != null && (at == null || at.isBefore(acceptedBefore))) {
                 claim(
                         new Invitee(
                                 box.proposalId(),

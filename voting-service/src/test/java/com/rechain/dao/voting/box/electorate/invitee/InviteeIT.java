@@ -226,6 +226,50 @@ class InviteeIT {
     }
 
     @Test
+    void whoHasAcceptedBeforeTheEndCouldVoteAlsoWithoutHavingLooked() {
+        UUID second = space.invitations().invite(2);
+        UUID late = UUID.randomUUID();
+        Proposal proposal = open(COUNTED);
+        space.invitations().accept(invitation, ada.userId());
+        space.invitations().accept(second, late, proposal.endsAt());
+
+        clock.stopAt(proposal.endsAt().plusSeconds(60));
+        votes.close(proposal);
+        clock.run();
+
+        owner.get("/electorate/voters", proposal)
+                .then()
+                .body(
+                        "items.findAll { !it.invited }.userId",
+                        containsInAnyOrder(owner.userId().toString(), ada.userId().toString()))
+                .body("items.findAll { it.invited }.ownWeight", contains("2"));
+        internal("/voters", proposal)
+                .then()
+                .body(
+                        "voters",
+                        containsInAnyOrder(owner.userId().toString(), ada.userId().toString()));
+    }
+
+    @Test
+    void othersSeeWhoHasAcceptedWhileTheVoteIsOpen() {
+        UUID second = space.invitations().invite(2);
+        UUID ben = UUID.randomUUID();
+        Proposal proposal = open(COUNTED);
+
+        space.invitations().accept(invitation, ada.userId());
+        owner.get("/electorate/" + ada.userId(), proposal).then().statusCode(200);
+        space.invitations().accept(second, ben);
+        owner.get("/electorate/voters", proposal)
+                .then()
+                .body(
+                        "items.userId",
+                        containsInAnyOrder(
+                                owner.userId().toString(),
+                                ada.userId().toString(),
+                                ben.toString()));
+    }
+
+    @Test
     void inviteesAreMissingByAccountOrElseByInvitation() {
         UUID waiting = space.invitations().invite(1);
         Proposal proposal = open(COUNTED);

@@ -27,8 +27,8 @@ class RegisterHashTest {
     void acceptingAnInvitationAndOtherDecimalsAreNoChange() {
         List<Acceptance> accepted =
                 List.of(
-                        new Acceptance(INVITATION, BEN, false),
-                        new Acceptance(REPLACED, BEN, true));
+                        new Acceptance(INVITATION, BEN, false, null),
+                        new Acceptance(REPLACED, BEN, true, null));
 
         assertThat(hash(accepted, 0, Map.of(ADA, "1", BEN, "2"))).isEqualTo(withBenInvited);
         assertThat(hash(accepted, 2, Map.of(ADA, "100", BEN, "200"))).isEqualTo(withBenInvited);
@@ -44,7 +44,7 @@ class RegisterHashTest {
                                 hash(List.of(), 0, Map.of(ADA, "2"), invitee(INVITATION, "1")),
                                 hash(List.of(), 0, Map.of(ADA, "1"), invitee(REPLACED, "2")),
                                 hash(
-                                        List.of(new Acceptance(INVITATION, BEN, false)),
+                                        List.of(new Acceptance(INVITATION, BEN, false, null)),
                                         0,
                                         Map.of(ADA, "1", BEN, "3"))))
                 .doesNotHaveDuplicates();
