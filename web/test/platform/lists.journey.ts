@@ -55,7 +55,7 @@ it("a register of flats invites members, not owners, with their names and shares
   await press(page, "Add a member without e-mail");
   await page.getByRole("dialog").getByLabel("Name").fill("Finn Ost");
   await press(page, "Add");
-  await page.getByRole("row", { name: /Finn Ost.*No own e-mail/ }).waitFor();
+  await page.getByRole("row", { name: /Finn Ost.*No account/ }).waitFor();
 });
 
 it("an unknown code page and 1.250 are asked about", async () => {

@@ -4,12 +4,15 @@ import { markAsNewcomer } from "../../account/newcomer-prompt";
 import { account } from "../../api/account/session";
 import { signInByLink } from "../../api/account/sign-in";
 import { api } from "../../api/client";
+import { Problem } from "../../api/problem";
 import { ActionButton } from "../../components/form/action-button";
 import { Field } from "../../components/form/field";
 import { Form } from "../../components/form/form";
+import { toast } from "../../components/overlay/toast";
 import { Page } from "../../components/page/page";
 import { language } from "../../i18n/language";
 import { messages } from "../../i18n/messages";
+import { navigate } from "../../shell/router";
 import { useStore } from "../../store";
 import { JoinedPage } from "./joined-page";
 import type { LinkProps } from "./link-states";
@@ -30,13 +33,16 @@ export function InvitationLink({ link, token }: LinkProps) {
     return <JoinedPage link={link} handle={member} />;
   }
   const joinAsHolder = async () => {
-    await api.post("/api/v1/links/{token}", { path: { token }, body: {} });
-    setMember(handle ?? "");
+    await api
+      .post("/api/v1/links/{token}", { path: { token }, body: {} })
+      .then(() => setMember(handle ?? ""), goOnByLink);
   };
   const joinAsMe = async () => {
-    await api.post("/api/v1/invitation-links/{token}", { path: { token } });
-    setMember(account.value?.handle ?? "");
+    await api
+      .post("/api/v1/invitation-links/{token}", { path: { token } })
+      .then(() => setMember(account.value?.handle ?? ""), goOnByLink);
   };
+  const next = mailedProposalPath();
   const address = <bdi>{link.address}</bdi>;
   return (
     <Page
@@ -45,9 +51,9 @@ export function InvitationLink({ link, token }: LinkProps) {
       narrow
     >
       <div class="stack">
-        {mailedProposalPath() && (
+        {next && (
           <p>
-            <strong>{text("join.first")}</strong>
+            <strong>{text(next.startsWith("/m/") ? "join.first.meeting" : "join.first")}</strong>
           </p>
         )}
         {message && (
@@ -95,6 +101,19 @@ export function InvitationLink({ link, token }: LinkProps) {
       </div>
     </Page>
   );
+}
+
+/** While a membership cannot move to the reader's account, the refusal has the member's personal links. */
+function goOnByLink(cause: unknown): Promise<void> {
+  const links =
+    cause instanceof Problem && cause.code === "takeover-waits" ? (cause.extensions["links"] as string[]) : [];
+  const mailedId = mailedProposalPath()?.slice(3, 39);
+  const link = links.find((one) => mailedId && one.includes(mailedId)) ?? links[0];
+  if (link === undefined) {
+    throw cause;
+  }
+  toast(text("join.later"));
+  return navigate(link);
 }
 
 interface NewAccountProps extends LinkProps {

@@ -29,7 +29,18 @@ export default (data) => {
       ...(hasAddresses ? [`${handle}@example.org`] : []),
     ]),
   ];
+  const details = new Map();
+  const detailsOf = (asked) => {
+    const key = `${managedSpaceOf(data, asked).id}/${asked.params.personId}`;
+    return details.get(key) ?? details.set(key, {}).get(key);
+  };
   return {
+    [`GET ${SPACE}/register/{personId}`]: detailsOf,
+    [`PATCH ${SPACE}/register/{personId}`]: (asked) =>
+      Object.assign(
+        detailsOf(asked),
+        Object.fromEntries(Object.entries(asked.body).map(([name, value]) => [name, value || undefined])),
+      ),
     "GET /api/v1/users": ({ query }) => ({
       items: data.people
         .filter(({ id, handle }) => query.getAll("id").includes(id) || query.get("handle") === handle)

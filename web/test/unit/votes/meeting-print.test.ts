@@ -6,7 +6,10 @@ import { loadMessages } from "../../../src/i18n/messages";
 import { Letter } from "../../../src/pages/meeting/print/letter";
 import { listRows } from "../../../src/pages/meeting/print/list-rows";
 import { needsLetter, reasonsOf } from "../../../src/pages/meeting/print/recipients";
+import { lastNameFirst, searchIn } from "../../../src/pages/meeting/register/people-search";
 import { readQr } from "../qr-reader";
+
+vi.mock("../../../src/components/text/markdown", () => ({ default: ({ children }) => children }));
 
 const CODE = "7K2M-9QXD-4TBW-H3RC";
 const person = (name, weight = "1", more = {}) => ({
@@ -39,7 +42,7 @@ function nodesOf(node) {
       : [];
 }
 
-function letter(changes = {}, props = {}) {
+function letter(changes = {}, props = {}, more = {}) {
   const details = {
     title: "Spring meeting",
     form: "HALL",
@@ -51,7 +54,7 @@ function letter(changes = {}, props = {}) {
   };
   const nodes = nodesOf(
     Letter({
-      live: { meeting: { id: "m1", details, items }, scale: {} },
+      live: { meeting: { id: "m1", details, items, steps: [], ...more }, scale: {}, space: { name: "Lindenhof" } },
       zone: "UTC",
       person: person("Finn", "102"),
       code: CODE,
@@ -85,6 +88,32 @@ it("has the code as text and QR code, and only on the sheet that the member keep
   expect(sheets[0]).toMatch(/March 4, 2020.*1\. Welcome2\. The fee3\. The board/);
   expect(sheets[1]).toMatch(/2\. The feeFinnForAgainst$/);
   expect(sheets[2]).toMatch(/I, Finn, appoint.*at most 2/);
+});
+
+it("has the address for the window, and all that the mailed notice says", () => {
+  const accounts = { ...item("Accounts", [], null), number: "2a" };
+  accounts.text.body = `[Accounts 2019.pdf](/files/${"a".repeat(32)} "9 bytes")`;
+  const moved = (startsAt, text) => ({ at: "2020-02-01T10:00:00Z", text, correction: { before: { startsAt } } });
+  const [sheet] = letter(
+    { convener: "The board", message: "Please come early." },
+    { person: person("Finn Berg (@finn)", "1", { handle: "finn", number: "0042", postalAddress: "Weg 4\n12345 Ort" }) },
+    {
+      items: [accounts],
+      steps: [moved("2020-02-26T18:00:00Z", "Flood"), moved("2020-03-04T18:00:00Z", "House number")],
+    },
+  ).sheets;
+
+  expect(sheet).toContain("Lindenhof · The boardFinn Berg\nWeg 4\n12345 OrtMember number 0042");
+  expect(sheet).toMatch(/corrected on .*2020.*It was Wednesday, February 26, 2020.*House number/);
+  expect(sheet).toMatch(/Please come early.*Called byThe board.*2a\. Accounts.*Documents: Accounts 2019\.pdf/);
+  expect(letter().sheets[0]).not.toMatch(/corrected|Documents|Called by/);
+});
+
+it("sorts by last name, and finds a member by number", () => {
+  const names = ["Anna von Berg", "Berg, Anna", "Zoe Adler (Treasurer)", "Finn"];
+
+  expect(names.map(lastNameFirst)).toEqual(["Berg, Anna von", "Berg, Anna", "Adler, Zoe", "Finn"]);
+  expect(searchIn([person("Ada"), person("Ben", "1", { number: "0042" })])("42")).toMatchObject([{ name: "Ben" }]);
 });
 
 it("leads an ordinary account to the meeting, where it signs in", () => {

@@ -4,12 +4,12 @@ import type { Item } from "../core/types";
 
 const text = messages<typeof import("../../../i18n/meeting-print.en.json")>("meeting-print");
 
-/** The numbered title of an item on paper. */
+/** The numbered title of an item on paper. `number` is its position, for an item without a number of its own. */
 export function ItemTitle({ item, number }: { item: Item; number: number }) {
   return (
     <p class="item-title">
       <strong>
-        {formatNumber(number)}. <bdi>{item.text.title}</bdi>
+        {item.number ?? formatNumber(number)}. <bdi>{item.text.title}</bdi>
       </strong>
       {!item.inNotice && ` (${text("not-in-notice")})`}
     </p>

@@ -1,8 +1,10 @@
 // The printed notice for one person: agenda, code, ballots and proxy form.
 import "../../chunks/ballot";
+import { shapeOf } from "../../../components/file/file-key";
 import { QUIET_ZONE, toSvgPath } from "../../../components/picture/qr-code";
 import { encodeQr } from "../../../components/picture/qr-encoder";
 import Markdown from "../../../components/text/markdown";
+import { findReferences } from "../../../files/markdown-references";
 import { choiceName } from "../../../i18n/choice-name";
 import { formatDate } from "../../../i18n/dates";
 import { messages } from "../../../i18n/messages";
@@ -11,8 +13,9 @@ import { hasOwnOptions } from "../core/subjects";
 import type { Meeting } from "../core/types";
 import type { LiveMeeting } from "../core/use-meeting";
 import { ItemTitle } from "./item-title";
+import { LetterHead, plainName } from "./letter-head";
 import { PaperBallots } from "./paper-ballots";
-import type { Person } from "./recipients";
+import { isRehearsal, type Person } from "./recipients";
 import { formatInFull, SheetHead, WriteLines } from "./sheet-head";
 
 const text = messages<typeof import("../../../i18n/meeting-print.en.json")>("meeting-print");
@@ -33,7 +36,16 @@ export function Letter(props: Props) {
   return (
     <div class="meeting-letter">
       <section class="paper">
-        <SheetHead live={live} zone={zone} title={text("notice")} />
+        <LetterHead live={live} zone={zone} person={person} />
+        <h2>
+          {text("notice")}: <bdi>{live.meeting.details.title}</bdi>
+        </h2>
+        {isRehearsal(live.meeting) && (
+          <p>
+            <strong>{text("rehearsal")}</strong>
+          </p>
+        )}
+        <Corrections meeting={live.meeting} zone={zone} />
         <Invitation {...props} />
         <WayIn {...props} />
         <Agenda meeting={live.meeting} />
@@ -44,21 +56,43 @@ export function Letter(props: Props) {
   );
 }
 
+/** Tells of the last correction, and of the date that the meeting had before. */
+function Corrections({ meeting: { steps, details }, zone }: { meeting: Meeting; zone: string }) {
+  const all = steps.filter(({ correction }) => correction);
+  const last = all.at(-1);
+  const earlier = all
+    .map(({ correction }) => correction?.before.startsAt)
+    .filter((at) => at && Date.parse(at) !== Date.parse(details.startsAt))
+    .at(-1);
+  return last ? (
+    <p>
+      <strong>
+        {text("corrected", { date: formatDate(new Date(last.at), zone) })}{" "}
+        {earlier && text("corrected.start", { time: formatInFull(earlier, zone) })}
+      </strong>{" "}
+      <bdi>{last.text}</bdi>
+    </p>
+  ) : null;
+}
+
 function Invitation({ live, zone, person }: Props) {
-  const { form, startsAt, endsAt, place, joining } = live.meeting.details;
+  const { form, startsAt, endsAt, place, joining, convener, message } = live.meeting.details;
   const facts = [
     ["start", formatInFull(startsAt, zone)],
     ["end", form === "POSTAL" && formatInFull(endsAt, zone)],
     [form === "POSTAL" ? "return-to" : "place", place],
     ["joining", joining],
+    ["convener", convener],
   ] as const;
   return (
     <>
-      <p class="with-badge">
-        <strong>{text("hello", { name: person.name })}</strong>
-        <span>{formatDate(new Date(), zone)}</span>
-      </p>
+      <p>{text("hello", { name: plainName(person) })}</p>
       <p>{text(`form.${form}`)}</p>
+      {message && (
+        <p class="letter-text" dir="auto">
+          {message}
+        </p>
+      )}
       <dl>
         {facts.map(
           ([name, value]) =>
@@ -108,6 +142,9 @@ function WayIn({ live, person, code }: Props) {
 }
 
 function Agenda({ meeting }: { meeting: Meeting }) {
+  const documents = findReferences(meeting.items.map((item) => item.text.body).join("\n")).filter(
+    ({ key }) => !shapeOf(key),
+  );
   return (
     <>
       <h3>{text("agenda")}</h3>
@@ -118,6 +155,7 @@ function Agenda({ meeting }: { meeting: Meeting }) {
           {hasOwnOptions(item) && <p>{text("options", { names: formatList(item.text.choices.map(choiceName)) })}</p>}
         </div>
       ))}
+      {documents.length > 0 && <p>{text("documents", { names: formatList(documents.map(({ name }) => name)) })}</p>}
     </>
   );
 }

@@ -3,28 +3,35 @@
 import "../../chunks/register";
 import type { ComponentChildren } from "preact";
 import { useEffect, useState } from "preact/hooks";
-import { api } from "../../../api/client";
+
 import { useGet } from "../../../api/queries";
 import { ActionButton } from "../../../components/form/action-button";
 import { SearchField } from "../../../components/list/search-field";
 import { Await } from "../../../components/loading/await";
+import { lazy } from "../../../components/loading/lazy";
 import { Skeleton } from "../../../components/loading/skeleton";
 import { usePolling } from "../../../components/loading/use-polling";
-import { confirm } from "../../../components/overlay/dialog";
 import { Notice } from "../../../components/page/notice";
 import { formatTime } from "../../../i18n/dates";
 import { messages } from "../../../i18n/messages";
-import { formatList } from "../../../i18n/numbers";
+
 import type { PageProps } from "../../../shell/router";
 import { MeetingFrame } from "../core/meeting-frame";
-import type { Meeting } from "../core/types";
+
 import type { LiveMeeting } from "../core/use-meeting";
 import { type Register, useRegister } from "../register/use-register";
 import { useSpaceZone } from "../register/use-space-zone";
+import { withCodes } from "./letter-codes";
 import { MAX_LETTERS, needsLetter, type Person, reasonsOf } from "./recipients";
 
 const text = messages<typeof import("../../../i18n/meeting-print.en.json")>("meeting-print");
 
+const DetailsButton = lazy(
+  () => import("../../space-settings/members/member-details"),
+  ["manage-members"],
+  null,
+  "at-once",
+);
 const MAX_FOUND = 20;
 
 export default function LettersPage({ params: { id = "" } }: PageProps) {
@@ -47,13 +54,11 @@ function Letters({ live }: { live: LiveMeeting }) {
   }, [letters]);
   const print = async (people: readonly Person[]) => {
     const { Letter } = await import("./letter");
-    const codes = await issueCodes(live.meeting, people).finally(register.reload);
-    if (codes) {
-      setLetters(
-        people.map((one) => <Letter key={one.id} live={live} zone={zone} person={one} code={codes.get(one.id)} />),
-      );
+    const addressees = await withCodes(live.meeting, people).finally(register.reload);
+    if (addressees) {
+      setLetters(addressees.map((one) => <Letter key={one.person.id} live={live} zone={zone} {...one} />));
     }
-    return codes !== null;
+    return addressees !== null;
   };
   const again = (
     <button type="button" class="button small" onClick={() => window.print()}>
@@ -69,7 +74,7 @@ function Letters({ live }: { live: LiveMeeting }) {
           </Notice>
         )}
         <Await of={register} fallback={<Skeleton />}>
-          {(loaded) => <RecipientChoice id={live.meeting.id} register={loaded} onPrint={print} />}
+          {(loaded) => <RecipientChoice live={live} register={loaded} onEdited={register.reload} onPrint={print} />}
         </Await>
       </div>
       {letters}
@@ -77,36 +82,16 @@ function Letters({ live }: { live: LiveMeeting }) {
   );
 }
 
-/** The codes by member. Null if the officer would rather keep the old ones. */
-async function issueCodes({ id, spaceId }: Meeting, people: readonly Person[]): Promise<Map<string, string> | null> {
-  const earlier = people.filter(({ codeIssuedAt }) => codeIssuedAt !== null).map(({ name }) => name);
-  const reprint = earlier.length > 0;
-  if (
-    reprint &&
-    !(await confirm({
-      title: text("reprint"),
-      body: text("reprint.body", { names: formatList(earlier) }),
-      action: text("reprint.do"),
-      isDangerous: true,
-    }))
-  ) {
-    return null;
-  }
-  const { data } = await api.post("/api/v1/spaces/{idOrSlug}/meetings/{meetingId}/letter-codes", {
-    path: { idOrSlug: spaceId, meetingId: id },
-    body: { memberIds: people.map((one) => one.id), reprint },
-  });
-  return new Map(data.items.map(({ memberId, code }) => [memberId, code]));
-}
-
 interface ChoiceProps {
-  id: string;
+  live: LiveMeeting;
   register: Register;
+  onEdited(): void;
   /** Returns whether the letters were made. */
   onPrint(people: readonly Person[]): Promise<boolean>;
 }
 
-function RecipientChoice({ id, register: { people, search: find }, onPrint }: ChoiceProps) {
+function RecipientChoice({ live, register: { people, search: find }, onEdited, onPrint }: ChoiceProps) {
+  const { id, spaceId } = live.meeting;
   const { data: delivery, problem, reload } = useGet("/api/v1/meetings/{id}/notice-delivery", { path: { id } });
   usePolling(reload, !delivery?.complete || delivery.waiting > 0);
   const [search, setSearch] = useState("");
@@ -115,6 +100,7 @@ function RecipientChoice({ id, register: { people, search: find }, onPrint }: Ch
   const reasons = reasonsOf(people, delivery);
   const isChosen = (one: Person) => ticks[one.id] ?? needsLetter(one, reasons.get(one.id), withWaiting);
   const chosen = people.filter(isChosen);
+  const unaddressed = chosen.filter(({ postalAddress }) => !postalAddress).length;
   const shown = search
     ? find(search).slice(0, MAX_FOUND)
     : people.filter((one) => isChosen(one) || one.id in ticks || one.codeIssuedAt !== null);
@@ -136,21 +122,32 @@ function RecipientChoice({ id, register: { people, search: find }, onPrint }: Ch
           </button>
         )}
       </p>
+      {unaddressed > 0 && (
+        <Notice remedy={text(live.offices.isAdmin ? "postal.enter" : "postal.ask")}>
+          {text("postal.missing", { number: unaddressed })}
+        </Notice>
+      )}
       <SearchField label={text("search")} value={search} onSearch={setSearch} />
       {search && shown.length === 0 && <p>{text("search.none")}</p>}
       <div class="stack tight">
         {shown.map((one) => (
-          <label key={one.id} class="choice">
-            <input
-              type="checkbox"
-              checked={isChosen(one)}
-              onChange={() => setTicks({ ...ticks, [one.id]: !isChosen(one) })}
-            />
-            <span>
-              <bdi>{one.name}</bdi>
-              <span class="hint">{hintOf(one, reasons.get(one.id))}</span>
-            </span>
-          </label>
+          <div key={one.id} class="letter-choice">
+            <label class="choice">
+              <input
+                type="checkbox"
+                checked={isChosen(one)}
+                onChange={() => setTicks({ ...ticks, [one.id]: !isChosen(one) })}
+              />
+              <span>
+                <bdi>{one.name}</bdi>
+                <span class="hint">{hintOf(one, reasons.get(one.id))}</span>
+                <bdi class="hint">{one.postalAddress?.replaceAll("\n", ", ") ?? text("postal.none")}</bdi>
+              </span>
+            </label>
+            {live.offices.isAdmin && (
+              <DetailsButton path={{ idOrSlug: spaceId, personId: one.id }} name={one.name} onSaved={onEdited} />
+            )}
+          </div>
         ))}
       </div>
       {chosen.length > 0 && (

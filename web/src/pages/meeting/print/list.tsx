@@ -18,7 +18,7 @@ import { formatInFull, SheetHead } from "./sheet-head";
 const text = messages<typeof import("../../../i18n/meeting-print.en.json")>("meeting-print");
 
 const CountSheets = lazy(() => import("./count-sheets"), ["rules"], <Skeleton />, "at-once");
-const COLUMNS = ["name", "weight", "proxies", "times", "sign"] as const;
+const COLUMNS = ["name", "number", "weight", "proxies", "times", "sign"] as const;
 
 export default function ListPage({ params: { id = "" } }: PageProps) {
   return (
@@ -67,13 +67,14 @@ function PrintedList({ live }: { live: LiveMeeting }) {
 }
 
 function Members({ rows, scale }: { rows: readonly ListRow[]; scale: WeightScale }) {
+  const hasNumbers = rows.some(({ person }) => person.number);
   return (
     // biome-ignore lint/a11y/noNoninteractiveTabindex: a narrow screen scrolls it, also by keyboard
     <section class="paper-table" tabIndex={0} aria-label={text("list")}>
       <table>
         <thead>
           <tr>
-            {COLUMNS.map((name) => (
+            {COLUMNS.filter((name) => hasNumbers || name !== "number").map((name) => (
               <th key={name} scope="col">
                 {text(name)}
               </th>
@@ -86,6 +87,11 @@ function Members({ rows, scale }: { rows: readonly ListRow[]; scale: WeightScale
               <th scope="row">
                 <bdi>{person.name}</bdi>
               </th>
+              {hasNumbers && (
+                <td>
+                  <bdi>{person.number}</bdi>
+                </td>
+              )}
               <td>{formatAmount(person.weight, scale)}</td>
               <td>
                 {given && <p>{text(given.confirmed ? "list.given" : "list.unconfirmed", { name: given.name })}</p>}

@@ -20,3 +20,9 @@ export function reasonsOf(people: readonly Person[], delivery: Schemas["NoticeDe
 export function needsLetter({ codeIssuedAt }: Person, reason: Reason | undefined, withWaiting: boolean): boolean {
   return codeIssuedAt === null && reason !== undefined && (withWaiting || reason !== "WAITING");
 }
+
+/** A rehearsal changes nothing outside itself, so its letters have no codes. */
+export const isRehearsal = ({ origin }: Schemas["Meeting"]): boolean => origin?.kind === "REHEARSAL";
+
+/** An invitation without a name is listed by the first part of its address. */
+export const isNameless = ({ invited, name }: Person): boolean => invited && name.endsWith("@…");

@@ -1,4 +1,4 @@
-// Finds people by name in the browser, so that the desk needs no request for each letter.
+// Finds people by name or member number in the browser, so that the desk needs no request for each letter.
 
 import { foldName } from "../../../i18n/names";
 
@@ -7,6 +7,7 @@ export interface Named {
   name: string;
   /** Tells people of the same name apart. */
   handle?: string | null;
+  number?: string | null;
 }
 
 function wordsOf(name: string): string[] {
@@ -23,7 +24,7 @@ export function searchIn<T extends Named>(people: readonly T[]): (typed: string)
   const spelledOut = (name: string) => name.normalize("NFD").replaceAll("\u0308", "e");
   const index = people.map((person) => ({
     person,
-    words: ` ${wordsOf(`${person.name} ${spelledOut(person.name)} ${person.handle ?? ""}`).join(" ")}`,
+    words: ` ${wordsOf(`${person.name} ${spelledOut(person.name)} ${person.handle ?? ""} ${person.number ?? ""}`).join(" ")}`,
   }));
   return (typed) => {
     const spellings = [wordsOf(typed), wordsOf(spelledOut(typed))];
@@ -42,4 +43,13 @@ export function withDistinctNames<T extends Named>(people: readonly T[]): T[] {
   return people.map((one) =>
     counts.get(one.name) !== 1 && one.handle ? { ...one, name: `${one.name} (@${one.handle})` } : one,
   );
+}
+
+/** A name as a register sorts it: "Anna von Berg" as "Berg, Anna von". One with a comma is taken to be in that form. */
+export function lastNameFirst(name: string): string {
+  const words = name
+    .replace(/\s*\(.*\)$/, "")
+    .trim()
+    .split(/\s+/);
+  return name.includes(",") || words.length < 2 ? name : `${words.at(-1)}, ${words.slice(0, -1).join(" ")}`;
 }

@@ -9,12 +9,12 @@ import { language } from "../../../i18n/language";
 import type { Loaded } from "../../../loaded";
 import type { Meeting } from "../core/types";
 import type { LiveMeeting } from "../core/use-meeting";
-import { searchIn, withDistinctNames } from "./people-search";
+import { lastNameFirst, searchIn, withDistinctNames } from "./people-search";
 
 export type RegisterEntry = Schemas["RegisterEntry"];
 
 export interface Register {
-  /** Sorted by name. */
+  /** Sorted by last name. */
   people: readonly RegisterEntry[];
   byId: ReadonlyMap<string, RegisterEntry>;
   search(typed: string): readonly RegisterEntry[];
@@ -34,7 +34,10 @@ export async function loadRegister({ id, spaceId }: Pick<Meeting, "id" | "spaceI
     cursor = data.nextCursor ?? undefined;
   } while (cursor);
   const { compare } = new Intl.Collator(language(), { numeric: true });
-  return people.sort((a, b) => compare(a.name, b.name));
+  return people
+    .map((person) => ({ person, key: lastNameFirst(person.name) }))
+    .sort((a, b) => compare(a.key, b.key))
+    .map(({ person }) => person);
 }
 
 function registerOf(entries: readonly RegisterEntry[]): Register {

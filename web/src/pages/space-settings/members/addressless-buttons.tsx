@@ -1,4 +1,5 @@
 // Buttons and dialogs that add and correct a member without an address of their own.
+import type { ComponentChildren } from "preact";
 import { api } from "../../../api/client";
 import { forget, useGet } from "../../../api/queries";
 import type { Schemas } from "../../../api/types";
@@ -14,12 +15,15 @@ import { language } from "../../../i18n/language";
 import { messages } from "../../../i18n/messages";
 import { requireWeight } from "../../../i18n/weight-input";
 
+import { DetailFields, StoredDetailFields, saveDetails } from "./member-details";
+
 const text = messages<typeof import("../../../i18n/manage-members.en.json")>("manage-members");
 const DETAILS = "/api/v1/spaces/{idOrSlug}/addressless-members/{userId}";
 
 export function AddAddresslessButton({ space, onAdded }: { space: Schemas["Space"]; onAdded(): void }) {
   const keyOf = useIdempotencyKey();
-  const add = async ({ name = "", sharedAddress, weight = "" }: FormValues) => {
+  const add = async (values: FormValues) => {
+    const { name = "", sharedAddress, weight = "" } = values;
     const body = {
       name,
       weight: requireWeight("weight", weight, space),
@@ -27,7 +31,8 @@ export function AddAddresslessButton({ space, onAdded }: { space: Schemas["Space
       ...(sharedAddress && { sharedAddress }),
     };
     const path = { idOrSlug: space.slug };
-    await api.post("/api/v1/spaces/{idOrSlug}/addressless-members", { path, body, key: keyOf(body) });
+    const { data } = await api.post("/api/v1/spaces/{idOrSlug}/addressless-members", { path, body, key: keyOf(body) });
+    await saveDetails({ ...path, personId: data.userId }, values);
     // The same input is another person from now on.
     keyOf(null);
     toast(text("done.admitted", { name }));
@@ -42,6 +47,7 @@ export function AddAddresslessButton({ space, onAdded }: { space: Schemas["Space
       onSubmit={add}
     >
       <Fields name="" weight={`1${"0".repeat(space.weightDecimals)}`} space={space} />
+      <DetailFields />
     </FormButton>
   );
 }
@@ -54,13 +60,22 @@ interface EditProps {
 
 export function EditAddresslessButton({ member, space, onChanged }: EditProps) {
   const path = { idOrSlug: space.slug, userId: member.userId };
-  const save = async ({ name, sharedAddress, weight: typed = "" }: FormValues) => {
+  const details = { idOrSlug: space.slug, personId: member.userId };
+  const save = async (values: FormValues) => {
+    const { name, email, emailBefore, weight: typed = "" } = values;
     if (name === undefined) {
       return;
     }
     const weight = requireWeight("weight", typed, space);
+    const isNew = email && email !== emailBefore;
+    // The new address comes last, so that its invitation has the corrected name.
+    const sharedAddress = email ? emailBefore || values["sharedBefore"] : values["sharedAddress"];
     await api.put(DETAILS, { path, body: { name, ...(sharedAddress && { sharedAddress }) } });
+    if (isNew) {
+      await api.put("/api/v1/spaces/{idOrSlug}/addressless-members/{userId}/address", { path, body: { email } });
+    }
     forget(DETAILS, { path });
+    await saveDetails(details, values);
     if (weight !== member.weight) {
       await api.put("/api/v1/spaces/{idOrSlug}/members/{userId}", { path, body: { weight } });
     }
@@ -76,6 +91,7 @@ export function EditAddresslessButton({ member, space, onChanged }: EditProps) {
       onSubmit={save}
     >
       <StoredFields member={member} space={space} />
+      <StoredDetailFields path={details} />
     </FormButton>
   );
 }
@@ -84,18 +100,44 @@ function StoredFields({ member: { userId, weight }, space }: Omit<EditProps, "on
   const details = useGet(DETAILS, { path: { idOrSlug: space.slug, userId } });
   return (
     <Await of={details} fallback={<Skeleton rows={1} lines={3} />}>
-      {(stored) => <Fields {...stored} weight={weight} space={space} />}
+      {({ name, sharedAddress, ownAddress }) => {
+        const [own, shared] = ownAddress ? [sharedAddress ?? "", ""] : ["", sharedAddress ?? ""];
+        return (
+          <>
+            <input type="hidden" name="emailBefore" value={own} />
+            <input type="hidden" name="sharedBefore" value={shared} />
+            <Fields name={name} sharedAddress={shared} weight={weight} space={space}>
+              <Field
+                name="email"
+                label={text("own")}
+                hint={text("own.hint")}
+                defaultValue={own}
+                type="email"
+                autocomplete="off"
+                dir="ltr"
+              />
+            </Fields>
+          </>
+        );
+      }}
     </Await>
   );
 }
 
-type FieldsProps = Schemas["AddresslessDetails"] & { weight: string; space: Schemas["Space"] };
+interface FieldsProps {
+  name: string;
+  sharedAddress?: string;
+  weight: string;
+  space: Schemas["Space"];
+  children?: ComponentChildren;
+}
 
-function Fields({ name, sharedAddress, weight, space }: FieldsProps) {
+function Fields({ name, sharedAddress, weight, space, children }: FieldsProps) {
   return (
     <>
       <Field name="name" label={text("name")} defaultValue={name} autocomplete="off" maxLength={100} required />
       <WeightField name="weight" label={text("weight.label")} weight={weight} scale={space} />
+      {children}
       <Field
         name="sharedAddress"
         label={text("shared")}

@@ -1,4 +1,4 @@
-// A button and dialog that change a member's role and weight.
+// A button and dialog that change a member's role, weight, number and postal address.
 import { account } from "../../../api/account/session";
 import { api } from "../../../api/client";
 import type { Schemas } from "../../../api/types";
@@ -12,6 +12,8 @@ import { requireWeight } from "../../../i18n/weight-input";
 import type { WeightScale } from "../../../i18n/weights";
 import { roleText } from "../../../rules/role-names";
 import type { Role } from "../../../rules/roles";
+
+import { StoredDetailFields, saveDetails } from "./member-details";
 
 const text = messages<typeof import("../../../i18n/manage-members.en.json")>("manage-members");
 
@@ -27,6 +29,7 @@ interface Props {
 
 export function EditMemberButton({ member, slug, scale, assignable, onChanged }: Props) {
   const { userId, displayName: name, role, weight } = member;
+  const details = { idOrSlug: slug, personId: userId };
   const save = async (values: FormValues) => {
     const nextWeight = scale ? requireWeight("weight", values["weight"] ?? "", scale) : weight;
     const isGivenUp = account.value?.id === userId && values["role"] !== role;
@@ -36,7 +39,10 @@ export function EditMemberButton({ member, slug, scale, assignable, onChanged }:
     }
     const path = { idOrSlug: slug, userId };
     const next = { role: values["role"] as Role, weight: nextWeight };
-    await api.put("/api/v1/spaces/{idOrSlug}/members/{userId}", { path, body: next });
+    await saveDetails(details, values);
+    if (next.role !== role || next.weight !== weight) {
+      await api.put("/api/v1/spaces/{idOrSlug}/members/{userId}", { path, body: next });
+    }
     onChanged({ ...member, ...next });
   };
   return (
@@ -62,6 +68,7 @@ export function EditMemberButton({ member, slug, scale, assignable, onChanged }:
           scale={scale}
         />
       )}
+      <StoredDetailFields path={details} />
     </FormButton>
   );
 }

@@ -13,6 +13,7 @@ import { assignableRoles } from "../../../rules/roles";
 import { INVITATION_DEFAULTS, type ManagedSpace } from "../managed-space";
 import { EditAddresslessButton } from "./addressless-buttons";
 import { EditMemberButton } from "./edit-member-button";
+import MemberDetailsButton from "./member-details";
 import { RemoveMemberButton } from "./remove-member-button";
 
 const text = messages<typeof import("../../../i18n/manage-members.en.json")>("manage-members");
@@ -71,7 +72,7 @@ export function MemberRow({ member: loaded, managed }: Props) {
       }
       cells={[role !== "MEMBER" && roleText(role), !managed.space.token && formatWeight(weight, managed.space)]}
       actions={
-        canChange && (
+        canChange ? (
           <>
             {member.addressless ? (
               <EditAddresslessButton member={member} space={managed.space} onChanged={onChanged} />
@@ -86,6 +87,8 @@ export function MemberRow({ member: loaded, managed }: Props) {
             )}
             {!isMe && <RemoveMemberButton member={member} slug={managed.space.slug} onRemoved={setRemoval} />}
           </>
+        ) : (
+          <MemberDetailsButton path={{ ...path, personId: userId }} name={name} onSaved={() => onChanged(member)} />
         )
       }
     />

@@ -13,7 +13,17 @@ const rulesText = messages<typeof import("../../../i18n/rules.en.json")>("rules"
 
 const WITHOUT_VALUES = ["INVITATION", "ADDRESSLESS", "LETTER_CODE"];
 
-type Step = "ADDED" | "FROM_INVITATION" | "RENAMED" | "READDRESSED" | "ERASED" | "PRINTED" | "REPRINTED";
+type Step =
+  | "ADDED"
+  | "FROM_INVITATION"
+  | "RENAMED"
+  | "READDRESSED"
+  | "ERASED"
+  | "INVITED"
+  | "TAKEN_OVER"
+  | "MOVED"
+  | "PRINTED"
+  | "REPRINTED";
 
 interface Props {
   of: Schemas["ChangeEntry"];
