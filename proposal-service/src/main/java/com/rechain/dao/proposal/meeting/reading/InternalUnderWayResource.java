@@ -4,6 +4,7 @@ import com.rechain.dao.platform.domain.proposalservice.UnderWayApi;
 import com.rechain.dao.platform.http.internal.InternalOnly;
 import com.rechain.dao.platform.storage.sql.Primary;
 import com.rechain.dao.platform.storage.sql.Sql;
+import com.rechain.dao.proposal.proposal.Proposal;
 import io.smallrye.common.annotation.RunOnVirtualThread;
 import jakarta.validation.constraints.NotNull;
 import jakarta.ws.rs.GET;
@@ -14,16 +15,19 @@ import jakarta.ws.rs.core.MediaType;
 import java.util.UUID;
 import org.eclipse.microprofile.openapi.annotations.Operation;
 
-/** Tells user-service whether a vote or a meeting depends on the ids of a space's members. */
+/**
+ * Tells user-service whether a vote or a meeting depends on the ids of a space's members.
+ * Rehearsals do not count.
+ */
 @Path("/internal/v1/under-way")
 @InternalOnly
 @Produces(MediaType.APPLICATION_JSON)
 @RunOnVirtualThread
 public class InternalUnderWayResource {
     private static final String VOTE =
-            "SELECT id FROM proposal WHERE space_id = ? AND status = 'PUBLISHED' AND outcome IS NULL LIMIT 10";
+            "SELECT id FROM proposal WHERE space_id = ? AND status = 'PUBLISHED' AND outcome IS NULL AND author_id <> ? LIMIT 10";
     private static final String MEETING =
-            "SELECT id FROM meeting WHERE space_id = ? AND state IN ('NOTICED', 'ENDED') ORDER BY id LIMIT 10";
+            "SELECT id FROM meeting WHERE space_id = ? AND state IN ('NOTICED', 'ENDED') AND NOT rehearsal ORDER BY id LIMIT 10";
 
     private final Primary primary;
 
@@ -36,6 +40,6 @@ public class InternalUnderWayResource {
     public UnderWayApi.UnderWay underWay(@QueryParam("spaceId") @NotNull UUID spaceId) {
         return new UnderWayApi.UnderWay(
                 primary.call(Sql.of(MEETING).with(spaceId)::ids),
-                primary.call(Sql.of(VOTE).with(spaceId)::ids));
+                primary.call(Sql.of(VOTE).with(spaceId, Proposal.Identity.REHEARSAL)::ids));
     }
 }
