@@ -6,7 +6,7 @@ import { microsOf, textsOf } from "../verify/records";
 /** Instances differ in their clocks, and a line is stored a moment after its time. In microseconds. */
 export const CLOCK_ERROR = 60e6;
 
-export interface JournalLine {
+interface PlainLine {
   kind: "IN" | "OUT" | "PROXY" | "PROXY_ENDED";
   memberId: string;
   holderId: string | null;
@@ -14,6 +14,10 @@ export interface JournalLine {
   heldAt: string | null;
   by: string;
   confirmedBy: string | null;
+}
+
+/** A line of the archive's file. */
+export interface JournalLine extends PlainLine {
   /** The number, from 1, of the earlier line that this one repeats and takes back. */
   undoes?: number;
   /** A postponement has taken that line back, and not an officer. */
@@ -37,10 +41,10 @@ export function shownLines(file: Journal) {
   return file.map((line, index) => ({ ...absent, ...line, number: index + 1, undone: !holds.has(line) }));
 }
 
-const timeOf = ({ at, heldAt }: JournalLine) => microsOf(heldAt ?? at);
+const timeOf = ({ at, heldAt }: PlainLine) => microsOf(heldAt ?? at);
 
 /** The lines that have taken effect by a time, in that order. */
-export const inOrder = (journal: Journal, until: number): (JournalLine & { time: number })[] =>
+export const inOrder = (journal: readonly PlainLine[], until: number): (PlainLine & { time: number })[] =>
   journal
     .map((line) => ({ ...line, time: timeOf(line) }))
     .filter(({ time }) => time <= until)
@@ -48,7 +52,7 @@ export const inOrder = (journal: Journal, until: number): (JournalLine & { time:
 
 /** The members who were in at any instant of a period, and the proxies at its end. */
 export function replay(
-  journal: Journal,
+  journal: readonly PlainLine[],
   from: number,
   to = from,
 ): { there: Set<string>; proxies: Map<string, string> } {
