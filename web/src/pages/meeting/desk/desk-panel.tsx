@@ -1,4 +1,5 @@
 import { useEffect, useMemo, useState } from "preact/hooks";
+import { account } from "../../../api/account/session";
 import { api } from "../../../api/client";
 import type { Schemas } from "../../../api/types";
 import { Field } from "../../../components/form/field";
@@ -18,15 +19,19 @@ import { requireTime } from "../register/officer-input";
 import { ShortList } from "../register/short-list";
 import { useSpaceZone } from "../register/use-space-zone";
 import { type OfficerProps, WithRegister } from "../register/with-register";
+import { deskSearch } from "./desk-order";
 import { DeskRow } from "./desk-row";
+import { acceptedTime, isRehearsal, presetTime } from "./desk-times";
+import { mayCheckIn } from "./early-question";
+import { FormerGivers } from "./former-givers";
 import { GuestButton } from "./guest-button";
 import { JournalLines } from "./journal-lines";
 import { type Desk, type Standing, standingsOf, WHEREABOUTS } from "./standings";
 import { useDesk } from "./use-desk";
-import { WaitingCorrections } from "./waiting-corrections";
-import { WaitingProxies } from "./waiting-proxies";
+import { WaitingEntries } from "./waiting-entries";
 
 const text = messages<typeof import("../../../i18n/meeting-officers.en.json")>("meeting-officers");
+const deskText = messages<typeof import("../../../i18n/meeting-desk.en.json")>("meeting-desk");
 
 const SHORT_REGISTER = 500;
 
@@ -54,15 +59,20 @@ function LoadedDesk({ live, register, desk, onChange, onNewMember }: Props) {
   const { id, state, details } = live.meeting;
   const { zone, hint } = useSpaceZone(live);
   const [typed, setTyped] = useState("");
-  const [filter, setFilter] = useState<Standing["where"] | "">("");
+  const [filter, setFilter] = useState<Standing["where"] | "waits" | "">("");
   const [heldAt, setHeldAt] = useState<string | null>(null);
   const standingOf = useMemo(() => standingsOf(desk), [desk]);
+  const search = useMemo(() => deskSearch(register.people), [register]);
   const found = useMemo(
-    () => register.search(typed).filter((one) => !filter || standingOf(one.id).where === filter),
-    [register, typed, filter, standingOf],
+    () =>
+      search(typed).filter(
+        ({ id }) => !filter || (filter === "waits" ? standingOf(id).waits : standingOf(id).where === filter),
+      ),
+    [search, typed, filter, standingOf],
   );
+  const ownWaiting = desk.proxies.filter(({ confirmed, enteredBy }) => !confirmed && enteredBy === account.value?.id);
   // Another desk has added a member, or an invitee has accepted.
-  const unknown = [...desk.present, ...desk.proxies.map(({ holderId }) => holderId)]
+  const unknown = [...desk.present, ...desk.proxies.flatMap(({ memberId, holderId }) => [memberId, holderId])]
     .filter((one) => !register.byId.has(one))
     .join();
   useEffect(() => (unknown ? onNewMember() : undefined), [unknown, onNewMember]);
@@ -80,13 +90,14 @@ function LoadedDesk({ live, register, desk, onChange, onNewMember }: Props) {
     : state === "NOTICED" || state === "ENDED";
   const canWrite = isOpen && live.offices.isOfficer;
   const isAfterwards = heldAt !== null || state === "ENDED";
-  const shownTime = heldAt ?? toZonedInput(new Date(Math.min(Date.parse(details.startsAt), serverNow())), zone);
+  const shownTime = heldAt ?? toZonedInput(presetTime(live.meeting, serverNow()), zone);
   const showNew = (name?: string) => {
     setTyped(name ?? typed);
     onNewMember();
   };
   const enter = async (line: Schemas["JournalRequest"]) => {
-    const body = { ...line, ...(isAfterwards && { heldAt: requireTime("heldAt", shownTime, zone), mayWait: true }) };
+    const time = isAfterwards && acceptedTime(live.meeting, requireTime("heldAt", shownTime, zone));
+    const body = { ...line, ...(time && { heldAt: time, mayWait: true }) };
     const { data } = await api.post("/api/v1/meetings/{id}/floor/journal", { path: { id }, body });
     onChange(data);
     if (isAfterwards) {
@@ -123,8 +134,7 @@ function LoadedDesk({ live, register, desk, onChange, onNewMember }: Props) {
           />
         </Notice>
       )}
-      {canWrite && <WaitingProxies {...{ live, register, desk, onChange }} />}
-      {canWrite && <WaitingCorrections {...{ live, register, desk, onChange }} />}
+      {canWrite && <WaitingEntries {...{ live, register, desk, onChange }} />}
       <div class="desk-search">
         <Field
           name="q"
@@ -135,31 +145,50 @@ function LoadedDesk({ live, register, desk, onChange, onNewMember }: Props) {
           onInput={({ currentTarget }) => setTyped(currentTarget.value)}
           onFocus={({ currentTarget }) => currentTarget.select()}
         />
-        {!isPostal && (
+        {(!isPostal || ownWaiting.length > 0 || filter) && (
           <FilterSelect label={text("attendance")} value={filter} onChange={setFilter}>
             <option value="">{text("all")}</option>
-            {WHEREABOUTS.map((where) => (
-              <option key={where} value={where}>
-                {text(where)}
-              </option>
-            ))}
+            {!isPostal &&
+              WHEREABOUTS.map((where) => (
+                <option key={where} value={where}>
+                  {text(where)}
+                </option>
+              ))}
+            <option value="waits">{deskText("waits")}</option>
           </FilterSelect>
         )}
       </div>
+      {canWrite && ownWaiting.length > 0 && filter !== "waits" && (
+        <p class="small">
+          {deskText("waiting", { number: ownWaiting.length })}{" "}
+          <button
+            type="button"
+            class="link"
+            onClick={() => {
+              setTyped("");
+              setFilter("waits");
+            }}
+          >
+            {deskText("waiting.show")}
+          </button>
+        </p>
+      )}
       {found.length === 0 && <p role="status">{text("not-found")}</p>}
       <ShortList of={found}>
         {(person) => (
           <DeskRow
             key={person.id}
-            {...{ live, register, person, canWrite, isAfterwards, enter }}
+            {...{ live, register, person, canWrite, isAfterwards, enter, desk, onChange }}
+            mayCheckIn={() => mayCheckIn(live, zone)}
             onNewMember={showNew}
             standing={standingOf(person.id)}
           />
         )}
       </ShortList>
+      {canWrite && <FormerGivers {...{ desk, register, enter }} />}
       {canWrite && (
         <div class="row">
-          {live.offices.isAdmin && <GuestButton live={live} onAdded={showNew} />}
+          {live.offices.isAdmin && !isRehearsal(live.meeting) && <GuestButton live={live} onAdded={showNew} />}
           {!isPostal && !isAfterwards && (
             <button
               type="button"
@@ -176,7 +205,12 @@ function LoadedDesk({ live, register, desk, onChange, onNewMember }: Props) {
       )}
       {desk.journal > 0 && (
         <Disclosure title={text("journal")}>
-          {() => <JournalLines live={live} register={register} size={desk.journal} />}
+          {() => (
+            <JournalLines
+              {...{ live, register, desk, canWrite, onChange }}
+              only={typed ? new Set(found.map(({ id }) => id)) : null}
+            />
+          )}
         </Disclosure>
       )}
     </>

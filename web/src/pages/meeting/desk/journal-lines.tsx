@@ -1,4 +1,6 @@
+import { account } from "../../../api/account/session";
 import { useGet } from "../../../api/queries";
+import type { Schemas } from "../../../api/types";
 import { Await } from "../../../components/loading/await";
 import { Skeleton } from "../../../components/loading/skeleton";
 import { Badge } from "../../../components/text/badge";
@@ -6,31 +8,69 @@ import { Time } from "../../../components/text/time";
 import { messages } from "../../../i18n/messages";
 import { ShortList } from "../register/short-list";
 import { useReloadOnChange } from "../register/use-reload-on-change";
+import { useSpaceZone } from "../register/use-space-zone";
 import { MemberName, type OfficerProps } from "../register/with-register";
+import type { Desk } from "./standings";
+import { UndoButton } from "./undo-button";
 
 const text = messages<typeof import("../../../i18n/meeting-officers.en.json")>("meeting-officers");
+const deskText = messages<typeof import("../../../i18n/meeting-desk.en.json")>("meeting-desk");
 const meetingText = messages<typeof import("../../../i18n/meeting.en.json")>("meeting");
 
-/** The entries of the desk, the newest first. `size` grows with each entry. */
-export function JournalLines({ live, register, size }: OfficerProps & { size: number }) {
+type Line = Schemas["FloorJournalLine"];
+
+interface Props extends OfficerProps {
+  desk: Desk;
+  canWrite: boolean;
+  /** The members whom the search has found; null without a search. */
+  only: ReadonlySet<string> | null;
+  onChange(desk: Desk): void;
+}
+
+/** No other officer takes back a member's own word. */
+const mayUndo = ({ undone, by, memberId, confirmedBy }: Line) =>
+  !undone && (by !== memberId || confirmedBy !== null || by === account.value?.id);
+
+/** The entries of the desk, the newest first. An undo is shown at the line that it has taken back. */
+export function JournalLines({ live, register, desk, canWrite, only, onChange }: Props) {
+  const { zone } = useSpaceZone(live);
   const journal = useGet("/api/v1/meetings/{id}/floor/journal", { path: { id: live.meeting.id } });
-  useReloadOnChange(size, journal.reload);
+  useReloadOnChange(desk.journal, journal.reload);
   const nameOf = (id: string | null) => id && <MemberName id={id} register={register} />;
+  const showUndone = (next: Desk) => {
+    onChange(next);
+    journal.reload();
+  };
+  const row = (line: Line, undo: Line | undefined) => {
+    const sentence = text.with(`line.${line.kind}`, { name: nameOf(line.memberId), holder: nameOf(line.holderId) });
+    return (
+      <li key={line.number}>
+        <div>
+          {undo ? <del>{sentence}</del> : sentence}{" "}
+          {line.heldAt && <Badge tone="accent">{meetingText("afterwards")}</Badge>}
+          {line.carriedFrom && <Badge>{deskText("carried")}</Badge>}
+          <p class="quiet small">
+            <Time at={line.heldAt ?? line.at} zone={zone} />
+            {undo && (
+              <>
+                {" "}
+                ·{" "}
+                {undo.postponed ? deskText("undone.postponed") : deskText.with("undone.by", { name: nameOf(undo.by) })}
+              </>
+            )}
+          </p>
+        </div>
+        {canWrite && mayUndo(line) && <UndoButton {...{ live, register, desk }} entry={line} onChange={showUndone} />}
+      </li>
+    );
+  };
   return (
     <Await of={journal} fallback={<Skeleton rows={1} />}>
-      {({ lines }) => (
-        <ShortList of={[...lines.entries()].reverse()}>
-          {([i, { kind, memberId, holderId, at, heldAt }]) => (
-            <li key={i}>
-              <span>{text.with(`line.${kind}`, { name: nameOf(memberId), holder: nameOf(holderId) })}</span>
-              {heldAt && <Badge tone="accent">{meetingText("afterwards")}</Badge>}
-              <span class="quiet small">
-                <Time at={heldAt ?? at} />
-              </span>
-            </li>
-          )}
-        </ShortList>
-      )}
+      {({ lines }) => {
+        const undos = new Map(lines.map((line) => [line.undoes, line]));
+        const shown = lines.filter(({ undoes, memberId }) => !undoes && (!only || only.has(memberId)));
+        return <ShortList of={shown.reverse()}>{(line) => row(line, undos.get(line.number))}</ShortList>;
+      }}
     </Await>
   );
 }

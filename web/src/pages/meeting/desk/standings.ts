@@ -15,10 +15,15 @@ export interface Standing {
   given: DeskProxy | undefined;
   /** The givers of the confirmed proxies that the member holds. */
   holds: readonly string[];
+  /** Whether an entry about the member waits for a second officer. */
+  waits: boolean;
 }
 
 /** A member is represented only by a confirmed proxy whose holder is in. */
-export function standingsOf({ present, proxies }: Desk): (id: string) => Standing {
+export function standingsOf({ present, proxies, corrections }: Desk): (id: string) => Standing {
+  const waiting = new Set(
+    [...proxies.filter(({ confirmed }) => !confirmed), ...corrections].map(({ memberId }) => memberId),
+  );
   const there = new Set(present);
   const given = new Map(proxies.map((proxy) => [proxy.memberId, proxy]));
   const held = new Map<string, string[]>();
@@ -33,6 +38,7 @@ export function standingsOf({ present, proxies }: Desk): (id: string) => Standin
     where: there.has(id) ? "present" : represented.has(id) ? "represented" : "absent",
     given: given.get(id),
     holds: held.get(id) ?? [],
+    waits: waiting.has(id),
   });
 }
 

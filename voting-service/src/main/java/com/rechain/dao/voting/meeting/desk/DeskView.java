@@ -33,14 +33,17 @@ public record DeskView(
             JournalKind kind,
             UUID memberId,
             @Schema(description = "The only person who can undo it; null if any officer can")
-                    @Nullable UUID onlyBy) {
+                    @Nullable UUID onlyBy,
+            @Schema(description = "Whether it has discarded a correction of this kind")
+                    boolean discards) {
         static DeskLastAct of(DeskAct act) {
             JournalEntry main = act.main();
             return new DeskLastAct(
                     main.number(),
                     JournalKind.valueOf(main.line().kind().name()),
                     act.memberId(),
-                    act.onlyBy());
+                    act.onlyBy(),
+                    main.isPending() && main.correction() != null && !main.isCorrection());
         }
     }
 

@@ -1,0 +1,33 @@
+// The times at which the desk takes entries.
+import type { Meeting } from "../core/types";
+
+const MINUTE = 60_000;
+
+/** Doors open earlier than that only by mistake. */
+const LONG_BEFORE = 180 * MINUTE;
+
+type Timed = Pick<Meeting, "details" | "steps" | "origin">;
+
+export const isRehearsal = ({ origin }: Pick<Meeting, "origin">) => origin?.kind === "REHEARSAL";
+
+export function isLongBefore(meeting: Timed, now: number): boolean {
+  return !isRehearsal(meeting) && Date.parse(meeting.details.startsAt) - now > LONG_BEFORE;
+}
+
+/** The notice or the last postponement. No one can have come before it. */
+function earliestOf({ steps, details }: Timed): string {
+  const moves = steps.filter(({ kind, correction }) => kind === "NOTICE" || correction?.parts.includes("START"));
+  return moves.at(-1)?.at ?? details.startsAt;
+}
+
+/** The start of the meeting, moved into the period that the server accepts. */
+export function presetTime(meeting: Timed, now: number): Date {
+  return new Date(Math.max(Math.min(Date.parse(meeting.details.startsAt), now), Date.parse(earliestOf(meeting))));
+}
+
+/** The field has no seconds, so its minute can begin just before the earliest time. */
+export function acceptedTime(meeting: Timed, typed: string): string {
+  const earliest = earliestOf(meeting);
+  const lead = Date.parse(earliest) - Date.parse(typed);
+  return lead >= 0 && lead < MINUTE ? earliest : typed;
+}

@@ -1,0 +1,40 @@
+import { confirm } from "../../../components/overlay/dialog";
+import { formatTime } from "../../../i18n/dates";
+import { messages } from "../../../i18n/messages";
+import { tabStorage } from "../../../storage";
+import { serverNow } from "../core/clock";
+import type { LiveMeeting } from "../core/use-meeting";
+import { isLongBefore } from "./desk-times";
+
+const text = messages<typeof import("../../../i18n/meeting-desk.en.json")>("meeting-desk");
+
+/** Asks before the first check-in long before the start. After a postponement it asks again. */
+export async function mayCheckIn({ meeting, offices }: LiveMeeting, zone: string): Promise<boolean> {
+  const { id, details } = meeting;
+  const key = `early-desk/${id}`;
+  if (!isLongBefore(meeting, serverNow()) || tabStorage.getItem(key) === details.startsAt) {
+    return true;
+  }
+  const isMeant = await confirm({
+    title: text("early"),
+    action: text("early.action"),
+    body: (
+      <>
+        <p>{text("early.hint", { time: formatTime(new Date(details.startsAt), zone) })}</p>
+        <p>
+          {offices.isChair || offices.isAdmin ? (
+            <a href={`/m/${id}/edit`} onClick={({ currentTarget }) => currentTarget.closest("dialog")?.close()}>
+              {text("early.rehearse")}
+            </a>
+          ) : (
+            text("early.rehearse.ask")
+          )}
+        </p>
+      </>
+    ),
+  });
+  if (isMeant) {
+    tabStorage.setItem(key, details.startsAt);
+  }
+  return isMeant;
+}

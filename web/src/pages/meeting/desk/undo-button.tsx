@@ -1,0 +1,46 @@
+import { api } from "../../../api/client";
+import { ActionButton } from "../../../components/form/action-button";
+import { toast } from "../../../components/overlay/toast";
+import { messages } from "../../../i18n/messages";
+import type { OfficerProps } from "../register/with-register";
+import { refusalOf } from "./refusals";
+import type { Desk } from "./standings";
+
+const text = messages<typeof import("../../../i18n/meeting-officers.en.json")>("meeting-officers");
+const deskText = messages<typeof import("../../../i18n/meeting-desk.en.json")>("meeting-desk");
+
+interface Props extends OfficerProps {
+  entry: Pick<Desk["recent"][number], "number" | "kind" | "memberId"> & { discards?: boolean };
+  desk: Desk;
+  onChange(desk: Desk): void;
+}
+
+/** Takes an entry back, and says if that needs a second officer or could not restore a proxy. */
+export function UndoButton({ live, register, entry: { number, kind, memberId, discards }, desk, onChange }: Props) {
+  const undo = async () => {
+    const { data } = await api.post("/api/v1/meetings/{id}/floor/journal", {
+      path: { id: live.meeting.id },
+      body: { undoes: number, mayWait: true },
+    });
+    onChange(data);
+    const last = data.recent.find((act) => act.memberId === memberId);
+    if (data.corrections.some((one) => one.undoes && one.memberId === memberId)) {
+      toast(text("afterwards.waits"));
+    } else if (last?.kind === "PROXY_ENDED" && last.number > desk.journal) {
+      toast(deskText("undone.without-proxy"), "danger");
+    } else {
+      toast(deskText("undone"));
+    }
+  };
+  const label = deskText(discards ? "undo.discard" : `undo.${kind}`);
+  return (
+    <ActionButton
+      kind="small undo"
+      ariaLabel={text("for-person", { action: label, name: register.byId.get(memberId)?.name ?? "…" })}
+      onPress={undo}
+      errorText={(problem) => refusalOf(problem, "undo")}
+    >
+      {label}
+    </ActionButton>
+  );
+}
