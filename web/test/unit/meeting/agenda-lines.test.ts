@@ -8,7 +8,7 @@ import agendas from "./agendas.json";
 
 const facts = { settings: { defaultRules: {} }, size: null };
 
-beforeAll(() => loadMessages(["write"], "en"));
+beforeAll(() => loadMessages(["meeting-plan", "write"], "en"));
 
 describe.each(agendas)("an agenda with $name", ({ pasted, titles, numbers, leftOut }) => {
   it("has its titles and numbers", () => {

@@ -61,6 +61,10 @@ describe("an item", () => {
     ]);
   });
 
+  it("says what to write while no candidate is known", () => {
+    expect(validateItem(ofKind("election"), "")).toMatchObject([{ message: expect.stringContaining("N. N.") }]);
+  });
+
   it("takes a pasted list of candidates", () => {
     const paste = (pasted: string) => withPastedOptions({ choices: ["W", ""] }, 0, pasted)?.choices;
 

@@ -2,6 +2,7 @@
 
 import { type FieldProblem, Problem } from "../../../api/problem";
 import type { Schemas } from "../../../api/types";
+import { messages } from "../../../i18n/messages";
 import {
   type MotionValues,
   motionOf,
@@ -13,6 +14,8 @@ import { effectiveRules, type Rules } from "../../write/draft-rules";
 import { proposeRules } from "../../write/publish/electorate-rules";
 import { rethrowTranslated } from "../../write/validation";
 import { keepStored } from "./keep-stored";
+
+const text = messages<typeof import("../../../i18n/meeting-plan.en.json")>("meeting-plan");
 
 export type ItemRequest = Schemas["MeetingItemRequest"];
 
@@ -111,7 +114,16 @@ export function itemField(field: string): string {
 export function validateItem(item: ItemValues, path: string): FieldProblem[] {
   const errors =
     item.stored && !item.isEdited ? [] : validateMotion(item.isHeading ? { ...item, system: "basic" } : item);
-  return errors.flatMap((error) => (error ? { ...error, field: path + error.field } : []));
+  const lacksCandidates = item.system === "election" && item.choices.every((name) => name.trim() === "");
+  return errors.flatMap((error) =>
+    error
+      ? {
+          ...error,
+          field: path + error.field,
+          ...(lacksCandidates && error.field === "choices[0]" && { message: text("flaw.candidate") }),
+        }
+      : [],
+  );
 }
 
 /** Rethrows a refusal with its errors at the fields that `fieldOf` names. */

@@ -10,6 +10,7 @@ import { itemMarks } from "../agenda/item-marks";
 import { type ItemRequest, itemValuesOf } from "../agenda/item-values";
 import { useSpaceFacts } from "../agenda/with-space-facts";
 import { SubjectText } from "../core/subject-view";
+import { numberOf } from "../core/subjects";
 import type { OfficerProps } from "../register/with-register";
 import { storedPlan } from "./stored-plan";
 
@@ -74,7 +75,7 @@ export function PlanSummary({ live: { meeting, scale }, register }: OfficerProps
           return (
             <li key={item.id}>
               <div>
-                <strong>{text("numbered", { number: item.number ?? String(i + 1), title: item.text.title })}</strong>
+                <strong>{text("numbered", { number: numberOf(meeting, item), title: item.text.title })}</strong>
                 <p class="quiet small">{marks.filter(Boolean).join(" · ")}</p>
                 <SubjectText subject={{ item, amendment: null }} />
               </div>
