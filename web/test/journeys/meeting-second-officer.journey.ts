@@ -58,7 +58,15 @@ it("confirms only the corrections of other officers", async () => {
   const page = await open(`/m/${MEETING_ID}/desk`, { as: "ada" });
   await page.getByRole("heading", { name: "Entries that change a vote" }).waitFor();
   await expectAccessible(page);
-  const json = { journal: 99, present: [], proxies: [], attendance: null, corrections: [] };
+  const json = {
+    journal: 99,
+    present: [],
+    proxies: [],
+    attendance: null,
+    corrections: [],
+    recent: [],
+    latecomers: null,
+  };
   await page.route("**/confirmations", (route) => route.fulfill({ json }));
 
   const [request] = await Promise.all([

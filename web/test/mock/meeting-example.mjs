@@ -154,5 +154,5 @@ export function exampleFloor() {
 
 export function exampleSeat() {
   const holds = [{ id: OSCAR, name: "Oscar", weight: "2", confirmed: true }];
-  return { present: true, weight: "3", proxy: null, holds, journal: 3, mark: 0 };
+  return { present: true, weight: "3", proxy: null, holds, journal: 3, mark: 0, uncounted: null };
 }

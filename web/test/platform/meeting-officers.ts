@@ -94,10 +94,13 @@ export async function sendNotice(admin: Phone) {
 export async function checkIn(desk: Phone, name: string, way: "In" | "Out" = "In") {
   await desk.fill("Search a name", name);
   await desk.tap("button", `${way}: ${name}`);
-  const row = desk.page.locator(".roll > li", {
-    has: desk.page.getByRole("button", { name: `In: ${name}`, exact: true }),
-  });
-  await row.getByText("Present", { exact: true }).waitFor({ state: way === "In" ? "visible" : "detached" });
+  const next = desk.page.getByRole("button", { name: `${way === "In" ? "Out" : "In"}: ${name}`, exact: true });
+  const early = desk.page.getByRole("dialog").getByRole("button", { name: "Check in" });
+  await next.or(early).waitFor();
+  if (await early.isVisible()) {
+    await desk.tapOn(early);
+  }
+  await next.waitFor();
 }
 
 export async function enterProxy(desk: Phone, giver: string, holder: string) {

@@ -52,6 +52,7 @@ describe("the desk", () => {
   const desk = {
     journal: 7,
     present: ["ada"],
+    corrections: [],
     proxies: [proxy("gus", "ada", true), proxy("hana", "ada", false), proxy("ivo", "ben", true)],
   };
 

@@ -170,6 +170,8 @@ export const CALLS = {
     [`GET ${HARBOUR}/members/export`, 200],
     [`GET ${HARBOUR}/members/export?format=xlsx`, 200],
     [`PUT ${HARBOUR}/members/${MEI}`, 200, { body: { weight: "7" } }],
+    [`PATCH ${HARBOUR}/register/${MEI}`, 200, { body: { number: "7" } }],
+    [`GET ${HARBOUR}/register/${MEI}`, 200],
     [`POST ${HARBOUR}/weights/preview`, 200, { body: "mei,8\nnobody,1" }],
     [`POST ${HARBOUR}/weights`, 200, { body: `userId,weight\n${MEI},8` }],
     [`DELETE ${HARBOUR}/members/${MEI}`, 204],

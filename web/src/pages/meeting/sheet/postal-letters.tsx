@@ -10,6 +10,7 @@ import { toast } from "../../../components/overlay/toast";
 import type { Choice } from "../../../count/model";
 import type { DisplayError } from "../../../i18n/errors";
 import { messages } from "../../../i18n/messages";
+import { memberIdOf } from "../desk/admit";
 import { causeOf, indexIn } from "../register/officer-input";
 import { PersonPicker } from "../register/person-picker";
 import type { OfficerProps } from "../register/with-register";
@@ -22,7 +23,7 @@ type Props = OfficerProps & { votes: readonly PaperVote[] };
 
 /** Enters the ballots that came by post: one member at a time, with all items. */
 export function PostalLetters(props: Props) {
-  const { register } = props;
+  const { live, register } = props;
   const [ids, setIds] = useState<string[]>([]);
   const root = useRef<HTMLElement>(null);
   const next = () => {
@@ -41,7 +42,9 @@ export function PostalLetters(props: Props) {
       />
       {ids.map((id) =>
         register.byId.get(id)?.invited ? (
-          <p key={id}>{text("letter.invitee")}</p>
+          <ActionButton key={id} onPress={async () => setIds([await memberIdOf(live.meeting, { id, invited: true })])}>
+            {text("ballot.enter")}
+          </ActionButton>
         ) : (
           <Letter key={id} {...props} memberId={id} onSaved={next} />
         ),

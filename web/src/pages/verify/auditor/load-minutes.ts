@@ -37,6 +37,7 @@ async function ofMeeting(audit: Audit, id: string, archive: Archive): Promise<Sc
   const { meeting, record, letterCodes, names } = (await api.get("/api/v1/auditor-link/meetings/{id}/minutes", request))
     .data;
   const { verifyMeeting } = await import("../../../audit/meeting/verify-meeting");
+  const { shownLines } = await import("../../../audit/meeting/journal");
   const { read } = await verifyMeeting(archive, () => {}, true);
   const votes = new Map<string, DecidedVote>();
   for (const { proposalId } of record.votes.filter(({ resultHash }) => resultHash)) {
@@ -47,7 +48,7 @@ async function ofMeeting(audit: Audit, id: string, archive: Archive): Promise<Sc
   return (await wording()).meetingDocuments({
     meeting: meeting as unknown as Meeting,
     record,
-    journal: await jsonLines(archive, "journal.jsonl"),
+    journal: shownLines(await jsonLines(archive, "journal.jsonl")),
     delivery: (await api.get("/api/v1/auditor-link/meetings/{id}/notice-delivery", request)).data,
     codes: letterCodes as unknown as Schemas["LetterCodeCounts"],
     votes,

@@ -9,6 +9,7 @@ import static com.rechain.dao.proposal.meeting.Club.assertConflict;
 import static com.rechain.dao.proposal.meeting.Club.assertInvalid;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.hamcrest.Matchers.contains;
+import static org.hamcrest.Matchers.containsString;
 import static org.hamcrest.Matchers.equalTo;
 
 import com.rechain.dao.test.fake.FakeUserService;
@@ -57,6 +58,27 @@ class TakingBackIT {
         club.decide(FEE + ".amendments[0]", "ADOPT").statusCode(200);
         assertConflict(club.open(FEE, Map.of("textHash", oldHash)), "text-changed");
         club.send(club.chair, "POST", "/cancel", reason).body("state", equalTo("CANCELED"));
+    }
+
+    @Test
+    void theChairIsNotToldToCancelAVoteInVain() {
+        club.decided(club.opened(FEE, "FIRST"), "SUCCEEDED");
+        club.opened(ELECTION, "FIRST");
+
+        club.send(club.chair, "POST", "/cancel", Map.of("reason", "The hall is flooded."))
+                .body("detail", containsString("cannot be called off"));
+    }
+
+    @Test
+    void noOneIsToldToRewordAnAmendmentThatHasHadAVote() {
+        club.amend("The fee is 50.");
+        club.amend("The fee is 55.");
+        club.decide(FEE + ".amendments[0]", "ADMIT");
+        endWithoutBallots(club.opened(FEE + ".amendments[0]", "FIRST"), "DEFEATED");
+        club.decide(FEE + ".amendments[1]", "ADOPT").statusCode(200);
+
+        club.decide(FEE + ".amendments[0]", "ADMIT")
+                .body("detail", containsString("Enter a new one"));
     }
 
     @Test

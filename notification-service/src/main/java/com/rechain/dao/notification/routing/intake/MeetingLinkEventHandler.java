@@ -15,8 +15,8 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Queues the security notice that a member's link or code for a meeting was used for the first
- * time.
+ * Queues the security notice that the code of a member's letter was used for the first time.
+ * Whoever has printed it could use it too. The link of a mail has reached only its reader.
  */
 @ApplicationScoped
 public class MeetingLinkEventHandler implements EventHandler {
@@ -43,9 +43,12 @@ public class MeetingLinkEventHandler implements EventHandler {
     @Override
     public void handle(Event event) {
         UseFacts use = payloads.read(event, UseFacts.class);
+        if (!use.byLetter()) {
+            return;
+        }
         MeetingMail mail =
                 new MeetingMail(
-                        use.byLetter() ? MeetingMailKind.CODE_USED : MeetingMailKind.LINK_USED,
+                        MeetingMailKind.CODE_USED,
                         required(use.meetingId(), "meetingId"),
                         required(use.userId(), "userId"),
                         false,

@@ -280,7 +280,7 @@ class MeetingMailIT {
     }
 
     @Test
-    void theFirstUseOfALinkOrCodeIsToldIfThereIsAnAddress() {
+    void theFirstUseOfACodeIsToldIfThereIsAnAddressAndThatOfALinkIsNot() {
         UUID finn = space.aMember(1);
         users.people().withoutAddress(finn);
 
@@ -288,8 +288,9 @@ class MeetingMailIT {
         events.meetingLinkUsed(meeting.id(), space.id(), chair, false);
         events.meetingLinkUsed(meeting.id(), space.id(), chair, true);
 
-        mailTo(chair, "Your link was used");
         mailTo(chair, "Your code was used");
+        awaitEmptyQueue();
+        assertThat(count(chair, "Your link was used")).isZero();
         await().atMost(LIMIT)
                 .until(() -> exists("mail WHERE account_id = ? AND state = 'DROPPED'", finn));
     }

@@ -185,7 +185,9 @@ public final class Amendments {
         Refusals.require(
                 amendment.baseHash().equals(itemOf(amendment).text().hash()),
                 ProposalProblem.TEXT_CHANGED,
-                "Another amendment has changed the text. This one must be reworded.");
+                amendment.votes().isEmpty()
+                        ? "The item's text has changed. This amendment must be reworded."
+                        : "The item's text has changed, and this amendment stays as it was put to the vote. Enter a new one.");
     }
 
     /** After the end, only the chair and the secretary enter what was moved in the hall. */

@@ -121,11 +121,6 @@ public class MeetingVoteService {
             return;
         }
         change.requireUnfinished();
-        Refusals.require(
-                change.isPostal()
-                        || meeting.votes().stream().allMatch(vote -> vote.outcome() != null),
-                ProposalProblem.ITEM_VOTED,
-                "A vote of the meeting has no result yet. Cancel it first.");
         boolean isUndecided =
                 change.isPostal()
                         ? change.now().isBefore(meeting.details().endsAt())
@@ -134,11 +129,18 @@ public class MeetingVoteService {
                                                 vote.outcome() == null
                                                         || vote.outcome()
                                                                 .equals(MeetingVote.CANCELED))
-                        : meeting.votes().stream().allMatch(MeetingVote::countsForNothing);
+                        : meeting.votes().stream()
+                                .allMatch(vote ->
+                                        vote.outcome() == null || vote.countsForNothing());
         Refusals.require(
                 isUndecided,
                 ProposalProblem.ITEM_VOTED,
                 "The meeting has voted, so it cannot be called off. End it, and finish its minutes.");
+        Refusals.require(
+                change.isPostal()
+                        || meeting.votes().stream().allMatch(vote -> vote.outcome() != null),
+                ProposalProblem.ITEM_VOTED,
+                "A vote of the meeting has no result yet. Cancel it first.");
         meeting.votes().stream()
                 .filter(vote -> vote.outcome() == null)
                 .forEach(vote -> change.replace(vote.canceled(by.id(), reason)));

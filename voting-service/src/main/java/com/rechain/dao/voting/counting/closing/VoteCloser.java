@@ -11,6 +11,7 @@ import com.rechain.dao.voting.box.BoxStatus;
 import com.rechain.dao.voting.box.Boxes;
 import com.rechain.dao.voting.box.ballot.SignatureConfig;
 import com.rechain.dao.voting.box.ballot.TallyRows;
+import com.rechain.dao.voting.box.electorate.invitee.InviteeService;
 import com.rechain.dao.voting.box.paper.SheetRows;
 import com.rechain.dao.voting.box.paper.UrnCount;
 import com.rechain.dao.voting.counting.result.ResultRows;
@@ -51,6 +52,7 @@ public class VoteCloser {
     private final Clock clock;
 
     private final Counter mismatches;
+    private final InviteeService invitees;
 
     VoteCloser(
             Primary primary,
@@ -60,7 +62,9 @@ public class VoteCloser {
             ClosingConfig config,
             SignatureConfig signatures,
             Clock clock,
-            MeterRegistry metrics) {
+            MeterRegistry metrics,
+            InviteeService invitees) {
+        this.invitees = invitees;
         this.primary = primary;
         this.boxes = boxes;
         this.meetings = meetings;
@@ -133,6 +137,7 @@ public class VoteCloser {
     }
 
     private void end(Box box, Instant endedBy) {
+        invitees.admitBeforeClose(box);
         Optional<JournalFile> journal = meetings.journal(box);
         // A signed ballot of the last second may still wait for a node.
         Instant settledBy =

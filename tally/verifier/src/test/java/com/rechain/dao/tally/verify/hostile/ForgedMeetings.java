@@ -48,6 +48,7 @@ final class ForgedMeetings {
                         ForgedConduct.all(group),
                         ForgedOrders.all(),
                         OfficersAlone.all(),
+                        UndoneLines.all(),
                         ForgedCounts.all(group))
                 .flatMap(List::stream)
                 .toList();

@@ -133,7 +133,7 @@ final class HallVote extends OperatedVote {
         there.addAll(ballots.keySet());
         there.addAll(List.of(invented));
         attendance = Attendance.of(own, flows, there);
-        append(MeetingRecords.attended(id, attendance, meeting.journal().size()));
+        append(MeetingRecords.attended(id, attendance, meeting.file().size()));
         return this;
     }
 
@@ -188,7 +188,7 @@ final class HallVote extends OperatedVote {
                                     MeetingRecords.electorate(
                                             record.with("invitees", invitees),
                                             excluded,
-                                            meeting.journal().size());
+                                            meeting.file().size());
                             default -> record;
                         }));
     }

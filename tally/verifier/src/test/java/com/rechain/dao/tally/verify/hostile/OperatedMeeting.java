@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.rechain.dao.tally.json.Sha256;
 import com.rechain.dao.tally.meeting.Journal;
+import com.rechain.dao.tally.meeting.JournalFile;
 import com.rechain.dao.tally.meeting.JournalLine;
 import com.rechain.dao.tally.meeting.MeetingRules;
 import com.rechain.dao.tally.meeting.TextHash;
@@ -27,6 +28,7 @@ import java.util.UUID;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -83,6 +85,7 @@ final class OperatedMeeting {
     /** Whether its votes are logged as release 84c56053 did it. */
     boolean isOfEarlierVersion;
 
+    private final Map<Integer, JournalFile.Entry> marked = new HashMap<>();
     private final Map<Kind, Consumer<VoteRecord>> forgeries = new HashMap<>();
 
     record Item(UUID id, String title, List<String> choices, Rules rules) {
@@ -193,8 +196,22 @@ final class OperatedMeeting {
         return enter(JournalLine.Kind.OUT, members);
     }
 
+    /** Adds a line that undoes another, or is carried over. */
+    OperatedMeeting add(JournalFile.Entry entry) {
+        marked.put(lines.size(), entry);
+        lines.add(entry.line());
+        return this;
+    }
+
+    JournalFile file() {
+        return new JournalFile(
+                IntStream.range(0, lines.size())
+                        .mapToObj(i -> marked.getOrDefault(i, JournalFile.Entry.of(lines.get(i))))
+                        .toList());
+    }
+
     Journal journal() {
-        return new Journal(lines);
+        return file().journal();
     }
 
     /** The first vote has the id of {@link OperatedVote}. */
@@ -241,11 +258,11 @@ final class OperatedMeeting {
 
     /** Logs the minutes, and returns the archive. */
     byte[] finish() {
-        append(MeetingRecords.minutes(ID, journal(), "{}", ADA, now));
+        append(MeetingRecords.minutes(ID, file(), "{}", ADA, now));
         Map<String, String> texts = new TreeMap<>(log.proving(book.shown));
         texts.put("meeting.json", "{\"format\":4,\"meetingId\":\"" + ID + "\"}");
         texts.put("records.jsonl", OperatedVote.lines(book.records.stream()));
-        texts.put("journal.jsonl", journal().text());
+        texts.put("journal.jsonl", file().text());
         texts.put("notes.json", "{}");
         texts.putAll(added);
         Map<String, byte[]> files = new TreeMap<>();
