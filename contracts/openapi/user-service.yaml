@@ -589,6 +589,12 @@ components:
       - LANGUAGE
       - MESSAGE
       - IGNORED
+      - MEMBER_NUMBER
+      - STREET
+      - HOUSE_NUMBER
+      - POSTCODE
+      - TOWN
+      - COUNTRY
     ConfirmPasswordRequest:
       type: object
       required:
@@ -1177,6 +1183,13 @@ components:
           examples:
           - 4
           description: New members without an address of their own; only with addressless
+        updated:
+          type: integer
+          format: int32
+          examples:
+          - 2
+          description: Members and invitees for whom something has changed; only with
+            update
         alreadyInvited:
           type: integer
           format: int32
@@ -1748,6 +1761,25 @@ components:
         text:
           type: string
           maxLength: 2000
+    ListChange:
+      type: object
+      required:
+      - field
+      - before
+      - after
+      properties:
+        field:
+          type: string
+          enum:
+          - weight
+          - role
+          - name
+          - number
+          - postalAddress
+        before:
+          type: string
+        after:
+          type: string
     ListColumn:
       type: object
       required:
@@ -1841,7 +1873,7 @@ components:
         people:
           type: integer
           format: int32
-          description: "How many people would be invited or added, or get a new weight"
+          description: "How many people would be invited or added, or changed"
         rows:
           type: array
           items:
@@ -1917,6 +1949,7 @@ components:
       - ADD
       - FIRST
       - REFUSE
+      - DIFFERENT
     ListRow:
       type: object
       required:
@@ -1942,20 +1975,29 @@ components:
         userId:
           $ref: "#/components/schemas/UUID"
           type: string
-          description: "For weights: the member"
+          description: "The member, if the person is one"
         weightBefore:
           type: string
-          description: "For weights: the present one"
+          description: The present one of a member or an invitee
         addressless:
           type: boolean
           description: "True if the person becomes a member without an address of\
             \ their own. Then person is the shared address, or empty"
+        details:
+          $ref: "#/components/schemas/MemberDetails"
+        changes:
+          type: array
+          items:
+            $ref: "#/components/schemas/ListChange"
+          description: "For invitations: what changes for a member or an invitee"
     ListWeightChange:
       type: object
       required:
       - unchanged
       - totalBefore
       - totalAfter
+      - peopleBefore
+      - peopleAfter
       properties:
         unchanged:
           type: integer
@@ -1966,6 +2008,12 @@ components:
           description: The weight of all members now
         totalAfter:
           type: string
+        peopleBefore:
+          type: integer
+          format: int32
+        peopleAfter:
+          type: integer
+          format: int32
     LoginRequest:
       type: object
       required:
@@ -5407,7 +5455,7 @@ components:
         $ref: "#/components/schemas/UUID"
     Repeated:
       description: "For a person in several rows: add the weights, use the first row,\
-        \ or refuse the others"
+        \ refuse the others, or take them as different people"
       schema:
         $ref: "#/components/schemas/ListRepeats"
       name: repeated
@@ -5450,6 +5498,13 @@ components:
       required: true
       schema:
         type: string
+    Update:
+      description: "In a list of invitations: members and invitees get the weight,\
+        \ member number and postal address of their row"
+      schema:
+        type: boolean
+      name: update
+      in: query
     UserId:
       name: userId
       in: path
@@ -8426,6 +8481,7 @@ paths:
       - $ref: "#/components/parameters/Rounded"
       - $ref: "#/components/parameters/Sheet"
       - $ref: "#/components/parameters/SkipInvalid"
+      - $ref: "#/components/parameters/Update"
       - $ref: "#/components/parameters/IdempotencyKey"
       requestBody:
         content:
@@ -8516,6 +8572,7 @@ paths:
       - $ref: "#/components/parameters/Rows"
       - $ref: "#/components/parameters/Sheet"
       - $ref: "#/components/parameters/SkipInvalid"
+      - $ref: "#/components/parameters/Update"
       requestBody:
         content:
           text/csv:
@@ -9847,6 +9904,7 @@ paths:
       - $ref: "#/components/parameters/Rounded"
       - $ref: "#/components/parameters/Sheet"
       - $ref: "#/components/parameters/SkipInvalid"
+      - $ref: "#/components/parameters/Update"
       - $ref: "#/components/parameters/IdempotencyKey"
       requestBody:
         content:
@@ -9935,6 +9993,7 @@ paths:
       - $ref: "#/components/parameters/Rows"
       - $ref: "#/components/parameters/Sheet"
       - $ref: "#/components/parameters/SkipInvalid"
+      - $ref: "#/components/parameters/Update"
       requestBody:
         content:
           text/csv:

@@ -157,7 +157,8 @@ it("weights are changed by a list, shown before they count, and put back", async
 
   await list.fill("ada,12\nmei,250");
   await button(page, "See what changes").click();
-  await page.getByText(/New total: \d+ \(was \d+\)/).waitFor();
+  await page.getByRole("row", { name: /^Total weight \d+ \d+$/ }).waitFor();
+  await page.getByText("Weight: 250 (was 5)").waitFor();
   await expectAccessible(page);
   expect(weightOf("mei")).toBe("5");
   await button(page, "Set 1 weight").click();

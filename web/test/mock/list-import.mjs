@@ -40,6 +40,7 @@ export function formerMembers(rows, query) {
 
 /** A preview with these rows. */
 export function previewOf(rows, more) {
+  const people = rows.length + (more.change?.unchanged ?? 0);
   const column = (meaning, i) => ({
     number: i + 1,
     header: "",
@@ -51,7 +52,7 @@ export function previewOf(rows, more) {
   return {
     format: "CSV",
     sheets: [],
-    columns: (more.change ? ["HANDLE", "WEIGHT"] : ["EMAIL"]).map(column),
+    columns: (more.roles ? ["EMAIL"] : ["HANDLE", "WEIGHT"]).map(column),
     questions: [],
     people: rows.length,
     rows: rows.map(({ line: _, ...row }) => row),
@@ -61,5 +62,6 @@ export function previewOf(rows, more) {
       weightSum: `${rows.reduce((sum, { weight = 0 }) => sum + Number(weight), 0)}`,
     }),
     ...more,
+    ...(more.change && { change: { peopleBefore: people, peopleAfter: people, ...more.change } }),
   };
 }

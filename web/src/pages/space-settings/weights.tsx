@@ -33,7 +33,7 @@ function WeightImport({ managed }: { managed: ManagedSpace }) {
     return loadPreview(file ?? typed, async (content, { corrections = [], ...reading }) => {
       const body = { file: content, corrections };
       // All changes are needed to send them, and to put the old weights back.
-      const query = { ...reading, rows: MAX_ROWS };
+      const query = { ...reading, addressless: true, rows: MAX_ROWS };
       return (await api.post("/api/v1/spaces/{idOrSlug}/weights/preview", { path, query, body })).data;
     });
   };

@@ -106,7 +106,16 @@ export default (data) => {
       const { due, others, questions } = readList(asked);
       const role = asked.body.role ?? "MEMBER";
       const rows = due.map((row) => ({ ...row, role }));
-      return previewOf(rows, { questions, leftOut: others, roles: { [role]: rows.length } });
+      const before = data.members.get(managedSpaceOf(data, asked).id).length;
+      const after = rows.reduce((sum, { weight = 1 }) => sum + Number(weight), before);
+      const change = {
+        unchanged: 0,
+        peopleBefore: before,
+        peopleAfter: before + rows.length,
+        totalBefore: `${before}`,
+        totalAfter: `${after}`,
+      };
+      return previewOf(rows, { questions, change, leftOut: others, roles: { [role]: rows.length } });
     },
     [`POST ${SPACE}/invitation-lists`]: (asked) => {
       const space = managedSpaceOf(data, asked);

@@ -28,6 +28,12 @@ const MEANINGS: readonly ColumnMeaning[] = [
   "ROLE",
   "LANGUAGE",
   "MESSAGE",
+  "MEMBER_NUMBER",
+  "STREET",
+  "HOUSE_NUMBER",
+  "POSTCODE",
+  "TOWN",
+  "COUNTRY",
 ];
 
 type Row = Schemas["ListRow"];
@@ -52,7 +58,7 @@ export function InvitationsPreview({ list, space, onSubmit, onInvited }: Props) 
     ) : (
       <p>
         <ActionButton kind="primary" onPress={onSubmit}>
-          {text("send", { count: people })}
+          {list.preview.rows.some(({ changes }) => changes) ? text("apply") : text("send", { count: people })}
         </ActionButton>
       </p>
     );
@@ -65,23 +71,24 @@ export function InvitationsPreview({ list, space, onSubmit, onInvited }: Props) 
       meanings={MEANINGS}
       action={({ row }) => row && hasDecimals && <InviteAnyway row={row} slug={space.slug} onInvited={onInvited} />}
       send={send}
-      weight={weightSum ? (row) => (row.weight ? weight(row.weight) : "–") : undefined}
+      weight={weightSum ? weight : undefined}
+      format={space.token ? undefined : weight}
+      people={text("preview.people")}
       details={(row) => details(row, list)}
-      summary={[
-        weightSum && text("preview.sum", { weight: weight(weightSum) }),
-        added > 0 && text("preview.added", { number: added }),
-      ]
-        .filter(Boolean)
-        .join(" ")}
+      summary={added > 0 ? text("preview.added", { number: added }) : ""}
     />
   );
 }
 
 /** What the form gives to everyone is not repeated in each row, except for a role. */
-function details({ role, language = "", message, addressless, person }: Row, { preview }: PreviewedList): string {
+function details(
+  { role, language = "", message, addressless, person, changes, userId }: Row,
+  { preview }: PreviewedList,
+): string {
   const names: Record<string, string | undefined> = LANGUAGES;
   const has = (meaning: ColumnMeaning) => preview.columns.some((column) => column.meaning === meaning);
   return [
+    changes && text(userId ? "row.member" : "row.invited"),
     addressless && text(person ? "row.shared" : "row.letter"),
     role && role !== "MEMBER" && roleText(role),
     has("LANGUAGE") && (names[language] ?? language),

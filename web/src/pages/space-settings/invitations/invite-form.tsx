@@ -45,19 +45,24 @@ export function InviteForm({ managed, onSent }: { managed: ManagedSpace; onSent(
       const body = { file: content, corrections, ...offer };
       const { data } = await api.post("/api/v1/spaces/{idOrSlug}/invitation-lists/preview", {
         path,
-        query: { ...query, addressless, rows: MAX_ROWS },
+        query: { ...query, addressless, update: true, rows: MAX_ROWS },
         body,
       });
       previewed.current = body;
       return data;
     });
   const send = async ({ reading: { corrections = [], ...reading }, preview }: PreviewedList) => {
-    const query = { ...reading, addressless, skipInvalid: preview.leftOut.some(({ invalid }) => invalid) };
+    const query = {
+      ...reading,
+      addressless,
+      update: true,
+      skipInvalid: preview.leftOut.some(({ invalid }) => invalid),
+    };
     const body = { ...previewed.current, corrections };
     setResult((await api.post("/api/v1/spaces/{idOrSlug}/invitation-lists", { path, query, body })).data);
     clear();
     setFile(null);
-    // Keep a list with invalid rows, so that it can be corrected. Sending it again only invites new people.
+    // Keep a list with invalid rows, so that it can be corrected. Sending it again repeats nothing.
     if (file === null && !query.skipInvalid) {
       setTyped("");
       forgetDraft();
@@ -102,10 +107,18 @@ export function InviteForm({ managed, onSent }: { managed: ManagedSpace; onSent(
 }
 
 /** Leaves out counts of zero. */
-function summary({ invited, added = 0, alreadyInvited, alreadyMembers }: Schemas["InvitationList"]): string {
+function summary({
+  invited,
+  added = 0,
+  updated = 0,
+  alreadyInvited,
+  alreadyMembers,
+}: Schemas["InvitationList"]): string {
   return [
-    (invited > 0 || added + alreadyInvited + alreadyMembers === 0) && text("done.invited", { count: invited }),
+    (invited > 0 || added + updated + alreadyInvited + alreadyMembers === 0) &&
+      text("done.invited", { count: invited }),
     added > 0 && text("done.added", { number: added }),
+    updated > 0 && text("done.updated", { number: updated }),
     alreadyInvited > 0 && text("done.already-invited", { count: alreadyInvited }),
     alreadyMembers > 0 && text("done.already-members", { count: alreadyMembers }),
   ]

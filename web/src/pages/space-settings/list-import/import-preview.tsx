@@ -4,6 +4,7 @@ import { useEffect, useRef } from "preact/hooks";
 import { Notice } from "../../../components/page/notice";
 import { useDescribeError } from "../../../i18n/errors";
 import { messages } from "../../../i18n/messages";
+import { ChangeSummary, type FormatWeight } from "./change-summary";
 import { ColumnMapping, type ColumnMeaning } from "./column-mapping";
 import { ImportQuestions } from "./import-questions";
 import { describeFileError } from "./list-file";
@@ -15,11 +16,14 @@ interface Props extends RowTableProps {
   slug: string;
   meanings: readonly ColumnMeaning[];
   summary: string;
+  /** Whom the totals count. */
+  people: string;
+  format: FormatWeight | undefined;
   /** The button that sends. It is shown when every question has an answer. */
   send: ComponentChildren;
 }
 
-export function ImportPreview({ slug, meanings, summary, send, ...table }: Props) {
+export function ImportPreview({ slug, meanings, summary, people, format, send, ...table }: Props) {
   const describeError = useDescribeError();
   const { list } = table;
   const {
@@ -64,6 +68,7 @@ export function ImportPreview({ slug, meanings, summary, send, ...table }: Props
           {summary} {count > 0 && <strong>{text("mistakes", { count })}</strong>}
         </p>
       )}
+      {isAnswered && preview.people > 0 && <ChangeSummary preview={preview} people={people} format={format} />}
       {isAnswered && preview.people > 0 && (
         <fieldset class="stack list-send" disabled={list.isLoading}>
           {send}

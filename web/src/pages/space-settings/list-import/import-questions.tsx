@@ -11,6 +11,9 @@ import type { PreviewedList } from "./use-import-preview";
 
 const text = messages<typeof import("../../../i18n/tables.en.json")>("tables");
 
+/** These questions quote their row. */
+const ONE_ROW = /^(total|title|person)-/;
+
 interface Props {
   of: Question;
   list: PreviewedList;
@@ -20,6 +23,7 @@ interface Props {
 export function ImportQuestions({ list, slug }: { list: PreviewedList; slug: string }) {
   const all = list.questions.filter(({ parameter }) => parameter !== "confirmRoles");
   const groups = all.filter(({ parameter }) => parameter === "group");
+  const isAboutPerson = (one: Question) => subjectOf(one).startsWith("person-");
   const decimals = all.find(({ parameter }) => parameter === "weightDecimals");
   const count = Number(decimals?.answers[0]?.value);
   return all.length === 0 ? null : (
@@ -29,14 +33,8 @@ export function ImportQuestions({ list, slug }: { list: PreviewedList; slug: str
         .map((one) => (
           <QuestionSelect key={subjectOf(one)} of={one} list={list} />
         ))}
-      {groups.length > 0 && (
-        <fieldset class="field choices">
-          <legend>{text("ask.group")}</legend>
-          {groups.map((one) => (
-            <GroupCheckbox key={subjectOf(one)} of={one} list={list} />
-          ))}
-        </fieldset>
-      )}
+      <Checkboxes legend={text("ask.group")} groups={groups.filter((one) => !isAboutPerson(one))} list={list} />
+      <Checkboxes legend={text("ask.person")} groups={groups.filter(isAboutPerson)} list={list} />
       {decimals && (
         <p class="row">
           <span>{text("ask.weightDecimals", { weight: decimal(decimals.cell) })}</span>
@@ -86,8 +84,25 @@ function QuestionSelect({ of, list }: Props) {
   );
 }
 
+function Checkboxes({ legend, groups, list }: { legend: string; groups: Question[]; list: PreviewedList }) {
+  return groups.length === 0 ? null : (
+    <fieldset class="field choices">
+      <legend>{legend}</legend>
+      {groups.map((one) => (
+        <GroupCheckbox key={subjectOf(one)} of={one} list={list} />
+      ))}
+    </fieldset>
+  );
+}
+
 function GroupCheckbox({ of, list }: Props) {
   const id = subjectOf(of);
+  const [kind] = id.split("-");
+  const count = Number(of.answers[0]?.shows);
+  const remarks = [
+    text.find(`doubt.${kind}`),
+    (count > 1 || !ONE_ROW.test(id)) && text("group.rows", { count }),
+  ].filter(Boolean);
   return (
     <label class="choice">
       <input
@@ -97,8 +112,7 @@ function GroupCheckbox({ of, list }: Props) {
       />
       <span>
         <span>
-          <bdi>{of.cell || text.find(`rule.${id.split("-")[0]}`)}</bdi> (
-          {text("group.rows", { count: Number(of.answers[0]?.shows) })})
+          <bdi>{of.cell || text.find(`rule.${kind}`)}</bdi> {remarks.length > 0 && `(${remarks.join(" ")})`}
         </span>
       </span>
     </label>

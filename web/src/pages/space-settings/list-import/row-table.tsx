@@ -15,8 +15,8 @@ type LeftOutRow = Schemas["LeftOutRow"];
 
 export interface RowTableProps {
   list: PreviewedList;
-  /** Renders the weight of a row. Without it, the table has no such column. */
-  weight: ((row: UsedRow) => ComponentChildren) | undefined;
+  /** Without it, the table has no column of weights. */
+  weight: ((weight: string) => string) | undefined;
   /** What else a row gives, such as a role. */
   details?(row: UsedRow): string;
   /** Renders a button for a row that is left out. */
@@ -89,7 +89,19 @@ export function RowTable({ list, weight, details, action }: RowTableProps) {
                       <bdi class="quiet">{details?.(row)}</bdi>
                     </div>
                   </td>
-                  {weight && <td class="number">{weight(row)}</td>}
+                  {weight && (
+                    <td class="number">
+                      {row.weight && row.weightBefore && row.weightBefore !== row.weight ? (
+                        <>
+                          <del class="quiet">{weight(row.weightBefore)}</del> <strong>{weight(row.weight)}</strong>
+                        </>
+                      ) : row.weight ? (
+                        weight(row.weight)
+                      ) : (
+                        "–"
+                      )}
+                    </td>
+                  )}
                 </tr>
               ),
             )}

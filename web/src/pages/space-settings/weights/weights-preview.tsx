@@ -13,9 +13,7 @@ const text = messages<typeof import("../../../i18n/manage-weights.en.json")>("ma
 
 const MEANINGS: readonly ColumnMeaning[] = ["IGNORED", "EMAIL", "HANDLE", "USER_ID", "WEIGHT"];
 /** Members without an address are found by name. */
-const NAMES: readonly ColumnMeaning[] = ["NAME", "FIRST_NAME", "LAST_NAME"];
-
-type Row = Schemas["ListRow"];
+const NAMES: readonly ColumnMeaning[] = ["NAME", "FIRST_NAME", "LAST_NAME", "MEMBER_NUMBER"];
 
 interface Props {
   list: PreviewedList;
@@ -24,7 +22,7 @@ interface Props {
 
 /** Previews the changes of a weight import, applies them, and then offers undo. */
 export function WeightsPreview({ list, space }: Props) {
-  const { rows, change, weightDecimals } = list.preview;
+  const { rows, weightDecimals } = list.preview;
   const [isSet, setSet] = useState<boolean | null>(null);
   const format = (weight: string) => formatWeight(weight, { ...space, weightDecimals });
   // As amounts, which stay right if the decimals of the space change meanwhile.
@@ -46,7 +44,7 @@ export function WeightsPreview({ list, space }: Props) {
       <UndoNotice key="undone">{text("undone")}</UndoNotice>
     );
   }
-  const [before, after] = [format(change?.totalBefore ?? "0"), format(change?.totalAfter ?? "0")];
+
   const set = (
     <>
       <p class="quiet">{text("when")}</p>
@@ -57,22 +55,15 @@ export function WeightsPreview({ list, space }: Props) {
       </p>
     </>
   );
-  const weight = ({ weight = "0", weightBefore = "0" }: Row) =>
-    weight === weightBefore ? (
-      format(weight)
-    ) : (
-      <>
-        <del class="quiet">{format(weightBefore)}</del> <strong>{format(weight)}</strong>
-      </>
-    );
-  const summary = rows.length === 0 ? text("same") : text("sum", { before, after });
   return (
     <ImportPreview
       list={list}
       slug={space.slug}
       meanings={[...MEANINGS, ...NAMES]}
-      weight={weight}
-      summary={summary}
+      weight={format}
+      format={format}
+      people={text("members")}
+      summary={rows.length === 0 ? text("same") : ""}
       send={set}
     />
   );
