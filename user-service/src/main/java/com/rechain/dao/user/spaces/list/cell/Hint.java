@@ -63,7 +63,7 @@ public enum Hint {
             هاتف جوال طابق عمر ميلاد جنس انضمام
             """),
     STREET(
-            "street address Straße Strasse Str Adresse *anschrift rue calle dirección domicilio عنوان شارع"),
+            "street *address Straße Strasse Str Adresse *anschrift rue calle dirección domicilio عنوان شارع"),
     HOUSE_NUMBER("Hausn* Haus-Nr house-n* street-n*"),
     POSTCODE("zip postcode postal post-code PLZ Postleitzahl CP بريدي"),
     TOWN("city town Ort Wohnort Stadt ville commune localidad población ciudad مدينة"),

@@ -102,7 +102,7 @@ public record Column(
 
     /** Under a bare "No.", short numbers may count the rows or the flats. */
     boolean hasMemberNumbers() {
-        boolean isNumber = Hint.NUMBERING.isIn(header) || header.matches("(?i).*([#°].*| number)");
+        boolean isNumber = Hint.NUMBERING.isIn(header) || header.matches("(?i).*([#°].*|number)");
         return (isNumber && Hint.MEMBER.isIn(header) && !Hint.isPersonal(header))
                 || (isBareNumber() && !any(cell -> cell.length() < 3));
     }

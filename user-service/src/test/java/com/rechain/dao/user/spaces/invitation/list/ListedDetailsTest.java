@@ -26,6 +26,7 @@ class ListedDetailsTest {
                             رقم العضوية;العنوان;المدينة | 17;شارع الملك 5;جدة | 17 | شارع الملك 5/جدة
                             Nr;Telefon Mitglied Nr;Geburtsort;Ort | 1;0228 1234;Ulm;Bonn | |
                             Member no.;Address | -;#N/A | |
+                            memberNumber;postalAddress | 17;Am Hof 3, 53111 Bonn | 17 | Am Hof 3/53111 Bonn
                     Member no.;Street;ZIP;City | 17.0;4 Elm St;10001.0;New York | 17 | 4 Elm St/New York 10001
                     """)
     void numberAndAddressAreRead(
