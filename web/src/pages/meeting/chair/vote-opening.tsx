@@ -60,7 +60,7 @@ export function VoteOpening({ live, register, floor, subject, kinds }: Props) {
     const isAnew = kind === "FIRST" && floor.vote !== null;
     return isAnew ? "anew" : kind === "AGAIN" && isSecondRoundAnew(floor.vote) ? "SECOND_ROUND" : kind;
   };
-  const remedy = outlook && kinds.includes("FIRST") && secrecyRemedy(rules, outlook, floor);
+  const remedy = outlook && kinds.some((kind) => kind !== "AGAIN") && secrecyRemedy(rules, outlook, floor);
   return (
     <Await of={{ ...desk, data: outlook }} fallback={<Skeleton rows={1} lines={1} />}>
       {(known) => (

@@ -33,7 +33,7 @@ interface Props {
 
 export function MeetingFrame(props: Props) {
   const userId = useStore(account)?.id;
-  return <FrameOfUser key={linkAccess.value?.voterId ?? userId} {...props} />;
+  return <FrameOfUser key={`${props.id}/${linkAccess.value?.voterId ?? userId}`} {...props} />;
 }
 
 function FrameOfUser({ id, page, narrow = false, spaceName, children }: Props) {
