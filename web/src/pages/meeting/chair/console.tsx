@@ -1,3 +1,4 @@
+import "../../chunks/hall";
 import { useState } from "preact/hooks";
 import { api } from "../../../api/client";
 import { ActionButton } from "../../../components/form/action-button";

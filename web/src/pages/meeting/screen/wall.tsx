@@ -1,3 +1,4 @@
+import "../../chunks/hall";
 import { useEffect } from "preact/hooks";
 import { QrCode } from "../../../components/picture/qr-code";
 import { messages } from "../../../i18n/messages";

@@ -1,3 +1,4 @@
+import "../../chunks/hall";
 import "../../chunks/ballot";
 import { useState } from "preact/hooks";
 import { Select } from "../../../components/form/field";

@@ -1,3 +1,4 @@
+import "../../chunks/hall";
 import "../../chunks/subject";
 import { useGet } from "../../../api/queries";
 import type { Schemas } from "../../../api/types";
