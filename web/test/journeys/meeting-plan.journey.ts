@@ -84,7 +84,7 @@ it("names the meeting at its votes, and shows no defeat that a repeat has replac
     page.route(/\/api\/v1\/proposals\?/, async (route) => {
       const json = await (await route.fetch()).json();
       const votes = [
-        ["AGAIN", "SUCCEEDED", "2026-05-08T18:10:00Z"],
+        ["AGAIN", "COMPLETED", "2026-05-08T18:10:00Z"],
         ["FIRST", "DEFEATED", "2026-05-08T18:00:00Z"],
       ];
       json.items = votes.map(([kind, state, endsAt], i) => ({

@@ -29,12 +29,13 @@ function MeetingList({ space }: SpaceContext) {
         keyOf={({ id }) => id}
         empty={<EmptyState icon="calendar" title={text("meetings.none")} />}
       >
-        {({ id, state, title, form, startsAt, endsAt, place }) => (
+        {({ id, state, title, form, startsAt, endsAt, place, rehearsal }) => (
           <div class="card">
             <h3 dir="auto">
               <a href={state === "DRAFT" ? `/m/${id}/edit` : `/m/${id}`}>{title}</a>
             </h3>
             <div class="facts">
+              {rehearsal && <Badge tone="accent">{text("meetings.rehearsal")}</Badge>}
               {state !== "NOTICED" && <Badge>{text(`meetings.${state === "FINISHED" ? "ENDED" : state}`)}</Badge>}
               <span>
                 {form === "POSTAL" ? (
