@@ -5,8 +5,7 @@ import { EmptyState } from "../../components/list/empty-state";
 import { PagedList } from "../../components/list/paged-list";
 import { lazy } from "../../components/loading/lazy";
 import { Page, Section } from "../../components/page/page";
-import { MeetingVoteCard } from "../../connected/lazy-meeting-vote-card";
-import { VoteCard } from "../../connected/vote-card";
+import { MeetingVoteCard, VoteCard } from "../../connected/vote-card";
 import { messages } from "../../i18n/messages";
 
 const text = messages<typeof import("../../i18n/home.en.json")>("home");

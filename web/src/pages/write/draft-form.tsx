@@ -1,3 +1,4 @@
+import "../chunks/draft";
 import { useRef, useState } from "preact/hooks";
 import { api } from "../../api/client";
 import type { Problem } from "../../api/problem";

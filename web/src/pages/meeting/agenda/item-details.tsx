@@ -1,3 +1,4 @@
+import "../../chunks/item";
 import { Checkbox } from "../../../components/form/checkbox";
 import { FoldedFields } from "../../../components/form/folded-fields";
 import { messages } from "../../../i18n/messages";

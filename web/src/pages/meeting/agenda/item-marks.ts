@@ -1,4 +1,3 @@
-import { findReferences } from "../../../files/markdown-references";
 import { messages } from "../../../i18n/messages";
 import { approvalOf } from "./item-kinds";
 import { type ItemValues, itemRules, type SpaceFacts } from "./item-values";
@@ -9,7 +8,7 @@ const writeText = messages<typeof import("../../../i18n/write.en.json")>("write"
 /** What an item has beyond its kind, in a few words each. */
 export function itemMarks(item: ItemValues, facts: SpaceFacts): string[] {
   const { secret, oneMemberOneVote } = itemRules(item, facts).rules;
-  const files = findReferences(item.body).length;
+  const files = item.body.match(/\]\(\/(?:files|images)\//g)?.length ?? 0;
   const ofVote = [
     secret && writeText("secret.on"),
     oneMemberOneVote && writeText("voters.one-vote"),

@@ -1,3 +1,5 @@
+import "../../chunks/plan";
+import "../../chunks/subject";
 import type { ComponentChildren } from "preact";
 import { formatTime } from "../../../i18n/dates";
 import { messages } from "../../../i18n/messages";

@@ -1,4 +1,4 @@
-import "../../chunks/register";
+import "../../chunks/plan";
 import type { ComponentChildren } from "preact";
 import { api } from "../../../api/client";
 import { ActionButton } from "../../../components/form/action-button";

@@ -1,6 +1,5 @@
 // What follows from a meeting's details and votes: the fields that it needs, and the changes that it still allows.
 
-import { countsForNothing } from "../core/subjects";
 import type { Item, Meeting } from "../core/types";
 
 export const USUAL_LENGTH = 3 * 3_600_000;
@@ -30,6 +29,8 @@ export function daysOfNotice({ form, startsAt, endsAt }: Details, now = Date.now
 export function promisesLateProxies({ form, proxyLimit, startsAt }: Details, now = Date.now()): boolean {
   return form === "POSTAL" && !!proxyLimit && Date.parse(startsAt) <= now;
 }
+
+const countsForNothing = ({ noBallots, outcome }: Vote) => noBallots || outcome === "CANCELED";
 
 export const votesOf = (item: Item): Vote[] => [...item.amendments.flatMap(({ votes }) => votes), ...item.votes];
 

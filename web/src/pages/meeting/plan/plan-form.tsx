@@ -1,4 +1,4 @@
-import "../../chunks/register";
+import "../../chunks/plan";
 import { useState } from "preact/hooks";
 import { account } from "../../../api/account/session";
 import { api } from "../../../api/client";

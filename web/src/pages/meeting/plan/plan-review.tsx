@@ -1,4 +1,4 @@
-import "../../chunks/register";
+import "../../chunks/plan";
 import { api } from "../../../api/client";
 import { forget } from "../../../api/queries";
 import { useIdempotencyKey } from "../../../api/use-idempotency-key";

@@ -1,4 +1,5 @@
 import type { ComponentChildren } from "preact";
+import { lazy } from "../../../components/loading/lazy";
 import { Time } from "../../../components/text/time";
 import { messages } from "../../../i18n/messages";
 import { formatList, formatNumber } from "../../../i18n/numbers";
@@ -9,13 +10,13 @@ import { kindOf } from "../agenda/item-kinds";
 import { itemMarks } from "../agenda/item-marks";
 import { type ItemRequest, itemValuesOf } from "../agenda/item-values";
 import { useSpaceFacts } from "../agenda/with-space-facts";
-import { SubjectText } from "../core/subject-view";
-import { numberOf } from "../core/subjects";
 import type { OfficerProps } from "../register/with-register";
 import { storedPlan } from "./stored-plan";
 
 const text = messages<typeof import("../../../i18n/meeting-plan.en.json")>("meeting-plan");
 const writeText = messages<typeof import("../../../i18n/write.en.json")>("write");
+
+const ItemPreview = lazy(() => import("./item-preview"), [], null, "at-once");
 
 /** A draft meeting as its notice will have it. */
 export function PlanSummary({ live: { meeting, scale }, register }: OfficerProps) {
@@ -75,9 +76,9 @@ export function PlanSummary({ live: { meeting, scale }, register }: OfficerProps
           return (
             <li key={item.id}>
               <div>
-                <strong>{text("numbered", { number: numberOf(meeting, item), title: item.text.title })}</strong>
+                <strong>{text("numbered", { number: item.number ?? String(i + 1), title: item.text.title })}</strong>
                 <p class="quiet small">{marks.filter(Boolean).join(" · ")}</p>
-                <SubjectText subject={{ item, amendment: null }} />
+                <ItemPreview item={item} />
               </div>
             </li>
           );

@@ -1,13 +1,15 @@
 import { Field, Select } from "../../../components/form/field";
+import { lazy } from "../../../components/loading/lazy";
 import { messages } from "../../../i18n/messages";
 import type { WeightScale } from "../../../i18n/weights";
-import { quorumSentence } from "../../../rules/voting-sentences";
 import { isSame } from "../agenda/keep-stored";
 import type { PlanValues } from "./plan-values";
 import { NO_QUORUM } from "./stored-plan";
 
 const text = messages<typeof import("../../../i18n/meeting-plan.en.json")>("meeting-plan");
 const writeText = messages<typeof import("../../../i18n/write.en.json")>("write");
+
+const QuorumSentence = lazy(() => import("./quorum-sentence"), [], null, "at-once");
 
 type Quorum = PlanValues["quorum"];
 
@@ -53,7 +55,7 @@ export function QuorumField({ value, usual, scale, onChange }: Props) {
       <Select
         name="quorum"
         label={writeText("field.quorum")}
-        hint={(chosen < 0 || (chosen === 0 && !what)) && quorumSentence(value ?? usual, scale)}
+        hint={(chosen < 0 || (chosen === 0 && !what)) && <QuorumSentence quorum={value ?? usual} scale={scale} />}
         value={chosen}
         onChange={({ currentTarget }) => onChange(options[Number(currentTarget.value)]?.[0] ?? null)}
       >
