@@ -3,15 +3,140 @@
 openapi: 3.1.0
 components:
   schemas:
-    AddendumRequest:
+    BallotTypedData:
       type: object
       required:
-      - text
+      - primaryType
+      - types
+      - domain
+      - message
+      description: The argument of eth_signTypedData_v4 (EIP-712)
       properties:
-        text:
+        primaryType:
           type: string
-          minLength: 1
-          maxLength: 5000
+        types:
+          type: object
+          additionalProperties:
+            type: array
+            items:
+              type: object
+              required:
+              - name
+              - type
+              properties:
+                name:
+                  type: string
+                type:
+                  type: string
+        domain:
+          type: object
+          required:
+          - name
+          - version
+          properties:
+            name:
+              type: string
+            version:
+              type: string
+        message:
+          type: object
+          required:
+          - voter
+          - proposal
+          - title
+          - choice
+          - reason
+          - revision
+          - chainId
+          - token
+          - balancesAt
+          - contentHash
+          properties:
+            voter:
+              type: string
+            proposal:
+              type: string
+            title:
+              type: string
+            choice:
+              type: string
+              description: "The choice in words, or the hash of a secret ballot"
+            reason:
+              type: string
+              description: "The reason as it will be stored, or empty"
+            revision:
+              type: integer
+            chainId:
+              type: string
+            token:
+              type: string
+              description: The address of the token's contract
+            balancesAt:
+              type: string
+              description: "The time of the balances, in UTC and whole seconds"
+            contentHash:
+              type: string
+    WholeNumber:
+      type: string
+      examples:
+      - "1250"
+      pattern: "^(0|[1-9][0-9]*)$"
+      description: "A whole number, as a string because it may have more digits than\
+        \ a JSON number holds"
+    ExactNumber:
+      type: string
+      examples:
+      - "1250"
+      - 521/84
+      pattern: "^(0|[1-9][0-9]*)(/[1-9][0-9]*)?$"
+      description: "A whole number or a fraction, as a string"
+    DecimalNumber:
+      type: string
+      examples:
+      - "6.25"
+      pattern: "^(0|[1-9][0-9]*)([.][0-9]+)?$"
+      description: "A decimal number, as a string"
+    Sha256:
+      type: string
+      pattern: "^[0-9a-f]{64}$"
+      description: A SHA-256 in lower-case hexadecimal digits
+    Choice:
+      description: "What a ballot says, in the form of the proposal's voting system.\
+        \ Options go by their numbers, from 1."
+      anyOf:
+      - $ref: "#/components/schemas/OneOption"
+      - $ref: "#/components/schemas/ApprovedOptions"
+      - $ref: "#/components/schemas/Ranking"
+      - $ref: "#/components/schemas/Points"
+      - $ref: "#/components/schemas/EncryptedChoice"
+      - $ref: "#/components/schemas/UrnChoice"
+    UrnChoice:
+      type: object
+      required:
+      - paper
+      description: Stands for the choice of a ballot that tellers have counted without
+        names
+      properties:
+        paper:
+          $ref: "#/components/schemas/Sha256"
+          description: Of the record with their totals
+    EncryptedChoice:
+      type: object
+      required:
+      - encrypted
+      description: "Stands for the choice of a secret ballot, which only its voter\
+        \ knows"
+      properties:
+        encrypted:
+          $ref: "#/components/schemas/Sha256"
+          description: Of the encrypted ballot
+    OneOption:
+      type: integer
+      examples:
+      - 1
+      description: "basic and optimistic: 1 for, 2 against, 3 abstain, and with a\
+        \ veto 4 against with veto. single-choice: any option."
+      minimum: 1
     ApprovedOptions:
       type: array
       examples:
@@ -21,6 +146,873 @@ components:
         type: integer
         minimum: 1
       description: "approval and budget: every option that the voter approves of"
+    Ranking:
+      type: array
+      examples:
+      - - 2
+        - 1
+        - 3
+      - - - 1
+          - 2
+        - 3
+      - - 2
+        - []
+        - 1
+      items:
+        anyOf:
+        - type: integer
+          minimum: 1
+        - type: array
+          items:
+            type: integer
+            minimum: 1
+      description: "ranked-choice, stv, borda, copeland and schulze: the best rank\
+        \ first. A rank is an option, or a list where the rules let options share\
+        \ a rank or let a rank be empty."
+    Points:
+      type: object
+      examples:
+      - "1": 3
+        "2": 1
+      additionalProperties:
+        type: number
+        minimum: 0
+      description: "weighted, quadratic and score: points by option. Ballots are shown\
+        \ with whole numbers in the same proportion."
+    VoteState:
+      type: string
+      enum:
+      - PENDING
+      - ACTIVE
+      - TALLYING
+      - HELD
+      - CANCELED
+      - SUCCEEDED
+      - DEFEATED
+      - NO_QUORUM
+      - TIED
+      - VETOED
+      - SURVEY_DONE
+      description: "Where the vote stands, or its outcome once that is certified.\
+        \ HELD is a recount that disagreed."
+    Outcome:
+      type: string
+      enum:
+      - SUCCEEDED
+      - DEFEATED
+      - NO_QUORUM
+      - TIED
+      - VETOED
+      - SURVEY_DONE
+      description: How the vote ended
+    EmptySeatsList:
+      type: array
+      items:
+        $ref: "#/components/schemas/EmptySeats"
+      description: "The seats that an election has left empty, by reason"
+    EmptySeats:
+      type: object
+      required:
+      - reason
+      - seats
+      properties:
+        reason:
+          type: string
+          enum:
+          - TIE
+          - SECOND_ROUND
+          - TOO_FEW_VOTES
+          - WITHDRAWN
+          - NO_CANDIDATE
+        seats:
+          type: integer
+    ResultDocument:
+      type: object
+      required:
+      - proposalId
+      - spaceId
+      - startsAt
+      - endsAt
+      - scheduledEndsAt
+      - system
+      - rulesHash
+      - electorateRoot
+      - eligible
+      - cast
+      - scores
+      - quorum
+      - winners
+      - tied
+      - outcome
+      description: "The certified result. resultHash is the SHA-256 of its canonical\
+        \ form (RFC 8785). How a system came to its scores stands in rounds, pairs,\
+        \ paths, dropped, spending or election."
+      properties:
+        proposalId:
+          type: string
+          format: uuid
+        spaceId:
+          type: string
+          format: uuid
+        startsAt:
+          type: string
+          format: date-time
+        endsAt:
+          type: string
+          format: date-time
+          description: When voting ended
+        scheduledEndsAt:
+          type: string
+          format: date-time
+          description: When it was to end as it was published
+        system:
+          type: string
+          enum:
+          - basic
+          - optimistic
+          - single-choice
+          - approval
+          - weighted
+          - quadratic
+          - score
+          - borda
+          - ranked-choice
+          - stv
+          - copeland
+          - schulze
+          - budget
+        rulesHash:
+          $ref: "#/components/schemas/Sha256"
+        electorateRoot:
+          type:
+          - string
+          - "null"
+          pattern: "^[0-9a-f]{64}$"
+          description: The merkleRoot of the electorate
+        eligible:
+          type: object
+          required:
+          - weight
+          - voters
+          description: All who could have voted
+          properties:
+            weight:
+              $ref: "#/components/schemas/WholeNumber"
+            voters:
+              $ref: "#/components/schemas/WholeNumber"
+            represented:
+              $ref: "#/components/schemas/WholeNumber"
+              description: Voters without a ballot whose weight a delegate has cast.
+                Only if the quorum counts them.
+            proxyBallots:
+              $ref: "#/components/schemas/WholeNumber"
+              description: "Ballots of proxies without own weight, who are not among\
+                \ the voters. Missing if there are none."
+            present:
+              type: object
+              required:
+              - voters
+              - weight
+              description: The voters who attended in person or by proxy. Only in
+                a meeting.
+              properties:
+                voters:
+                  $ref: "#/components/schemas/WholeNumber"
+                weight:
+                  $ref: "#/components/schemas/WholeNumber"
+            withdrawn:
+              type: array
+              items:
+                type: integer
+              description: The candidates who have withdrawn. Missing if there are
+                none.
+        cast:
+          type: object
+          required:
+          - weight
+          - ballots
+          properties:
+            weight:
+              $ref: "#/components/schemas/WholeNumber"
+            ballots:
+              $ref: "#/components/schemas/WholeNumber"
+        scores:
+          type: array
+          items:
+            type: object
+            required:
+            - choice
+            - label
+            - score
+            properties:
+              choice:
+                type: integer
+              label:
+                type: string
+              score:
+                $ref: "#/components/schemas/DecimalNumber"
+              exact:
+                $ref: "#/components/schemas/ExactNumber"
+                description: Where the score is a fraction
+          description: "What each option came to, in the options' order"
+        quota:
+          $ref: "#/components/schemas/ExactNumber"
+          description: "stv: the weight that wins a seat"
+        rounds:
+          type: array
+          items:
+            type: object
+            required:
+            - standing
+            - continuing
+            - inactive
+            - eliminated
+            - elected
+            properties:
+              standing:
+                type: array
+                items:
+                  type: object
+                  required:
+                  - choice
+                  - weight
+                  properties:
+                    choice:
+                      type: integer
+                    weight:
+                      $ref: "#/components/schemas/ExactNumber"
+                description: The options that are in
+              continuing:
+                $ref: "#/components/schemas/ExactNumber"
+                description: The weight of the ballots that count
+              inactive:
+                type: object
+                required:
+                - exhausted
+                - overvoted
+                - repeated
+                - skipped
+                description: "The weight of those that do not any more, by what ended\
+                  \ it"
+                properties:
+                  exhausted:
+                    $ref: "#/components/schemas/ExactNumber"
+                  overvoted:
+                    $ref: "#/components/schemas/ExactNumber"
+                  repeated:
+                    $ref: "#/components/schemas/ExactNumber"
+                  skipped:
+                    $ref: "#/components/schemas/ExactNumber"
+              eliminated:
+                type: array
+                items:
+                  type: integer
+              elected:
+                type: array
+                items:
+                  type: integer
+              transfer:
+                type: object
+                required:
+                - choice
+                - surplus
+                - share
+                description: What is handed on of a winner's ballots
+                properties:
+                  choice:
+                    type: integer
+                  surplus:
+                    $ref: "#/components/schemas/ExactNumber"
+                  share:
+                    $ref: "#/components/schemas/ExactNumber"
+              tieBreak:
+                $ref: "#/components/schemas/TieBreak"
+          description: "ranked-choice and stv: who won or left, round by round"
+        pairs:
+          type: array
+          items:
+            type: array
+            items:
+              $ref: "#/components/schemas/WholeNumber"
+          description: "copeland and schulze: the weight that ranks an option (row)\
+            \ above another (column)"
+        paths:
+          type: array
+          items:
+            type: array
+            items:
+              $ref: "#/components/schemas/ExactNumber"
+          description: "schulze: the strength of the strongest path from an option\
+            \ (row) to another (column)"
+        dropped:
+          type: array
+          items:
+            type: object
+            required:
+            - choice
+            - by
+            properties:
+              choice:
+                type: integer
+              by:
+                $ref: "#/components/schemas/Hurdle"
+          description: "schulze: options that did not stand up to the default option"
+        spending:
+          type: array
+          items:
+            type: object
+            required:
+            - choice
+            - support
+            - cost
+            - left
+            - answer
+            properties:
+              choice:
+                type: integer
+              support:
+                $ref: "#/components/schemas/ExactNumber"
+              cost:
+                $ref: "#/components/schemas/WholeNumber"
+              left:
+                $ref: "#/components/schemas/WholeNumber"
+                description: What there was to spend
+              answer:
+                $ref: "#/components/schemas/Funding"
+              tieBreak:
+                $ref: "#/components/schemas/TieBreak"
+          description: "budget: the options in the order in which they were offered\
+            \ it"
+        election:
+          type: object
+          required:
+          - seats
+          - blank
+          - tooFew
+          description: "approval with seats: how the seats were filled"
+          properties:
+            seats:
+              type: integer
+            blank:
+              $ref: "#/components/schemas/WholeNumber"
+              description: The weight of the blank ballots
+            tooFew:
+              type: array
+              items:
+                type: integer
+              description: Candidates without a vote or below a threshold
+            secondRound:
+              type: array
+              items:
+                type: integer
+              description: "Its candidates, if a second round follows"
+        quorum:
+          $ref: "#/components/schemas/ResultBar"
+        approval:
+          $ref: "#/components/schemas/ResultBar"
+        minimumApproval:
+          $ref: "#/components/schemas/ResultBar"
+        veto:
+          $ref: "#/components/schemas/ResultBar"
+        winners:
+          type: array
+          items:
+            type: integer
+          description: "The options that carried, the first first"
+        tied:
+          type: array
+          items:
+            type: integer
+          description: Options that share the lead or the last places
+        drawn:
+          type: integer
+          description: "The one of them that the published seed took, or the first\
+            \ of several"
+        sealed:
+          type: string
+          enum:
+          - QUORUM
+          - FEW_BALLOTS
+          description: "Why the totals of a secret vote were never decrypted. All\
+            \ scores are then 0, and the quorum counts all weight that was cast"
+        outcome:
+          $ref: "#/components/schemas/Outcome"
+    ResultBar:
+      type: object
+      required:
+      - base
+      - measured
+      - whole
+      - numerator
+      - denominator
+      - left
+      - comparison
+      - right
+      - holds
+      description: "A bar that the rules set. left is measured × denominator, right\
+        \ is whole × numerator; both are multiplied until they are whole. holds tells\
+        \ whether left is more than right (GT), or at least as much (GE)."
+      properties:
+        base:
+          $ref: "#/components/schemas/Measure"
+        measured:
+          $ref: "#/components/schemas/ExactNumber"
+        whole:
+          $ref: "#/components/schemas/WholeNumber"
+        numerator:
+          $ref: "#/components/schemas/WholeNumber"
+        denominator:
+          $ref: "#/components/schemas/WholeNumber"
+        left:
+          $ref: "#/components/schemas/WholeNumber"
+        comparison:
+          $ref: "#/components/schemas/Comparison"
+        right:
+          $ref: "#/components/schemas/WholeNumber"
+        holds:
+          type: boolean
+    Measure:
+      type: string
+      enum:
+      - CAST
+      - FOR
+      - AGAINST
+      - FOR_ABSTAIN
+      - FOR_AGAINST
+      - ELIGIBLE
+      - TURNOUT
+      - PRESENT_OR_REPRESENTED
+      - PRESENT
+      - PRESENT_WEIGHT
+      description: "What a bar measures: weight cast, in favour, against, for or abstaining,\
+        \ for or against, all that is eligible; or the number of voters (TURNOUT),\
+        \ also with those whose weight a delegate has cast (PRESENT_OR_REPRESENTED);\
+        \ in a meeting those who attend in person or by proxy (PRESENT), or their\
+        \ weight (PRESENT_WEIGHT)"
+    Comparison:
+      type: string
+      enum:
+      - GT
+      - GE
+      description: "GT for more than, GE for at least"
+    Hurdle:
+      type: string
+      enum:
+      - QUORUM
+      - MAJORITY
+      description: What the default option kept an option from
+    Funding:
+      type: string
+      enum:
+      - FUNDED
+      - TOO_DEAR
+      - AFTER_THE_END
+      - NOT_APPROVED
+      description: "What became of an option at its turn: funded; it costs more than\
+        \ is left; one before it did, which was the end; too few approve of it"
+    TieBreak:
+      type: string
+      enum:
+      - LISTED
+      - REVERSED
+      - EARLIER_ROUNDS
+      - SEEDED
+      description: "What picked one of several level options: the order of the list,\
+        \ from its beginning or its end, the latest round in which they differed,\
+        \ or the published seed"
+    Steps:
+      type: array
+      items:
+        anyOf:
+        - $ref: "#/components/schemas/TurnoutStep"
+        - $ref: "#/components/schemas/ScoreStep"
+        - $ref: "#/components/schemas/QuotaStep"
+        - $ref: "#/components/schemas/RoundStep"
+        - $ref: "#/components/schemas/PairStep"
+        - $ref: "#/components/schemas/DroppedStep"
+        - $ref: "#/components/schemas/OfferStep"
+        - $ref: "#/components/schemas/BarStep"
+        - $ref: "#/components/schemas/ReasonStep"
+        - $ref: "#/components/schemas/OutcomeStep"
+      description: "With explain=true: the arithmetic step by step. Each step has\
+        \ a code, and the numbers and names of its sentence."
+    NamedOption:
+      type: object
+      required:
+      - choice
+      - label
+      properties:
+        choice:
+          type: integer
+          description: "Its number, from 1"
+        label:
+          type: string
+    TurnoutStep:
+      type: object
+      required:
+      - code
+      - text
+      - ballots
+      - weight
+      - eligibleVoters
+      - eligibleWeight
+      description: "How many voted, and how many could have"
+      properties:
+        code:
+          type: string
+          enum:
+          - TURNOUT
+        text:
+          type: string
+        ballots:
+          $ref: "#/components/schemas/WholeNumber"
+        weight:
+          $ref: "#/components/schemas/WholeNumber"
+        eligibleVoters:
+          $ref: "#/components/schemas/WholeNumber"
+        eligibleWeight:
+          $ref: "#/components/schemas/WholeNumber"
+        represented:
+          $ref: "#/components/schemas/WholeNumber"
+        presentVoters:
+          $ref: "#/components/schemas/WholeNumber"
+        presentWeight:
+          $ref: "#/components/schemas/WholeNumber"
+    ScoreStep:
+      type: object
+      required:
+      - code
+      - text
+      - choice
+      - label
+      - score
+      description: What an option came to
+      properties:
+        code:
+          type: string
+          enum:
+          - SCORE
+        text:
+          type: string
+        choice:
+          type: integer
+        label:
+          type: string
+        score:
+          $ref: "#/components/schemas/DecimalNumber"
+    QuotaStep:
+      type: object
+      required:
+      - code
+      - text
+      - quota
+      description: The weight that wins a seat
+      properties:
+        code:
+          type: string
+          enum:
+          - QUOTA
+        text:
+          type: string
+        quota:
+          $ref: "#/components/schemas/ExactNumber"
+    RoundStep:
+      type: object
+      required:
+      - code
+      - text
+      - round
+      - standing
+      - continuing
+      - exhausted
+      - overvoted
+      - repeated
+      - skipped
+      - elected
+      - transfer
+      - eliminated
+      - tieBreak
+      description: A round in which options win or leave
+      properties:
+        code:
+          type: string
+          enum:
+          - ROUND
+        text:
+          type: string
+        round:
+          type: integer
+          description: "Its number, from 1"
+        standing:
+          type: array
+          items:
+            type: object
+            required:
+            - choice
+            - label
+            - weight
+            properties:
+              choice:
+                type: integer
+              label:
+                type: string
+              weight:
+                $ref: "#/components/schemas/ExactNumber"
+          description: The options that are in
+        continuing:
+          $ref: "#/components/schemas/ExactNumber"
+        exhausted:
+          $ref: "#/components/schemas/ExactNumber"
+        overvoted:
+          $ref: "#/components/schemas/ExactNumber"
+        repeated:
+          $ref: "#/components/schemas/ExactNumber"
+        skipped:
+          $ref: "#/components/schemas/ExactNumber"
+        elected:
+          type: array
+          items:
+            $ref: "#/components/schemas/NamedOption"
+        transfer:
+          type:
+          - object
+          - "null"
+          required:
+          - choice
+          - label
+          - share
+          description: What share of each ballot of a winner is handed on
+          properties:
+            choice:
+              type: integer
+            label:
+              type: string
+            share:
+              $ref: "#/components/schemas/ExactNumber"
+        eliminated:
+          type: array
+          items:
+            $ref: "#/components/schemas/NamedOption"
+        tieBreak:
+          anyOf:
+          - $ref: "#/components/schemas/TieBreak"
+          - type: "null"
+    PairStep:
+      type: object
+      required:
+      - code
+      - text
+      - first
+      - second
+      description: Two options compared with each other
+      properties:
+        code:
+          type: string
+          enum:
+          - PAIR
+        text:
+          type: string
+        first:
+          $ref: "#/components/schemas/PairSide"
+        second:
+          $ref: "#/components/schemas/PairSide"
+    PairSide:
+      type: object
+      required:
+      - choice
+      - label
+      - weight
+      properties:
+        choice:
+          type: integer
+        label:
+          type: string
+        weight:
+          $ref: "#/components/schemas/WholeNumber"
+        path:
+          $ref: "#/components/schemas/ExactNumber"
+    DroppedStep:
+      type: object
+      required:
+      - code
+      - text
+      - choice
+      - label
+      - by
+      description: An option that did not stand up to the default option
+      properties:
+        code:
+          type: string
+          enum:
+          - DROPPED
+        text:
+          type: string
+        choice:
+          type: integer
+        label:
+          type: string
+        by:
+          $ref: "#/components/schemas/Hurdle"
+    OfferStep:
+      type: object
+      required:
+      - code
+      - text
+      - choice
+      - label
+      - support
+      - cost
+      - left
+      - answer
+      - tieBreak
+      description: An option's turn at the budget
+      properties:
+        code:
+          type: string
+          enum:
+          - OFFER
+        text:
+          type: string
+        choice:
+          type: integer
+        label:
+          type: string
+        support:
+          $ref: "#/components/schemas/ExactNumber"
+        cost:
+          $ref: "#/components/schemas/WholeNumber"
+        left:
+          $ref: "#/components/schemas/WholeNumber"
+        answer:
+          $ref: "#/components/schemas/Funding"
+        tieBreak:
+          anyOf:
+          - $ref: "#/components/schemas/TieBreak"
+          - type: "null"
+    BarStep:
+      type: object
+      required:
+      - code
+      - text
+      - base
+      - measured
+      - denominator
+      - left
+      - comparison
+      - whole
+      - numerator
+      - right
+      - holds
+      description: "A bar that the rules set, with the numbers of ResultBar"
+      properties:
+        code:
+          type: string
+          enum:
+          - QUORUM
+          - VETO
+          - APPROVAL
+          - MINIMUM_APPROVAL
+        text:
+          type: string
+        base:
+          $ref: "#/components/schemas/Measure"
+        measured:
+          $ref: "#/components/schemas/ExactNumber"
+        denominator:
+          $ref: "#/components/schemas/WholeNumber"
+        left:
+          $ref: "#/components/schemas/WholeNumber"
+        comparison:
+          $ref: "#/components/schemas/Comparison"
+        whole:
+          $ref: "#/components/schemas/WholeNumber"
+        numerator:
+          $ref: "#/components/schemas/WholeNumber"
+        right:
+          $ref: "#/components/schemas/WholeNumber"
+        holds:
+          type: boolean
+    ReasonStep:
+      type: object
+      required:
+      - code
+      - text
+      - options
+      description: "What decided the vote, and the options that its sentence names"
+      properties:
+        code:
+          type: string
+          enum:
+          - DRAWN
+          - SURVEY
+          - QUORUM_MISSED
+          - OBJECTION_REACHED
+          - OBJECTION_MISSED
+          - VETO_REACHED
+          - LEVEL
+          - LEVEL_DEFEATED
+          - NO_SUPPORT
+          - APPROVAL_REACHED
+          - APPROVAL_MISSED
+          - MINIMUM_APPROVAL_MISSED
+          - DEFAULT_OPTION_AHEAD
+          - AHEAD
+          - SEATS_WON
+          - SEATS_OPEN
+          - BUDGET_GRANTED
+          - BUDGET_UNUSED
+          - SEALED
+          - WITHDRAWN
+          - NO_VOTE
+          - DEFAULT_OPTION_NOT_BEATEN
+          - MAJORITY_NOT_REACHED
+          - MINIMUM_NOT_REACHED
+          - SECOND_ROUND
+          - TIE_RUNOFF
+          - TIE_STANDS
+          - SEATS_EMPTY
+        text:
+          type: string
+        seats:
+          type: integer
+          description: Only for SEATS_EMPTY
+        reason:
+          type: string
+          enum:
+          - TIE
+          - SECOND_ROUND
+          - TOO_FEW_VOTES
+          - WITHDRAWN
+          - NO_CANDIDATE
+        options:
+          type: array
+          items:
+            $ref: "#/components/schemas/NamedOption"
+    OutcomeStep:
+      type: object
+      required:
+      - code
+      - text
+      - outcome
+      description: How the vote ended
+      properties:
+        code:
+          type: string
+          enum:
+          - OUTCOME
+        text:
+          type: string
+        outcome:
+          $ref: "#/components/schemas/Outcome"
+    AddendumRequest:
+      type: object
+      required:
+      - text
+      properties:
+        text:
+          type: string
+          minLength: 1
+          maxLength: 5000
     Attendee:
       type: object
       required:
@@ -440,79 +1432,6 @@ components:
       properties:
         typedData:
           $ref: "#/components/schemas/BallotTypedData"
-    BallotTypedData:
-      type: object
-      required:
-      - primaryType
-      - types
-      - domain
-      - message
-      description: The argument of eth_signTypedData_v4 (EIP-712)
-      properties:
-        primaryType:
-          type: string
-        types:
-          type: object
-          additionalProperties:
-            type: array
-            items:
-              type: object
-              required:
-              - name
-              - type
-              properties:
-                name:
-                  type: string
-                type:
-                  type: string
-        domain:
-          type: object
-          required:
-          - name
-          - version
-          properties:
-            name:
-              type: string
-            version:
-              type: string
-        message:
-          type: object
-          required:
-          - voter
-          - proposal
-          - title
-          - choice
-          - reason
-          - revision
-          - chainId
-          - token
-          - balancesAt
-          - contentHash
-          properties:
-            voter:
-              type: string
-            proposal:
-              type: string
-            title:
-              type: string
-            choice:
-              type: string
-              description: "The choice in words, or the hash of a secret ballot"
-            reason:
-              type: string
-              description: "The reason as it will be stored, or empty"
-            revision:
-              type: integer
-            chainId:
-              type: string
-            token:
-              type: string
-              description: The address of the token's contract
-            balancesAt:
-              type: string
-              description: "The time of the balances, in UTC and whole seconds"
-            contentHash:
-              type: string
     Bar:
       type: object
       required:
@@ -536,49 +1455,6 @@ components:
           $ref: "#/components/schemas/WholeNumber"
           description: The required value on the same scale
         reached:
-          type: boolean
-    BarStep:
-      type: object
-      required:
-      - code
-      - text
-      - base
-      - measured
-      - denominator
-      - left
-      - comparison
-      - whole
-      - numerator
-      - right
-      - holds
-      description: "A bar that the rules set, with the numbers of ResultBar"
-      properties:
-        code:
-          type: string
-          enum:
-          - QUORUM
-          - VETO
-          - APPROVAL
-          - MINIMUM_APPROVAL
-        text:
-          type: string
-        base:
-          $ref: "#/components/schemas/Measure"
-        measured:
-          $ref: "#/components/schemas/ExactNumber"
-        denominator:
-          $ref: "#/components/schemas/WholeNumber"
-        left:
-          $ref: "#/components/schemas/WholeNumber"
-        comparison:
-          $ref: "#/components/schemas/Comparison"
-        whole:
-          $ref: "#/components/schemas/WholeNumber"
-        numerator:
-          $ref: "#/components/schemas/WholeNumber"
-        right:
-          $ref: "#/components/schemas/WholeNumber"
-        holds:
           type: boolean
     CallItemRequest:
       type: object
@@ -619,16 +1495,6 @@ components:
       - CERTIFICATE
       - POLYNOMIAL
       - SHARE
-    Choice:
-      description: "What a ballot says, in the form of the proposal's voting system.\
-        \ Options go by their numbers, from 1."
-      anyOf:
-      - $ref: "#/components/schemas/OneOption"
-      - $ref: "#/components/schemas/ApprovedOptions"
-      - $ref: "#/components/schemas/Ranking"
-      - $ref: "#/components/schemas/Points"
-      - $ref: "#/components/schemas/EncryptedChoice"
-      - $ref: "#/components/schemas/UrnChoice"
     CloseVoteRequest:
       type: object
       properties:
@@ -643,12 +1509,6 @@ components:
           type: boolean
           description: "Whether the tellers' sheet follows. If not, it is waived in\
             \ your name, unless it has had rows"
-    Comparison:
-      type: string
-      enum:
-      - GT
-      - GE
-      description: "GT for more than, GE for at least"
     DecidedBy:
       type: string
       enum:
@@ -666,12 +1526,6 @@ components:
       - LEAD
       - SEATS
       - BUDGET
-    DecimalNumber:
-      type: string
-      examples:
-      - "6.25"
-      pattern: "^(0|[1-9][0-9]*)([.][0-9]+)?$"
-      description: "A decimal number, as a string"
     DecryptionRequest:
       type: object
       required:
@@ -688,6 +1542,8 @@ components:
       - proxies
       - attendance
       - corrections
+      - recent
+      - latecomers
       properties:
         journal:
           type: integer
@@ -710,6 +1566,18 @@ components:
           type: array
           items:
             $ref: "#/components/schemas/DeskCorrection"
+        recent:
+          type: array
+          items:
+            $ref: "#/components/schemas/DeskLastAct"
+          description: The last act for each of the members whom entries have concerned
+            last
+        latecomers:
+          description: Null unless a vote of a live meeting waits for its outcome
+          anyOf:
+          - $ref: "#/components/schemas/DeskLatecomers"
+            type: object
+          - type: "null"
     DeskCorrection:
       type: object
       required:
@@ -718,6 +1586,8 @@ components:
       - memberId
       - heldAt
       - enteredBy
+      - holderId
+      - undoes
       properties:
         number:
           type: integer
@@ -731,6 +1601,52 @@ components:
           $ref: "#/components/schemas/Instant"
         enteredBy:
           $ref: "#/components/schemas/UUID"
+        holderId:
+          anyOf:
+          - $ref: "#/components/schemas/UUID"
+          - type: "null"
+        undoes:
+          type:
+          - integer
+          - "null"
+          format: int32
+          description: The number of the entry that it would undo
+    DeskLastAct:
+      type: object
+      required:
+      - number
+      - kind
+      - memberId
+      - onlyBy
+      properties:
+        number:
+          type: integer
+          format: int32
+          description: Names it in an undo
+        kind:
+          $ref: "#/components/schemas/JournalKind"
+        memberId:
+          $ref: "#/components/schemas/UUID"
+        onlyBy:
+          description: The only person who can undo it; null if any officer can
+          anyOf:
+          - $ref: "#/components/schemas/UUID"
+            type: string
+          - type: "null"
+    DeskLatecomers:
+      type: object
+      required:
+      - proposalId
+      - memberIds
+      properties:
+        proposalId:
+          $ref: "#/components/schemas/UUID"
+        memberIds:
+          type: array
+          items:
+            type: string
+            format: uuid
+            pattern: "[a-fA-F0-9]{8}-[a-fA-F0-9]{4}-[a-fA-F0-9]{4}-[a-fA-F0-9]{4}-[a-fA-F0-9]{12}"
     DeskProxy:
       type: object
       required:
@@ -759,28 +1675,6 @@ components:
           - $ref: "#/components/schemas/Instant"
             type: string
           - type: "null"
-    DroppedStep:
-      type: object
-      required:
-      - code
-      - text
-      - choice
-      - label
-      - by
-      description: An option that did not stand up to the default option
-      properties:
-        code:
-          type: string
-          enum:
-          - DROPPED
-        text:
-          type: string
-        choice:
-          type: integer
-        label:
-          type: string
-        by:
-          $ref: "#/components/schemas/Hurdle"
     Electorate:
       type: object
       required:
@@ -858,44 +1752,6 @@ components:
           type: string
         time:
           $ref: "#/components/schemas/Instant"
-    EmptySeats:
-      type: object
-      required:
-      - reason
-      - seats
-      properties:
-        reason:
-          type: string
-          enum:
-          - TIE
-          - SECOND_ROUND
-          - TOO_FEW_VOTES
-          - WITHDRAWN
-          - NO_CANDIDATE
-        seats:
-          type: integer
-    EmptySeatsList:
-      type: array
-      items:
-        $ref: "#/components/schemas/EmptySeats"
-      description: "The seats that an election has left empty, by reason"
-    EncryptedChoice:
-      type: object
-      required:
-      - encrypted
-      description: "Stands for the choice of a secret ballot, which only its voter\
-        \ knows"
-      properties:
-        encrypted:
-          $ref: "#/components/schemas/Sha256"
-          description: Of the encrypted ballot
-    ExactNumber:
-      type: string
-      examples:
-      - "1250"
-      - 521/84
-      pattern: "^(0|[1-9][0-9]*)(/[1-9][0-9]*)?$"
-      description: "A whole number or a fraction, as a string"
     ExtendVoteRequest:
       type: object
       properties:
@@ -1061,6 +1917,11 @@ components:
       - heldAt
       - by
       - confirmedBy
+      - number
+      - undone
+      - undoes
+      - postponed
+      - carriedFrom
       properties:
         kind:
           $ref: "#/components/schemas/JournalKind"
@@ -1085,6 +1946,28 @@ components:
         confirmedBy:
           anyOf:
           - $ref: "#/components/schemas/UUID"
+          - type: "null"
+        number:
+          type: integer
+          format: int32
+          description: Names it in an undo
+        undone:
+          type: boolean
+          description: "The line does not count: it was undone, or undoes another"
+        undoes:
+          type:
+          - integer
+          - "null"
+          format: int32
+          description: The number of the line that this one repeats and takes back
+        postponed:
+          type: boolean
+          description: "A postponement has taken that line back, and not an officer"
+        carriedFrom:
+          description: The earlier meeting in which this proxy was given
+          anyOf:
+          - $ref: "#/components/schemas/UUID"
+            type: string
           - type: "null"
     FloorPhase:
       type: string
@@ -1268,15 +2151,6 @@ components:
           type: integer
           format: int32
           description: "The part that was delegated, in hundredths of a percent"
-    Funding:
-      type: string
-      enum:
-      - FUNDED
-      - TOO_DEAR
-      - AFTER_THE_END
-      - NOT_APPROVED
-      description: "What became of an option at its turn: funded; it costs more than\
-        \ is left; one before it did, which was the end; too few approve of it"
     HolderStanding:
       type: object
       required:
@@ -1322,12 +2196,6 @@ components:
           - $ref: "#/components/schemas/Unlisted"
             type: string
           - type: "null"
-    Hurdle:
-      type: string
-      enum:
-      - QUORUM
-      - MAJORITY
-      description: What the default option kept an option from
     IneligibleReason:
       type: string
       enum:
@@ -1381,14 +2249,15 @@ components:
       - PROXY_ENDED
     JournalRequest:
       type: object
-      required:
-      - kind
-      - memberId
       properties:
         kind:
           $ref: "#/components/schemas/JournalKind"
+          type: string
+          description: Required without undoes
         memberId:
           $ref: "#/components/schemas/UUID"
+          type: string
+          description: Required without undoes
         holderId:
           $ref: "#/components/schemas/UUID"
           type: string
@@ -1401,6 +2270,11 @@ components:
           type: boolean
           description: "Lets a line that would change a vote wait for a second officer,\
             \ instead of refusing it"
+        undoes:
+          type: integer
+          format: int32
+          description: The number of the entry to undo. Only mayWait can go with it
+          minimum: 1
     KeyHolder:
       type: object
       required:
@@ -1527,24 +2401,6 @@ components:
           items:
             $ref: "#/components/schemas/PublishedKey"
           description: "Those that sign or have signed receipts, oldest first"
-    Measure:
-      type: string
-      enum:
-      - CAST
-      - FOR
-      - AGAINST
-      - FOR_ABSTAIN
-      - FOR_AGAINST
-      - ELIGIBLE
-      - TURNOUT
-      - PRESENT_OR_REPRESENTED
-      - PRESENT
-      - PRESENT_WEIGHT
-      description: "What a bar measures: weight cast, in favour, against, for or abstaining,\
-        \ for or against, all that is eligible; or the number of voters (TURNOUT),\
-        \ also with those whose weight a delegate has cast (PRESENT_OR_REPRESENTED);\
-        \ in a meeting those who attend in person or by proxy (PRESENT), or their\
-        \ weight (PRESENT_WEIGHT)"
     MeetingExtensionRequest:
       type: object
       required:
@@ -1858,6 +2714,7 @@ components:
       - holds
       - journal
       - mark
+      - uncounted
       properties:
         present:
           type: boolean
@@ -1883,6 +2740,12 @@ components:
           format: int32
           description: "Read this again when the floor's marks[mark] is greater than\
             \ journal"
+        uncounted:
+          description: Why the proxy that the member has given does not count now
+          anyOf:
+          - $ref: "#/components/schemas/UncountedProxy"
+            type: object
+          - type: "null"
     MyVote:
       type: object
       required:
@@ -1924,60 +2787,6 @@ components:
           $ref: "#/components/schemas/MeetingPart"
           type: object
           description: Its place in a meeting. Missing in other votes.
-    NamedOption:
-      type: object
-      required:
-      - choice
-      - label
-      properties:
-        choice:
-          type: integer
-          description: "Its number, from 1"
-        label:
-          type: string
-    OfferStep:
-      type: object
-      required:
-      - code
-      - text
-      - choice
-      - label
-      - support
-      - cost
-      - left
-      - answer
-      - tieBreak
-      description: An option's turn at the budget
-      properties:
-        code:
-          type: string
-          enum:
-          - OFFER
-        text:
-          type: string
-        choice:
-          type: integer
-        label:
-          type: string
-        support:
-          $ref: "#/components/schemas/ExactNumber"
-        cost:
-          $ref: "#/components/schemas/WholeNumber"
-        left:
-          $ref: "#/components/schemas/WholeNumber"
-        answer:
-          $ref: "#/components/schemas/Funding"
-        tieBreak:
-          anyOf:
-          - $ref: "#/components/schemas/TieBreak"
-          - type: "null"
-    OneOption:
-      type: integer
-      examples:
-      - 1
-      description: "basic and optimistic: 1 for, 2 against, 3 abstain, and with a\
-        \ veto 4 against with veto. single-choice: any option."
-      minimum: 1
     OpenVoteRequest:
       type: object
       required:
@@ -2009,32 +2818,6 @@ components:
           $ref: "#/components/schemas/Instant"
           type: string
           description: "When it was held on paper, if it is entered afterwards"
-    Outcome:
-      type: string
-      enum:
-      - SUCCEEDED
-      - DEFEATED
-      - NO_QUORUM
-      - TIED
-      - VETOED
-      - SURVEY_DONE
-      description: How the vote ended
-    OutcomeStep:
-      type: object
-      required:
-      - code
-      - text
-      - outcome
-      description: How the vote ended
-      properties:
-        code:
-          type: string
-          enum:
-          - OUTCOME
-        text:
-          type: string
-        outcome:
-          $ref: "#/components/schemas/Outcome"
     PageFlow:
       type: object
       required:
@@ -2133,40 +2916,6 @@ components:
           type:
           - string
           - "null"
-    PairSide:
-      type: object
-      required:
-      - choice
-      - label
-      - weight
-      properties:
-        choice:
-          type: integer
-        label:
-          type: string
-        weight:
-          $ref: "#/components/schemas/WholeNumber"
-        path:
-          $ref: "#/components/schemas/ExactNumber"
-    PairStep:
-      type: object
-      required:
-      - code
-      - text
-      - first
-      - second
-      description: Two options compared with each other
-      properties:
-        code:
-          type: string
-          enum:
-          - PAIR
-        text:
-          type: string
-        first:
-          $ref: "#/components/schemas/PairSide"
-        second:
-          $ref: "#/components/schemas/PairSide"
     PaperCount:
       type: object
       required:
@@ -2272,123 +3021,6 @@ components:
           examples:
           - shares
           description: What the weight is called
-    Points:
-      type: object
-      examples:
-      - "1": 3
-        "2": 1
-      additionalProperties:
-        type: number
-        minimum: 0
-      description: "weighted, quadratic and score: points by option. Ballots are shown\
-        \ with whole numbers in the same proportion."
-    Problem:
-      type: object
-      required:
-      - type
-      - title
-      - status
-      - detail
-      - code
-      additionalProperties: true
-      description: An error (RFC 9457); some have more fields
-      properties:
-        type:
-          type: string
-          description: "urn:rechain-dao:problem: and the code"
-        title:
-          type: string
-          description: The same for every occurrence
-        status:
-          type: integer
-          description: The HTTP status
-        detail:
-          type: string
-          description: "What is wrong with this request, for people"
-        code:
-          type: string
-          enum:
-          - already-voted
-          - amendment-decided
-          - amendment-undecided
-          - bad-gateway
-          - chain-unavailable
-          - forbidden
-          - gateway-timeout
-          - headers-too-large
-          - idempotency-key-reused
-          - internal-error
-          - invalid-ballot
-          - invalid-sheet
-          - invalid-signature
-          - invalid-trustee-message
-          - item-voted
-          - join-closed
-          - journal-full
-          - malformed-request
-          - meeting-full
-          - meeting-state
-          - method-not-allowed
-          - no-result
-          - no-second-round
-          - no-weight-left
-          - not-acceptable
-          - not-eligible
-          - not-found
-          - not-present
-          - payload-too-large
-          - precondition-failed
-          - precondition-required
-          - proxy-chain
-          - proxy-changed
-          - proxy-limit
-          - request-timeout
-          - result-not-ready
-          - result-sealed
-          - second-officer-needed
-          - secret-vote
-          - sheet-changed
-          - sheet-closed
-          - sheet-not-due
-          - sheet-not-empty
-          - sheet-not-handed-over
-          - signature-required
-          - space-closed
-          - state-conflict
-          - text-changed
-          - too-many-requests
-          - unauthenticated
-          - unavailable
-          - unsupported-media-type
-          - uri-too-long
-          - vote-open
-          - vote-undecided
-          - withdrawal-not-allowed
-          - wrong-revision
-          description: "The stable code of the error, for programs"
-        traceId:
-          type: string
-          description: Finds the request in the logs
-        errors:
-          type: array
-          items:
-            type: object
-            required:
-            - field
-            - rule
-            - message
-            description: A rule that the request breaks
-            properties:
-              field:
-                type: string
-                description: "Where: a field, a parameter, a header, a line"
-              rule:
-                type: string
-                description: The stable name of the rule
-              message:
-                type: string
-                description: "What is wrong, for people"
-          description: The rules that the request breaks
     ProxyConfirmationRequest:
       type: object
       required:
@@ -2502,81 +3134,6 @@ components:
           description: The field of the attendance that must reach it
         least:
           $ref: "#/components/schemas/WholeNumber"
-    QuotaStep:
-      type: object
-      required:
-      - code
-      - text
-      - quota
-      description: The weight that wins a seat
-      properties:
-        code:
-          type: string
-          enum:
-          - QUOTA
-        text:
-          type: string
-        quota:
-          $ref: "#/components/schemas/ExactNumber"
-    Ranking:
-      type: array
-      examples:
-      - - 2
-        - 1
-        - 3
-      - - - 1
-          - 2
-        - 3
-      - - 2
-        - []
-        - 1
-      items:
-        anyOf:
-        - type: integer
-          minimum: 1
-        - type: array
-          items:
-            type: integer
-            minimum: 1
-      description: "ranked-choice, stv, borda, copeland and schulze: the best rank\
-        \ first. A rank is an option, or a list where the rules let options share\
-        \ a rank or let a rank be empty."
-    ReasonStep:
-      type: object
-      required:
-      - code
-      - text
-      - options
-      description: "What decided the vote, and the options that its sentence names"
-      properties:
-        code:
-          type: string
-          enum:
-          - DRAWN
-          - SURVEY
-          - QUORUM_MISSED
-          - OBJECTION_REACHED
-          - OBJECTION_MISSED
-          - VETO_REACHED
-          - LEVEL
-          - LEVEL_DEFEATED
-          - NO_SUPPORT
-          - APPROVAL_REACHED
-          - APPROVAL_MISSED
-          - MINIMUM_APPROVAL_MISSED
-          - DEFAULT_OPTION_AHEAD
-          - AHEAD
-          - SEATS_WON
-          - SEATS_OPEN
-          - BUDGET_GRANTED
-          - BUDGET_UNUSED
-          - SEALED
-        text:
-          type: string
-        options:
-          type: array
-          items:
-            $ref: "#/components/schemas/NamedOption"
     Receipt:
       type: object
       required:
@@ -2628,351 +3185,6 @@ components:
         signatureBlock:
           $ref: "#/components/schemas/WholeNumber"
           description: The block at which a contract wallet accepted the signature
-    ResultBar:
-      type: object
-      required:
-      - base
-      - measured
-      - whole
-      - numerator
-      - denominator
-      - left
-      - comparison
-      - right
-      - holds
-      description: "A bar that the rules set. left is measured × denominator, right\
-        \ is whole × numerator; both are multiplied until they are whole. holds tells\
-        \ whether left is more than right (GT), or at least as much (GE)."
-      properties:
-        base:
-          $ref: "#/components/schemas/Measure"
-        measured:
-          $ref: "#/components/schemas/ExactNumber"
-        whole:
-          $ref: "#/components/schemas/WholeNumber"
-        numerator:
-          $ref: "#/components/schemas/WholeNumber"
-        denominator:
-          $ref: "#/components/schemas/WholeNumber"
-        left:
-          $ref: "#/components/schemas/WholeNumber"
-        comparison:
-          $ref: "#/components/schemas/Comparison"
-        right:
-          $ref: "#/components/schemas/WholeNumber"
-        holds:
-          type: boolean
-    ResultDocument:
-      type: object
-      required:
-      - proposalId
-      - spaceId
-      - startsAt
-      - endsAt
-      - scheduledEndsAt
-      - system
-      - rulesHash
-      - electorateRoot
-      - eligible
-      - cast
-      - scores
-      - quorum
-      - winners
-      - tied
-      - outcome
-      description: "The certified result. resultHash is the SHA-256 of its canonical\
-        \ form (RFC 8785). How a system came to its scores stands in rounds, pairs,\
-        \ paths, dropped, spending or election."
-      properties:
-        proposalId:
-          type: string
-          format: uuid
-        spaceId:
-          type: string
-          format: uuid
-        startsAt:
-          type: string
-          format: date-time
-        endsAt:
-          type: string
-          format: date-time
-          description: When voting ended
-        scheduledEndsAt:
-          type: string
-          format: date-time
-          description: When it was to end as it was published
-        system:
-          type: string
-          enum:
-          - basic
-          - optimistic
-          - single-choice
-          - approval
-          - weighted
-          - quadratic
-          - score
-          - borda
-          - ranked-choice
-          - stv
-          - copeland
-          - schulze
-          - budget
-        rulesHash:
-          $ref: "#/components/schemas/Sha256"
-        electorateRoot:
-          type:
-          - string
-          - "null"
-          pattern: "^[0-9a-f]{64}$"
-          description: The merkleRoot of the electorate
-        eligible:
-          type: object
-          required:
-          - weight
-          - voters
-          description: All who could have voted
-          properties:
-            weight:
-              $ref: "#/components/schemas/WholeNumber"
-            voters:
-              $ref: "#/components/schemas/WholeNumber"
-            represented:
-              $ref: "#/components/schemas/WholeNumber"
-              description: Voters without a ballot whose weight a delegate has cast.
-                Only if the quorum counts them.
-            proxyBallots:
-              $ref: "#/components/schemas/WholeNumber"
-              description: "Ballots of proxies without own weight, who are not among\
-                \ the voters. Missing if there are none."
-            present:
-              type: object
-              required:
-              - voters
-              - weight
-              description: The voters who attended in person or by proxy. Only in
-                a meeting.
-              properties:
-                voters:
-                  $ref: "#/components/schemas/WholeNumber"
-                weight:
-                  $ref: "#/components/schemas/WholeNumber"
-            withdrawn:
-              type: array
-              items:
-                type: integer
-              description: The candidates who have withdrawn. Missing if there are
-                none.
-        cast:
-          type: object
-          required:
-          - weight
-          - ballots
-          properties:
-            weight:
-              $ref: "#/components/schemas/WholeNumber"
-            ballots:
-              $ref: "#/components/schemas/WholeNumber"
-        scores:
-          type: array
-          items:
-            type: object
-            required:
-            - choice
-            - label
-            - score
-            properties:
-              choice:
-                type: integer
-              label:
-                type: string
-              score:
-                $ref: "#/components/schemas/DecimalNumber"
-              exact:
-                $ref: "#/components/schemas/ExactNumber"
-                description: Where the score is a fraction
-          description: "What each option came to, in the options' order"
-        quota:
-          $ref: "#/components/schemas/ExactNumber"
-          description: "stv: the weight that wins a seat"
-        rounds:
-          type: array
-          items:
-            type: object
-            required:
-            - standing
-            - continuing
-            - inactive
-            - eliminated
-            - elected
-            properties:
-              standing:
-                type: array
-                items:
-                  type: object
-                  required:
-                  - choice
-                  - weight
-                  properties:
-                    choice:
-                      type: integer
-                    weight:
-                      $ref: "#/components/schemas/ExactNumber"
-                description: The options that are in
-              continuing:
-                $ref: "#/components/schemas/ExactNumber"
-                description: The weight of the ballots that count
-              inactive:
-                type: object
-                required:
-                - exhausted
-                - overvoted
-                - repeated
-                - skipped
-                description: "The weight of those that do not any more, by what ended\
-                  \ it"
-                properties:
-                  exhausted:
-                    $ref: "#/components/schemas/ExactNumber"
-                  overvoted:
-                    $ref: "#/components/schemas/ExactNumber"
-                  repeated:
-                    $ref: "#/components/schemas/ExactNumber"
-                  skipped:
-                    $ref: "#/components/schemas/ExactNumber"
-              eliminated:
-                type: array
-                items:
-                  type: integer
-              elected:
-                type: array
-                items:
-                  type: integer
-              transfer:
-                type: object
-                required:
-                - choice
-                - surplus
-                - share
-                description: What is handed on of a winner's ballots
-                properties:
-                  choice:
-                    type: integer
-                  surplus:
-                    $ref: "#/components/schemas/ExactNumber"
-                  share:
-                    $ref: "#/components/schemas/ExactNumber"
-              tieBreak:
-                $ref: "#/components/schemas/TieBreak"
-          description: "ranked-choice and stv: who won or left, round by round"
-        pairs:
-          type: array
-          items:
-            type: array
-            items:
-              $ref: "#/components/schemas/WholeNumber"
-          description: "copeland and schulze: the weight that ranks an option (row)\
-            \ above another (column)"
-        paths:
-          type: array
-          items:
-            type: array
-            items:
-              $ref: "#/components/schemas/ExactNumber"
-          description: "schulze: the strength of the strongest path from an option\
-            \ (row) to another (column)"
-        dropped:
-          type: array
-          items:
-            type: object
-            required:
-            - choice
-            - by
-            properties:
-              choice:
-                type: integer
-              by:
-                $ref: "#/components/schemas/Hurdle"
-          description: "schulze: options that did not stand up to the default option"
-        spending:
-          type: array
-          items:
-            type: object
-            required:
-            - choice
-            - support
-            - cost
-            - left
-            - answer
-            properties:
-              choice:
-                type: integer
-              support:
-                $ref: "#/components/schemas/ExactNumber"
-              cost:
-                $ref: "#/components/schemas/WholeNumber"
-              left:
-                $ref: "#/components/schemas/WholeNumber"
-                description: What there was to spend
-              answer:
-                $ref: "#/components/schemas/Funding"
-              tieBreak:
-                $ref: "#/components/schemas/TieBreak"
-          description: "budget: the options in the order in which they were offered\
-            \ it"
-        election:
-          type: object
-          required:
-          - seats
-          - blank
-          - tooFew
-          description: "approval with seats: how the seats were filled"
-          properties:
-            seats:
-              type: integer
-            blank:
-              $ref: "#/components/schemas/WholeNumber"
-              description: The weight of the blank ballots
-            tooFew:
-              type: array
-              items:
-                type: integer
-              description: Candidates without a vote or below a threshold
-            secondRound:
-              type: array
-              items:
-                type: integer
-              description: "Its candidates, if a second round follows"
-        quorum:
-          $ref: "#/components/schemas/ResultBar"
-        approval:
-          $ref: "#/components/schemas/ResultBar"
-        minimumApproval:
-          $ref: "#/components/schemas/ResultBar"
-        veto:
-          $ref: "#/components/schemas/ResultBar"
-        winners:
-          type: array
-          items:
-            type: integer
-          description: "The options that carried, the first first"
-        tied:
-          type: array
-          items:
-            type: integer
-          description: Options that share the lead or the last places
-        drawn:
-          type: integer
-          description: "The one of them that the published seed took, or the first\
-            \ of several"
-        sealed:
-          type: string
-          enum:
-          - QUORUM
-          - FEW_BALLOTS
-          description: "Why the totals of a secret vote were never decrypted. All\
-            \ scores are then 0, and the quorum counts all weight that was cast"
-        outcome:
-          $ref: "#/components/schemas/Outcome"
     ResultView:
       type: object
       required:
@@ -3008,87 +3220,6 @@ components:
           $ref: "#/components/schemas/PaperCount"
           type: object
           description: Only if tellers have entered ballots
-    RoundStep:
-      type: object
-      required:
-      - code
-      - text
-      - round
-      - standing
-      - continuing
-      - exhausted
-      - overvoted
-      - repeated
-      - skipped
-      - elected
-      - transfer
-      - eliminated
-      - tieBreak
-      description: A round in which options win or leave
-      properties:
-        code:
-          type: string
-          enum:
-          - ROUND
-        text:
-          type: string
-        round:
-          type: integer
-          description: "Its number, from 1"
-        standing:
-          type: array
-          items:
-            type: object
-            required:
-            - choice
-            - label
-            - weight
-            properties:
-              choice:
-                type: integer
-              label:
-                type: string
-              weight:
-                $ref: "#/components/schemas/ExactNumber"
-          description: The options that are in
-        continuing:
-          $ref: "#/components/schemas/ExactNumber"
-        exhausted:
-          $ref: "#/components/schemas/ExactNumber"
-        overvoted:
-          $ref: "#/components/schemas/ExactNumber"
-        repeated:
-          $ref: "#/components/schemas/ExactNumber"
-        skipped:
-          $ref: "#/components/schemas/ExactNumber"
-        elected:
-          type: array
-          items:
-            $ref: "#/components/schemas/NamedOption"
-        transfer:
-          type:
-          - object
-          - "null"
-          required:
-          - choice
-          - label
-          - share
-          description: What share of each ballot of a winner is handed on
-          properties:
-            choice:
-              type: integer
-            label:
-              type: string
-            share:
-              $ref: "#/components/schemas/ExactNumber"
-        eliminated:
-          type: array
-          items:
-            $ref: "#/components/schemas/NamedOption"
-        tieBreak:
-          anyOf:
-          - $ref: "#/components/schemas/TieBreak"
-          - type: "null"
     Score:
       type: object
       required:
@@ -3109,28 +3240,6 @@ components:
           $ref: "#/components/schemas/DecimalNumber"
           description: "The share of the weight cast, rounded to six decimals for\
             \ display"
-    ScoreStep:
-      type: object
-      required:
-      - code
-      - text
-      - choice
-      - label
-      - score
-      description: What an option came to
-      properties:
-        code:
-          type: string
-          enum:
-          - SCORE
-        text:
-          type: string
-        choice:
-          type: integer
-        label:
-          type: string
-        score:
-          $ref: "#/components/schemas/DecimalNumber"
     SecretStep:
       type: string
       enum:
@@ -3178,10 +3287,6 @@ components:
       properties:
         choice:
           $ref: "#/components/schemas/Choice"
-    Sha256:
-      type: string
-      pattern: "^[0-9a-f]{64}$"
-      description: A SHA-256 in lower-case hexadecimal digits
     Sheet:
       type: object
       required:
@@ -3383,22 +3488,6 @@ components:
           - type: "null"
         ownWeight:
           $ref: "#/components/schemas/WholeNumber"
-    Steps:
-      type: array
-      items:
-        anyOf:
-        - $ref: "#/components/schemas/TurnoutStep"
-        - $ref: "#/components/schemas/ScoreStep"
-        - $ref: "#/components/schemas/QuotaStep"
-        - $ref: "#/components/schemas/RoundStep"
-        - $ref: "#/components/schemas/PairStep"
-        - $ref: "#/components/schemas/DroppedStep"
-        - $ref: "#/components/schemas/OfferStep"
-        - $ref: "#/components/schemas/BarStep"
-        - $ref: "#/components/schemas/ReasonStep"
-        - $ref: "#/components/schemas/OutcomeStep"
-      description: "With explain=true: the arithmetic step by step. Each step has\
-        \ a code, and the numbers and names of its sentence."
     TallyView:
       type: object
       required:
@@ -3457,16 +3546,6 @@ components:
           - "null"
           format: int32
           description: "The option with the highest score, if there is one"
-    TieBreak:
-      type: string
-      enum:
-      - LISTED
-      - REVERSED
-      - EARLIER_ROUNDS
-      - SEEDED
-      description: "What picked one of several level options: the order of the list,\
-        \ from its beginning or its end, the latest round in which they differed,\
-        \ or the published seed"
     TotalsCorrection:
       type: object
       required:
@@ -3593,57 +3672,42 @@ components:
           format: int32
           description: How many of them must open a result; more than half
           minimum: 2
-    TurnoutStep:
-      type: object
-      required:
-      - code
-      - text
-      - ballots
-      - weight
-      - eligibleVoters
-      - eligibleWeight
-      description: "How many voted, and how many could have"
-      properties:
-        code:
-          type: string
-          enum:
-          - TURNOUT
-        text:
-          type: string
-        ballots:
-          $ref: "#/components/schemas/WholeNumber"
-        weight:
-          $ref: "#/components/schemas/WholeNumber"
-        eligibleVoters:
-          $ref: "#/components/schemas/WholeNumber"
-        eligibleWeight:
-          $ref: "#/components/schemas/WholeNumber"
-        represented:
-          $ref: "#/components/schemas/WholeNumber"
-        presentVoters:
-          $ref: "#/components/schemas/WholeNumber"
-        presentWeight:
-          $ref: "#/components/schemas/WholeNumber"
     UUID:
       type: string
       format: uuid
       pattern: "[a-fA-F0-9]{8}-[a-fA-F0-9]{4}-[a-fA-F0-9]{4}-[a-fA-F0-9]{4}-[a-fA-F0-9]{12}"
+    UncountedProxy:
+      type: object
+      required:
+      - cause
+      - holderId
+      - proposalId
+      properties:
+        cause:
+          $ref: "#/components/schemas/UncountedProxyCause"
+        holderId:
+          $ref: "#/components/schemas/UUID"
+        proposalId:
+          description: "The vote that began before the proxy, for GIVEN_DURING_VOTE"
+          anyOf:
+          - $ref: "#/components/schemas/UUID"
+            type: string
+          - type: "null"
+    UncountedProxyCause:
+      type: string
+      enum:
+      - UNCONFIRMED
+      - HOLDER_NO_MEMBER
+      - HOLDER_GAVE_PROXY
+      - HOLDER_NOT_IN
+      - HOLDER_LEFT
+      - GIVEN_DURING_VOTE
     Unlisted:
       type: string
       enum:
       - NO_BALANCE
       - BELOW_MINIMUM
       - EXCLUDED
-    UrnChoice:
-      type: object
-      required:
-      - paper
-      description: Stands for the choice of a ballot that tellers have counted without
-        names
-      properties:
-        paper:
-          $ref: "#/components/schemas/Sha256"
-          description: Of the record with their totals
     UrnTotals:
       type: object
       required:
@@ -3761,22 +3825,6 @@ components:
             type: string
           description: The labels of the options that won; empty until the result
             is certified
-    VoteState:
-      type: string
-      enum:
-      - PENDING
-      - ACTIVE
-      - TALLYING
-      - HELD
-      - CANCELED
-      - SUCCEEDED
-      - DEFEATED
-      - NO_QUORUM
-      - TIED
-      - VETOED
-      - SURVEY_DONE
-      description: "Where the vote stands, or its outcome once that is certified.\
-        \ HELD is a recount that disagreed."
     VoteSummary:
       type: object
       required:
@@ -3944,13 +3992,6 @@ components:
       - FINALITY
       - HOLDERS
       - NODES
-    WholeNumber:
-      type: string
-      examples:
-      - "1250"
-      pattern: "^(0|[1-9][0-9]*)$"
-      description: "A whole number, as a string because it may have more digits than\
-        \ a JSON number holds"
     Withdrawals:
       type: object
       required:
@@ -3962,6 +4003,113 @@ components:
             type: integer
             format: int32
           description: "The numbers of the candidates, from 1"
+    Problem:
+      type: object
+      required:
+      - type
+      - title
+      - status
+      - detail
+      - code
+      additionalProperties: true
+      description: An error (RFC 9457); some have more fields
+      properties:
+        type:
+          type: string
+          description: "urn:rechain-dao:problem: and the code"
+        title:
+          type: string
+          description: The same for every occurrence
+        status:
+          type: integer
+          description: The HTTP status
+        detail:
+          type: string
+          description: "What is wrong with this request, for people"
+        code:
+          type: string
+          enum:
+          - already-voted
+          - amendment-decided
+          - amendment-undecided
+          - bad-gateway
+          - chain-unavailable
+          - forbidden
+          - gateway-timeout
+          - headers-too-large
+          - idempotency-key-reused
+          - internal-error
+          - invalid-ballot
+          - invalid-sheet
+          - invalid-signature
+          - invalid-trustee-message
+          - item-voted
+          - join-closed
+          - journal-full
+          - malformed-request
+          - meeting-full
+          - meeting-state
+          - method-not-allowed
+          - no-result
+          - no-second-round
+          - no-weight-left
+          - not-acceptable
+          - not-eligible
+          - not-found
+          - not-present
+          - payload-too-large
+          - precondition-failed
+          - precondition-required
+          - proxy-chain
+          - proxy-changed
+          - proxy-limit
+          - request-timeout
+          - result-not-ready
+          - result-sealed
+          - second-officer-needed
+          - secret-vote
+          - sheet-changed
+          - sheet-closed
+          - sheet-not-due
+          - sheet-not-empty
+          - sheet-not-handed-over
+          - signature-required
+          - space-closed
+          - state-conflict
+          - text-changed
+          - too-many-requests
+          - unauthenticated
+          - unavailable
+          - unsupported-media-type
+          - uri-too-long
+          - vote-open
+          - vote-undecided
+          - withdrawal-not-allowed
+          - wrong-revision
+          description: "The stable code of the error, for programs"
+        traceId:
+          type: string
+          description: Finds the request in the logs
+        errors:
+          type: array
+          items:
+            type: object
+            required:
+            - field
+            - rule
+            - message
+            description: A rule that the request breaks
+            properties:
+              field:
+                type: string
+                description: "Where: a field, a parameter, a header, a line"
+              rule:
+                type: string
+                description: The stable name of the rule
+              message:
+                type: string
+                description: "What is wrong, for people"
+          description: The rules that the request breaks
   securitySchemes:
     accessToken:
       description: The access token of a sign-in
@@ -4966,8 +5114,8 @@ paths:
           $ref: "#/components/responses/NotFound"
           description: "not-found: no such meeting, or you may not see it"
         "409":
-          description: "meeting-state: it is over; proxy-changed; proxy-limit, with\
-            \ limit; journal-full"
+          description: "meeting-state: it is over; proxy-changed; proxy-chain, with\
+            \ held if the giver holds proxies; proxy-limit, with limit; journal-full"
           content:
             application/problem+json:
               schema:
@@ -4977,6 +5125,8 @@ paths:
                   $ref: "#/components/examples/MeetingState"
                 proxy-changed:
                   $ref: "#/components/examples/ProxyChanged"
+                proxy-chain:
+                  $ref: "#/components/examples/ProxyChain"
                 proxy-limit:
                   $ref: "#/components/examples/ProxyLimit"
                 journal-full:
@@ -5277,12 +5427,15 @@ paths:
       security:
       - accessToken: []
     post:
-      summary: "Checks a member in or out, or enters or ends a proxy"
+      summary: "Checks a member in or out, enters or ends a proxy, or undoes an entry"
       description: "Checking in ends the member's proxy. A proxy counts once a second\
         \ officer has confirmed it, and then checks its giver out. A line with heldAt\
         \ that would change the attendance or the proxies of a vote needs a second\
         \ officer too: with mayWait it waits as a correction, and otherwise it is\
-        \ refused. Repeating a request changes nothing."
+        \ refused. An undo takes back all that one request or confirmation has entered\
+        \ about the member, and needs a second officer in the same way. A proxy that\
+        \ this had ended comes back, unless it no longer fits. Repeating a request\
+        \ changes nothing."
       operationId: enterInJournal
       tags:
       - meetings
@@ -5306,8 +5459,9 @@ paths:
         "401":
           $ref: "#/components/responses/Unauthenticated"
         "403":
-          description: "forbidden: you are no officer; second-officer-needed: the\
-            \ line would change a vote, and mayWait is missing"
+          description: "forbidden: you are no officer, or only its author can undo\
+            \ the entry; second-officer-needed: the line would change a vote, and\
+            \ mayWait is missing"
           content:
             application/problem+json:
               schema:
@@ -5322,7 +5476,9 @@ paths:
           description: "not-found: no such meeting, or you may not see it"
         "409":
           description: "meeting-state: it is over or postal, or has ended and heldAt\
-            \ is missing; proxy-limit, with limit; proxy-chain; journal-full"
+            \ is missing; proxy-limit, with limit; proxy-chain, with held if the giver\
+            \ holds proxies; proxy-changed: the entry to undo has waited, and later\
+            \ ones follow it; journal-full"
           content:
             application/problem+json:
               schema:
@@ -5334,6 +5490,8 @@ paths:
                   $ref: "#/components/examples/ProxyLimit"
                 proxy-chain:
                   $ref: "#/components/examples/ProxyChain"
+                proxy-changed:
+                  $ref: "#/components/examples/ProxyChanged"
                 journal-full:
                   $ref: "#/components/examples/JournalFull"
         "413":
@@ -5569,7 +5727,7 @@ paths:
           description: "not-found: no such meeting, or you may not see it"
         "409":
           description: "meeting-state: it has ended, or is postal and has begun; proxy-limit,\
-            \ with limit; proxy-chain; journal-full"
+            \ with limit; proxy-chain, with held if you hold proxies; journal-full"
           content:
             application/problem+json:
               schema:
