@@ -114,16 +114,25 @@ final class Simulation {
         return done;
     }
 
-    /** Each step of an advice must succeed, unless it meets another refusal that has one too. */
+    /**
+     * Each step of an advice must succeed, if need be by the advice of another refusal. Only the
+     * last may be refused for good, for another reason.
+     */
     private boolean follow(Deed refused, int depth) {
         List<Step> advice = Advice.after(refused, model);
         for (Step step : advice) {
             for (Deed deed : send(List.of(step))) {
-                boolean isOther =
-                        !deed.reply().text("detail").equals(refused.reply().text("detail"));
+                boolean mayFail =
+                        !Advice.promisesSuccess(refused)
+                                && !deed.reply()
+                                        .text("detail")
+                                        .equals(refused.reply().text("detail"));
+                boolean isLast = step.equals(advice.getLast());
                 Rule.ADVICE.require(
                         deed.reply().succeeded()
-                                || (isOther && depth < MAX_ADVICE_DEPTH && follow(deed, depth + 1)),
+                                || (mayFail
+                                        && ((depth < MAX_ADVICE_DEPTH && follow(deed, depth + 1))
+                                                || isLast)),
                         "the advice of " + refused.refusal() + " fails",
                         "%s got %s, and then %s got %s"
                                 .formatted(

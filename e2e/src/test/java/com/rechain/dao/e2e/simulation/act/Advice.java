@@ -30,7 +30,7 @@ public final class Advice {
             case "item-voted" ->
                     step.act() == Act.OPEN
                             ? List.of(Step.of(step.who(), Act.REPEAT, step.whom(), step.number()))
-                            : callOff(refused);
+                            : callOff(refused, model.openPoll().isPresent());
             case "text-changed", "precondition-failed" ->
                     step.act().isEdit()
                             ? List.of(
@@ -39,7 +39,7 @@ public final class Advice {
                                             step.act(),
                                             step.whom(),
                                             step.number() & ~1))
-                            : reword(step);
+                            : reword(step, refused.reply().text("detail"));
             case "second-officer-needed" -> secondOfficer(step, model);
             case "proxy-limit", "proxy-chain" ->
                     refused.reply().json().has("held")
@@ -47,6 +47,11 @@ public final class Advice {
                             : anotherHolder(step, model);
             default -> List.of();
         };
+    }
+
+    /** These send a person to the desk, or make them give up a vote. That must not be in vain. */
+    public static boolean promisesSuccess(Deed refused) {
+        return refused.refusal().equals("not-present") || refused.step().act() == Act.CALL_OFF;
     }
 
     private static boolean isRunning(Model model, Step step) {
@@ -71,17 +76,21 @@ public final class Advice {
                 .toList();
     }
 
-    private static List<Step> callOff(Deed refused) {
+    private static List<Step> callOff(Deed refused, boolean isVoting) {
         if (refused.step().act() != Act.CALL_OFF) {
             return List.of();
         }
         return refused.reply().text("detail").contains("Cancel it first")
                 ? List.of(Step.of(Name.OLGA, Act.CANCEL), refused.step())
-                : List.of(Step.of(Name.OLGA, Act.END), Step.of(Name.OLGA, Act.FINISH));
+                : Stream.of(Act.CLOSE, Act.END, Act.FINISH)
+                        .skip(isVoting ? 0 : 1)
+                        .map(act -> Step.of(Name.OLGA, act))
+                        .toList();
     }
 
-    private static List<Step> reword(Step step) {
-        return Set.of(Act.ADMIT, Act.ADOPT, Act.OPEN_AMENDMENT).contains(step.act())
+    private static List<Step> reword(Step step, String detail) {
+        return detail.contains("reworded")
+                        && Set.of(Act.ADMIT, Act.ADOPT, Act.OPEN_AMENDMENT).contains(step.act())
                 ? List.of(Step.of(Name.OLGA, Act.REWORD, Name.OLGA, 2 * step.number()), step)
                 : List.of();
     }
