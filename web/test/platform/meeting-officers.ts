@@ -52,14 +52,19 @@ export async function draftMeeting(admin: Phone, plan: Plan): Promise<string> {
   for (const [number, { kind, text, isSecret, candidates, seats = 1 }] of Object.entries(plan.items ?? {})) {
     const item = page.locator("form ol > li").nth(Number(number) - 1);
     if (kind) {
-      await select(admin, item.getByRole("combobox"), kind);
+      await select(admin, item.getByRole("combobox").first(), kind);
     }
     if (candidates) {
-      await item.getByLabel("Candidates, one a line").fill(candidates.join("\n"));
+      for (const [i, name] of candidates.entries()) {
+        if (i > 1) {
+          await admin.tapOn(item.getByRole("button", { name: "Add a candidate" }));
+        }
+        await item.getByLabel(`Candidate ${i + 1}`, { exact: true }).fill(name);
+      }
       await item.getByLabel("Seats", { exact: true }).fill(String(seats));
     }
     if (text || isSecret) {
-      await admin.tapOn(item.locator("summary"));
+      await admin.tapOn(item.locator("summary").last());
     }
     if (isSecret) {
       await admin.tapOn(item.getByRole("checkbox", { name: "Secret ballot" }));

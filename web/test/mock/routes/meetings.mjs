@@ -15,7 +15,10 @@ export default (data) => {
       const { id, spaceId, state, details } = data.meeting;
       const { title, form, startsAt, endsAt, place } = details;
       const isListed = query.get("spaceId") === spaceId;
-      return pageOf(isListed ? [{ id, spaceId, state, title, form, startsAt, endsAt, place }] : [], query);
+      return pageOf(
+        isListed ? [{ id, spaceId, state, title, form, startsAt, endsAt, place, rehearsal: false }] : [],
+        query,
+      );
     },
     [`GET ${MEETING}`]: () => data.meeting,
     [`GET ${MEETING}/floor`]: () => ({ ...data.floor, serverTime: new Date().toISOString() }),

@@ -1,5 +1,4 @@
-import "../../chunks/register";
-import "../../chunks/draft";
+import "../../chunks/item";
 import { api } from "../../../api/client";
 import { useIdempotencyKey } from "../../../api/use-idempotency-key";
 import { useDraft } from "../../../components/form/drafts";
@@ -10,8 +9,18 @@ import { toast } from "../../../components/overlay/toast";
 import { messages } from "../../../i18n/messages";
 import { TEXT_LIMITS, throwIfInvalid, validateLength } from "../../write/validation";
 import { ItemFields } from "../agenda/item-fields";
-import { itemField, itemRequest, newItem, rethrowAt, type SpaceFacts, validateItem } from "../agenda/item-values";
-import { WithSpaceFacts } from "../agenda/with-space-facts";
+import {
+  type ItemValues,
+  itemField,
+  itemRequest,
+  newItem,
+  rethrowAt,
+  type SpaceFacts,
+  validateItem,
+  withQuorum,
+} from "../agenda/item-values";
+import { upgradedItem } from "../agenda/older-drafts";
+import { SpaceFactsContext, WithSpaceFacts } from "../agenda/with-space-facts";
 import type { Meeting } from "../core/types";
 
 const text = messages<typeof import("../../../i18n/meeting-officers.en.json")>("meeting-officers");
@@ -19,15 +28,15 @@ const writeText = messages<typeof import("../../../i18n/write.en.json")>("write"
 
 /** The form of an item that was not in the notice. */
 export default function AddItem({
-  meeting: { id, spaceId },
+  meeting: { id, spaceId, details },
   onAdded,
 }: {
   meeting: Meeting;
   onAdded(meeting: Meeting): void;
 }) {
   const keyOf = useIdempotencyKey();
-  const [item, setItem, clear] = useDraft(`item/${id}`, newItem(""));
-  const add = async (facts: SpaceFacts) => {
+  const [kept, setItem, clear] = useDraft(`item/${id}`, newItem(""));
+  const add = async (item: ItemValues, facts: SpaceFacts) => {
     throwIfInvalid([validateLength("title", item.title, TEXT_LIMITS.title), ...validateItem(item, "")]);
     const body = itemRequest(item, facts);
     const { data } = await api
@@ -39,19 +48,24 @@ export default function AddItem({
   };
   return (
     <WithSpaceFacts spaceId={spaceId}>
-      {(facts) => (
-        <Form action={text("add-item")} onSubmit={() => add(facts)} takesFocus>
-          <Field
-            name="title"
-            label={writeText("title")}
-            value={item.title}
-            required
-            onKeyDown={ignoreEnter}
-            onInput={({ currentTarget }) => setItem({ ...item, title: currentTarget.value })}
-          />
-          <ItemFields path="" label={writeText("template")} item={item} onChange={setItem} />
-        </Form>
-      )}
+      {(facts) => {
+        const item = upgradedItem(kept, facts);
+        return (
+          <Form action={text("add-item")} onSubmit={() => add(item, facts)} takesFocus>
+            <Field
+              name="title"
+              label={writeText("title")}
+              value={item.title}
+              required
+              onKeyDown={ignoreEnter}
+              onInput={({ currentTarget }) => setItem({ ...item, title: currentTarget.value })}
+            />
+            <SpaceFactsContext.Provider value={withQuorum(facts, details.quorum ?? undefined)}>
+              <ItemFields path="" label={writeText("template")} item={item} onChange={setItem} />
+            </SpaceFactsContext.Provider>
+          </Form>
+        );
+      }}
     </WithSpaceFacts>
   );
 }

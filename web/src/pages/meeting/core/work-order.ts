@@ -24,7 +24,7 @@ export function workOrder(
   const isLive = details.form !== "POSTAL";
   const leads = offices.isChair || offices.isSecretary;
   const shown: Record<MeetingPage, boolean> = {
-    edit: takesEntries && (offices.isChair || offices.isAdmin),
+    edit: offices.isAdmin || (takesEntries && leads),
     letters: state === "NOTICED" && (leads || offices.isAdmin),
     list: takesEntries,
     desk: takesEntries,

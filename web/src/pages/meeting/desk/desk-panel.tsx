@@ -1,3 +1,4 @@
+import "../../chunks/hall";
 import { useEffect, useMemo, useState } from "preact/hooks";
 import { account } from "../../../api/account/session";
 import { api } from "../../../api/client";
