@@ -130,13 +130,8 @@ public class MeetingVoteService {
                                                         || vote.outcome()
                                                                 .equals(MeetingVote.CANCELED))
                         : meeting.votes().stream()
-<<<<<<< ours
                                 .allMatch(vote ->
                                         vote.outcome() == null || vote.countsForNothing());
-=======
-                                .allMatch(
-                                        vote -> vote.outcome() == null || vote.countsForNothing());
->>>>>>> theirs
         Refusals.require(
                 isUndecided,
                 ProposalProblem.ITEM_VOTED,
