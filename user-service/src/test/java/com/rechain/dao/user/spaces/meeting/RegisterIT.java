@@ -246,7 +246,10 @@ class RegisterIT {
                                 .get(meeting.ofSpace("/members/export"))
                                 .asString())
                 .contains(",memberNumber,postalAddress\r\n", ",0042,Am Markt 1\r\n");
-        assertThat(FreshReads.fresh(jo.asks()).get(meeting.ofSpace("/members/export")).asString())
+        assertThat(
+                        FreshReads.fresh(meeting.chair().asks())
+                                .get(meeting.ofSpace("/members/export"))
+                                .asString())
                 .doesNotContain("Am Markt");
         assertThat(
                         FreshReads.fresh(internal.request())
