@@ -28,20 +28,22 @@ export default function Wall({ live }: { live: LiveMeeting }) {
   return (
     <>
       <div class="wall">
-        <FittedText>
-          {subject === null ? (
-            <WallAgenda live={live} />
-          ) : (
-            <>
-              <SubjectHeading subject={subject} vote={vote} />
-              <HallSubject {...{ meeting, subject, vote }} />
-            </>
-          )}
-        </FittedText>
+        <div class="wall-subject">
+          <FittedText>
+            {subject === null ? (
+              <WallAgenda live={live} />
+            ) : (
+              <>
+                <SubjectHeading subject={subject} vote={vote} />
+                <HallSubject {...{ meeting, subject, vote }} />
+              </>
+            )}
+          </FittedText>
+          {vote && <VoteProgress vote={vote} />}
+          {isOn && <LeftOut floor={floor} />}
+        </div>
         {isOn && (isOpen || subject === null) && <WayIn id={meeting.id} isOpen={isOpen} />}
       </div>
-      {vote && <VoteProgress vote={vote} />}
-      {isOn && <LeftOut floor={floor} />}
       {isOn && <AttendanceBar live={live} />}
     </>
   );
