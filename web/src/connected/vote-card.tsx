@@ -4,11 +4,7 @@ import { usePerson } from "../api/lookups";
 import { loadSummary } from "../api/summaries";
 import type { Schemas } from "../api/types";
 import { type VoteCardProps, VoteCardView } from "../components/list/vote-card-view";
-import { lazy } from "../components/loading/lazy";
 import { useStore } from "../store";
-
-/** Most lists have no vote of a meeting. */
-export const MeetingVoteCard = lazy(() => import("./meeting-vote-card"), ["meeting-card"], null, "at-once");
 
 type Summary = Schemas["VoteSummary"];
 

@@ -5,11 +5,12 @@ import { EmptyState } from "../../components/list/empty-state";
 import { PagedList } from "../../components/list/paged-list";
 import { lazy } from "../../components/loading/lazy";
 import { Page, Section } from "../../components/page/page";
-import { MeetingVoteCard, VoteCard } from "../../connected/vote-card";
+import { VoteCard } from "../../connected/vote-card";
 import { messages } from "../../i18n/messages";
 
 const text = messages<typeof import("../../i18n/home.en.json")>("home");
 const MyMeetings = lazy(() => import("./my-meetings"), ["meeting"], null, "at-once");
+const MeetingVoteCard = lazy(() => import("../../connected/meeting-vote-card"), ["meeting-card"], null, "at-once");
 const IneligibleVotes = lazy(() => import("./ineligible-votes"), ["eligibility"], null);
 
 /** The start page for members: votes that wait for them, open votes they have cast, and recent results. */

@@ -5,10 +5,11 @@ import { EmptyState } from "../../components/list/empty-state";
 import { PagedList } from "../../components/list/paged-list";
 import { SearchField } from "../../components/list/search-field";
 import { usePreviousWhileLoading } from "../../components/loading/await";
+import { lazy } from "../../components/loading/lazy";
 import { Menu } from "../../components/overlay/menu";
 import { Icon } from "../../components/picture/icon";
 import { type ApiState, shownState } from "../../components/text/badge";
-import { MeetingVoteCard, VoteCard } from "../../connected/vote-card";
+import { VoteCard } from "../../connected/vote-card";
 import { messages } from "../../i18n/messages";
 import { useUrlFilters } from "../../shell/use-url-filters";
 import { CalendarDialog } from "./calendar-dialog";
@@ -17,6 +18,7 @@ import { STAGES, StateFilter } from "./state-filter";
 import { TopicFilter } from "./topic-filter";
 
 const text = messages<typeof import("../../i18n/space.en.json")>("space");
+const MeetingVoteCard = lazy(() => import("../../connected/meeting-vote-card"), ["meeting-card"], null, "at-once");
 
 /** The list of a space's proposals, with a search and filters for state and topic. */
 export function ProposalList({ context, query }: { context: SpaceContext; query: URLSearchParams }) {
