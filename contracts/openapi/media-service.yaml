@@ -3,6 +3,11 @@
 openapi: 3.1.0
 components:
   schemas:
+    DocumentFormat:
+      type: string
+      enum:
+      - PDF
+      - DOCX
     FileAddress:
       type: object
       required:
@@ -89,6 +94,9 @@ components:
           type: boolean
           description: "No page break within or between this block and the one before,\
             \ if they fit on a page"
+        small:
+          type: boolean
+          description: "Small print, as in an annex"
     PdfBlockType:
       type: string
       enum:
@@ -131,6 +139,12 @@ components:
           minItems: 1
           items:
             $ref: "#/components/schemas/PdfBlock"
+        format:
+          $ref: "#/components/schemas/DocumentFormat"
+          type: string
+          description: PDF by default. DOCX is for a word processor
+        docx:
+          type: boolean
     UUID:
       type: string
       format: uuid
@@ -641,7 +655,7 @@ tags:
 paths:
   /api/v1/pdfs:
     post:
-      summary: Typesets a document as a tagged PDF
+      summary: "Typesets a document as a tagged PDF, or as a DOCX file"
       description: "The web app makes minutes with it. Nothing is stored. At most\
         \ 8,000 blocks and cells, 300,000 characters, 100 QR codes, and 500 pictures\
         \ of 16 MB in all."
@@ -659,6 +673,10 @@ paths:
           description: The file
           content:
             application/pdf:
+              schema:
+                type: string
+                format: binary
+            application/vnd.openxmlformats-officedocument.wordprocessingml.document:
               schema:
                 type: string
                 format: binary

@@ -12,13 +12,21 @@ export function namedIn({ meeting }: Schemas["Proposal"], { paper }: Schemas["Re
   return [...(meeting?.excluded ?? []), ...(paper ? [paper.enteredBy, paper.confirmedBy, ...paper.setAside] : [])];
 }
 
+/** Online, on paper or by show of hands. */
+export function waysOf({ meeting }: Schemas["Proposal"], { paper, result: { cast } }: Schemas["ResultView"]): string[] {
+  const isOnline = paper ? Number(cast.ballots) > paper.ballots : !meeting?.heldAt;
+  return [...(isOnline ? [text("way.online")] : []), ...(paper ? [text(`way.${paper.way}`)] : [])];
+}
+
 /** No rows for an ordinary vote. The totals of a ballot box are left out, since those of few voters give choices away. */
 export function meetingFacts(
   proposal: Schemas["Proposal"],
-  { paper, result: { cast } }: Schemas["ResultView"],
+  view: Schemas["ResultView"],
   names: ReadonlyMap<string, string> = new Map(),
+  onlyTellers = false,
 ): Table {
   const { meeting } = proposal;
+  const { paper } = view;
   if (!meeting) {
     return [];
   }
@@ -29,14 +37,13 @@ export function meetingFacts(
     !meeting.inNotice && text("not-in-notice"),
     meeting.heldAt && text("afterwards"),
   ];
-  const isOnline = paper ? Number(cast.ballots) > paper.ballots : !meeting.heldAt;
-  const rows = [
+  const circumstances = [
     [text("kind"), kinds.filter(Boolean).join(" · ")],
-    [
-      text("way"),
-      formatList([...(isOnline ? [text("way.online")] : []), ...(paper ? [text(`way.${paper.way}`)] : [])]),
-    ],
+    [text("way"), formatList(waysOf(proposal, view))],
     [text("excluded"), listed(...meeting.excluded)],
+  ];
+  const rows = [
+    ...(onlyTellers ? [] : circumstances),
     ...(paper
       ? [
           [
@@ -44,7 +51,7 @@ export function meetingFacts(
             text(paper.urn ? "paper.totals" : "paper.named", {
               ballots: paper.ballots,
               weight: formatAmount(paper.weight, proposal),
-              all: formatWeight(cast.weight, proposal),
+              all: formatWeight(view.result.cast.weight, proposal),
             }),
           ],
           [

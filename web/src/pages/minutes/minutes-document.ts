@@ -69,7 +69,9 @@ export function minutesDocument(votes: readonly DecidedVote[], context: MinutesC
   const namesOnly = votes.some(isSecretAndWeighted);
   const numbers = formatList(votes.map(({ proposal }) => formatNumber(proposal.number)));
   return {
-    title: text("document", { space: context.spaceName }),
+    title: text(votes.some(({ proposal }) => proposal.meeting?.rehearsal) ? "document.rehearsal" : "document", {
+      space: context.spaceName,
+    }),
     language: language(),
     blocks: [
       {
@@ -121,7 +123,7 @@ function question({ proposal }: DecidedVote, context: MinutesContext): Block[] {
 }
 
 /** A text with its candidates. */
-export function wording(
+function wording(
   { body, choices, rules }: Pick<Schemas["Proposal"], "body" | "choices" | "rules">,
   { textBlocks }: MinutesContext,
 ): Block[] {
@@ -143,16 +145,20 @@ export function headed(heading: string, blocks: readonly Block[]): Block[] {
   return blocks.length === 0 ? [] : [{ type: "HEADING", text: heading }, ...blocks];
 }
 
-export function outcome(
-  { proposal, result: { result, decidedBy } }: DecidedVote,
-  heading = text("result", { number: proposal.number }),
-): Block[] {
+function outcome({ proposal, result: { result, decidedBy } }: DecidedVote): Block[] {
+  const heading = text("result", { number: proposal.number });
+  if (proposal.meeting && result.cast.ballots === "0" && result.outcome !== "SUCCEEDED") {
+    return together(headed(heading, paragraphs(text("no-ballots"), "EMPHASIS")));
+  }
   const model = modelOfResult(result, proposal.rules ?? {}, proposal);
   const { headline, why } = summarizeResult(result, decidedBy, model);
   const numbers = resultTables(result, model).flatMap(tables);
-  // In an election, each candidate has or lacks the majority.
+  // In an election, each candidate has or lacks the majority. A majority of no votes says nothing.
   const thresholds = model.thresholds.filter(
-    (one) => isAsked(one) && (one.name === "quorum" || !(result.election || result.sealed)),
+    (one) =>
+      isAsked(one) &&
+      (one.name === "quorum" ||
+        !(result.election || result.sealed || one.boundary.numerator + one.measured.numerator === 0n)),
   );
   const isTieRepeated = proposal.runoffProposalId && !result.election?.secondRound;
   const verdict: Block[] = [
@@ -175,7 +181,7 @@ function thresholdRow({ name, base, measured, needed, comparison, holds, scale }
   ];
 }
 
-function secrecy({ proposal, result: { result, paper }, trustees = [] }: DecidedVote): string[][] {
+export function secrecy({ proposal, result: { result, paper }, trustees = [] }: DecidedVote): string[][] {
   if (proposal.rules?.secret && paper?.ballots === Number(result.cast.ballots)) {
     return [[text("secret"), text("way.PAPER")]];
   }
@@ -206,8 +212,7 @@ export function ruleList(heading: string, sentences: readonly string[]): Block[]
   return headed(heading, sentences.length > 0 ? [{ type: "LIST", rows: sentences.map((one) => [one]) }] : []);
 }
 
-/** Leaves out the rules that the document has `stated` already. */
-export function procedure(vote: DecidedVote, { zone, now }: MinutesContext, stated: readonly string[] = []): Block[] {
+function procedure(vote: DecidedVote, { zone, now }: MinutesContext): Block[] {
   const { proposal, result } = vote;
   const times = timelineOf({ ...proposal, endsAt: result.result.endsAt }, now)
     .filter(({ phase }) => phase === "done")
@@ -215,10 +220,7 @@ export function procedure(vote: DecidedVote, { zone, now }: MinutesContext, stat
   const all = [...times, [text("certified"), result.certifiedAt] as const];
   all.sort(([, one], [, other]) => Date.parse(one) - Date.parse(other));
   return [
-    ...ruleList(
-      text("rules"),
-      rulesOf(vote).filter((one) => !stated.includes(one)),
-    ),
+    ...ruleList(text("rules"), rulesOf(vote)),
     ...together([
       { type: "HEADING", text: text("times") },
       {
@@ -233,7 +235,7 @@ export function procedure(vote: DecidedVote, { zone, now }: MinutesContext, stat
   ];
 }
 
-export function hashesOf({ proposal, result, block }: DecidedVote): string[][] {
+function hashesOf({ proposal, result, block }: DecidedVote): string[][] {
   return [
     [text("hash.rules"), proposal.rulesHash],
     ...(block ? [[text("hash.block", { number: `${block.number}` }), block.hash]] : []),
@@ -258,6 +260,6 @@ export function proof(own: string[][], path: string, { origin, checkpoint, logKe
   ];
 }
 
-export function formatExact(at: Date, timeZone: string): string {
+function formatExact(at: Date, timeZone: string): string {
   return intlFormatter("DateTimeFormat", { dateStyle: "long", timeStyle: "long", timeZone }).format(at);
 }

@@ -25,7 +25,7 @@ const FIELDS = [
 const MAX_VOTES = 50;
 const UNDECIDED: readonly Schemas["ProposalState"][] = ["SIGNING", "PENDING", "ACTIVE", "TALLYING", "CANCELED"];
 
-/** The page on which people choose decided votes of a space for one PDF. */
+/** The page on which people choose decided votes of a space for one file. */
 export default function MinutesPage({ params: { slug = "" } }: PageProps) {
   const space = useGet("/api/v1/spaces/{idOrSlug}", { path: { idOrSlug: slug } });
   const back = (
@@ -48,6 +48,10 @@ function VoteChoice({ spaceId }: { spaceId: string }) {
   const [chosen, choose] = useState<readonly string[]>([]);
   const [details, setDetails] = useState({ place: "", chair: "", secretary: "", withNames: true });
   const toggle = (id: string) => choose(chosen.includes(id) ? chosen.filter((one) => one !== id) : [...chosen, id]);
+  const saving = (format: Schemas["DocumentFormat"]) => ({
+    onPress: async () => (await import("./save-minutes")).saveMinutes(spaceId, chosen, details, format),
+    errorText: ({ code }: { code?: string | undefined }) => (code === "payload-too-large" ? text("too-long") : null),
+  });
   return (
     <div class="stack">
       {Boolean(decided?.length) && (
@@ -99,14 +103,11 @@ function VoteChoice({ spaceId }: { spaceId: string }) {
       </PagedList>
       {chosen.length > 0 && (
         <div class="row minutes-bar">
-          <ActionButton
-            kind="primary"
-            onPress={async () => (await import("./save-minutes")).saveMinutes(spaceId, chosen, details)}
-            errorText={({ code }) => (code === "payload-too-large" ? text("too-long") : null)}
-          >
+          <ActionButton kind="primary" {...saving("PDF")}>
             <Icon name="download" />
             {text("save", { number: chosen.length })}
           </ActionButton>
+          <ActionButton {...saving("DOCX")}>{text("save.docx")}</ActionButton>
           {chosen.length === MAX_VOTES && <span role="status">{text("most", { number: MAX_VOTES })}</span>}
         </div>
       )}

@@ -1,6 +1,7 @@
-// Loads what the minutes of some votes say, and saves them as one PDF.
+// Loads what the minutes of some votes say, and saves them as one file.
 
 import { api } from "../../api/client";
+import type { Schemas } from "../../api/types";
 import { fetchCheckpoint, fetchLogKey } from "../../audit/log/public-log";
 import { saveFile } from "../../components/file/save-file";
 import { canHash } from "../../crypto/sha256";
@@ -19,6 +20,7 @@ export async function saveMinutes(
   spaceId: string,
   ids: readonly string[],
   { withNames = true, ...meeting }: Meeting & { withNames?: boolean } = {},
+  format: Schemas["DocumentFormat"] = "PDF",
 ): Promise<void> {
   await loadMessages(MINUTES_AREAS, language());
   const names = new Map<string, string>();
@@ -27,24 +29,33 @@ export async function saveMinutes(
     votes.push(await loadVote(id, names, withNames));
   }
   votes.sort((one, other) => one.proposal.number - other.proposal.number);
-  const { slug, ...context } = await loadContext(spaceId);
-  const pdf = await api.pdf(minutesDocument(votes, { ...meeting, ...context }));
-  savePdf(pdf, [slug, ...new Set([votes[0]?.proposal.number, votes.at(-1)?.proposal.number])]);
+  const { space, settings } = (await api.get("/api/v1/spaces/{idOrSlug}/overview", { path: { idOrSlug: spaceId } }))
+    .data;
+  const context = await contextOf(space.name, settings.settings.voting?.timeZone);
+  const numbers = new Set([votes[0]?.proposal.number, votes.at(-1)?.proposal.number]);
+  await saveDocument(minutesDocument(votes, { ...meeting, ...context }), format, [space.slug, ...numbers]);
 }
 
-export function savePdf(pdf: Blob, nameParts: readonly unknown[]): void {
-  saveFile(new File([pdf], `${[text("file"), ...nameParts].join("-")}.pdf`, { type: pdf.type }));
+export async function saveDocument(
+  document: Schemas["PdfDocument"],
+  format: Schemas["DocumentFormat"],
+  nameParts: readonly unknown[],
+): Promise<void> {
+  const file = await api.pdf({ ...document, format });
+  const name = [text("file"), ...nameParts].filter(Boolean).join("-");
+  saveFile(new File([file], `${name}.${format.toLowerCase()}`, { type: file.type }));
 }
 
-export async function loadVote(
-  id: string,
-  names: Map<string, string>,
-  withParticipants: boolean,
-): Promise<DecidedVote> {
+export async function loadResult(id: string): Promise<Pick<DecidedVote, "proposal" | "result">> {
   const [{ data: proposal }, { data: result }] = await Promise.all([
     api.get("/api/v1/proposals/{id}", { path: { id } }),
     api.get("/api/v1/proposals/{id}/result", { path: { id } }),
   ]);
+  return { proposal, result };
+}
+
+async function loadVote(id: string, names: Map<string, string>, withParticipants: boolean): Promise<DecidedVote> {
+  const { proposal, result } = await loadResult(id);
   await loadNames(namedIn(proposal, result), names);
   return {
     proposal,
@@ -57,15 +68,12 @@ export async function loadVote(
 }
 
 /** Load it after the votes, so that its checkpoint is not older than they are. */
-export async function loadContext(spaceId: string): Promise<MinutesContext & { slug: string }> {
-  const { space, settings } = (await api.get("/api/v1/spaces/{idOrSlug}/overview", { path: { idOrSlug: spaceId } }))
-    .data;
+export async function contextOf(spaceName: string, zone: string | null | undefined): Promise<MinutesContext> {
   const checkpoint = await fetchCheckpoint();
   const [{ textBlocks }, { trust }] = await Promise.all([import("./text-blocks"), import("./trust")]);
   return {
-    slug: space.slug,
-    spaceName: space.name,
-    zone: settings.settings.voting?.timeZone ?? localZone(),
+    spaceName,
+    zone: zone ?? localZone(),
     origin: location.origin,
     checkpoint,
     logKey: canHash() ? await fetchLogKey(checkpoint) : null,

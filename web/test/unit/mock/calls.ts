@@ -49,6 +49,16 @@ export const CALLS = {
     [`GET ${MEETING}/notice-delivery`, 200],
     [`GET ${HARBOUR}${MEETING}/register`, 200],
   ],
+  "minutes of a meeting": [
+    [`GET ${MEETING}/floor/minutes`, 200],
+    [`GET ${MEETING}/floor/journal`, 200],
+    [`PATCH ${MEETING}/notes`, 409, { body: { notes: "Mine", replaces: { notes: "Older" } } }],
+    [`PATCH ${MEETING}/notes`, 200, { body: { notes: "Mine" } }],
+    [`POST ${MEETING}/floor/end`, 200],
+    [`DELETE ${MEETING}/floor/end`, 200],
+    [`POST ${MEETING}/floor/finish`, 200],
+    [`POST ${MEETING}/floor/addenda`, 200, { body: { text: "A typo" } }],
+  ],
   "links in mails": [
     ["GET /links/nonsense", 404],
     ["GET /links/ACCEPT_INVITATION--zoe", 200],

@@ -5,9 +5,12 @@ import { verifyMeeting } from "../../../src/audit/meeting/verify-meeting";
 import { Archive } from "../../../src/audit/verify/archive";
 import { countVote } from "../../../src/count/count";
 import { decidedBy } from "../../../src/count/decided-by";
+import { withDefaultRules } from "../../../src/count/defaults";
 import { LANGUAGES, setLanguage } from "../../../src/i18n/language";
 import { loadMessages } from "../../../src/i18n/messages";
 import { SAMPLE_VOTES } from "../../../src/pages/gallery/sample-votes";
+import { changesOf } from "../../../src/pages/meeting/minutes/changes";
+import { proposedDeclaration } from "../../../src/pages/meeting/minutes/declaration";
 import { meetingDocuments } from "../../../src/pages/meeting/minutes/meeting-document";
 import { minutesDocument } from "../../../src/pages/minutes/minutes-document";
 import { textBlocks } from "../../../src/pages/minutes/text-blocks";
@@ -25,20 +28,32 @@ const context = {
   checkpoint: { origin: "log", size: 1, root: "q" },
   now: new Date(at("23:00")),
 };
-const motion = SAMPLE_VOTES.find(({ system }) => system === "basic");
-const wording = (body) => ({ title: "The fee", body, choices: motion.choices, hash: body });
-const vote = (proposalId, more = {}) => ({ proposalId, kind: "FIRST", outcome: "SUCCEEDED", declaration: "", ...more });
+const HALF = { base: "PRESENT", comparison: "GE", numerator: "1", denominator: "2" };
+const group = (choice, weight) => ({ choice, weight, ballots: 1n });
+const motionOf = (rules = {}, groups = [group(1, 12n), group(2, 3n)], voters = "7") => ({
+  system: "basic",
+  choices: ["For", "Against", "Abstain"],
+  rules: withDefaultRules("basic", { quorum: HALF, ...rules }),
+  eligible: { weight: "44", voters: "10", present: { voters, weight: "15" } },
+  groups,
+});
+const motion = motionOf();
+const wording = (body, more = {}) => ({ title: "The fee", body, choices: motion.choices, hash: body, ...more });
+const vote = (proposalId, more = {}) => ({
+  ...{ proposalId, kind: "FIRST", outcome: "SUCCEEDED", declaration: "", openedAt: at("18:30") },
+  ...{ excluded: [], winners: [], ...more },
+});
 const line = (kind, memberId, clock, more = {}) => ({ kind, memberId, at: at(clock), ...more });
 
-function decided(part = {}, paper = undefined) {
-  const counted = countVote(motion);
+function decided(part = {}, paper = undefined, counted = motion) {
   const times = { publishedAt: at("18:30"), startsAt: at("18:30"), endsAt: at("18:35"), executedAt: null };
-  const result = { ...counted, ...times, eligible: { ...counted.eligible, present: { voters: "7", weight: "15" } } };
+  const result = { ...countVote(counted), ...times };
   return {
     proposal: {
-      ...motion,
-      ...times,
       ...wording(""),
+      ...counted,
+      ...times,
+      weightUnit: "shares",
       number: 12,
       meeting: { kind: "FIRST", form: "HALL", inNotice: true, excluded: [], ...part },
     },
@@ -59,13 +74,20 @@ const amendment = (id, state, from, to, more = {}) => ({
   votes: [],
   ...more,
 });
-const item = { text: wording(""), voting: motion, inNotice: true, note: "", amendments: [], votes: [] };
+const item = { id: "i3", text: wording(""), voting: motion, inNotice: true, note: "", amendments: [], votes: [] };
 const RECORDS = {
   meeting: {
     id: "m1",
+    state: "FINISHED",
     officers,
     notes: "No one objected to the notice.",
-    details: { title: "Spring meeting", form: "HALL", place: "The boathouse", startsAt: at("18:00") },
+    details: {
+      title: "Spring meeting",
+      form: "HALL",
+      place: "The boathouse",
+      startsAt: at("18:00"),
+      convener: "The board",
+    },
     steps: [
       { kind: "NOTICE", at: "2027-02-10T19:00:00Z", officers },
       { kind: "AMENDED", subjectId: "a1", by: null },
@@ -77,28 +99,43 @@ const RECORDS = {
         ...item,
         original: wording("It is 60"),
         text: wording("It is 50 euros"),
+        id: "i1",
+        number: "1a",
         note: "Eva spoke.",
-        votes: [vote("v2", { declaration: "Carried." })],
+        votes: [vote("v2", { declaration: "Carried.", excluded: ["Ben"] })],
         amendments: [
           amendment("a1", "ADOPTED", "It is 60", "It is 50", { votes: [vote("v1")] }),
           amendment("a2", "ADOPTED", "It is 50", "It is 50 euros"),
           amendment("a3", "REFUSED", "It is 60", "It is 0", { reason: "Beyond the notice" }),
         ],
       },
-      { ...item, inNotice: false, votes: [vote("v3", { outcome: "CANCELED" }), vote("v4", { kind: "AGAIN" })] },
+      {
+        ...item,
+        id: "i2",
+        inNotice: false,
+        votes: [
+          vote("v3", { outcome: "CANCELED", cancelReason: "Too early" }),
+          vote("v4", { kind: "AGAIN", heldAt: at("19:40") }),
+        ],
+      },
       item,
     ],
   },
   record: {
     minutes: { journalHash: HASH, notesHash: HASH, recordHash: HASH, finishedAt: at("21:00") },
-    attendees: [
-      { memberId: "Ada", weight: "3" },
-      { memberId: "Gus", weight: "2" },
-    ],
+    attendees: Object.entries({ Ada: "3", Ben: "1", Gus: "2", Hal: "10", Ida: "5" }).map(([memberId, weight]) => ({
+      memberId,
+      weight,
+    })),
+    weightUnit: "shares",
+    votes: [],
   },
   journal: [
     line("PROXY", "Gus", "17:00", { holderId: "Ada" }),
+    line("PROXY", "Hal", "17:00", { holderId: "Ben" }),
+    line("PROXY", "Ida", "17:00", { holderId: "Jo" }),
     line("IN", "Ada", "17:50"),
+    line("IN", "Ben", "17:50"),
     line("IN", "Gus", "18:20"),
     line("IN", "Gus", "19:30"),
     line("OUT", "Gus", "20:30", { heldAt: at("19:00") }),
@@ -138,57 +175,269 @@ it.each(Object.keys(LANGUAGES))("has words for everything in %s", (language) => 
   expect(minutes().filter((one) => /[{}]|undefined|null|NaN|\b[a-z]+\.[A-Z]+\b/.test(one))).toEqual([]);
 });
 
-it("begins with place, officers and the proof of notice, and ends with the check and the signatures", () => {
+const withMeeting = (changes, more = {}) => ({ meeting: { ...RECORDS.meeting, ...changes }, ...more });
+const withSteps = (...steps) => withMeeting({ steps: [...RECORDS.meeting.steps, ...steps] });
+/** A meeting of one item, whose votes have these counts. */
+const holding = (counts, more = {}) =>
+  withMeeting(
+    {
+      items: [
+        {
+          ...item,
+          voting: counts[0],
+          ...more,
+          votes: counts.map((_, i) => vote(`v${i}`, { kind: i ? "AGAIN" : "FIRST" })),
+        },
+      ],
+    },
+    { votes: new Map(counts.map((counted, i) => [`v${i}`, decided({}, undefined, counted)])) },
+  );
+const beforeAnnex = (changes) => minutes(changes).join("\n").split("Annex: ")[0];
+
+it("has the opening, the close and the signatures, and then the annex", () => {
   expectInOrder(minutes(), [
-    "Form | in person",
     "Place | The boathouse",
-    "Chair | Ada",
     "Tellers | Cem and Dora",
-    "Full days of notice | 21",
-    "Sent by e-mail | 9 of 10",
-    "Letters with a code | 1; reprints: 2; codes used: 1",
-    "Letters to the others (1) posted on | ",
+    "The meeting began on March 4, 2027 at 6:00 PM.",
+    "The meeting was called on February 10, 2027 for March 4, 2027 at 6:00 PM, with 21 days’ notice and its agenda. Called by: The board.",
+    "The meeting had its quorum at every vote.",
     "No one objected to the notice.",
+    "The meeting was closed at 8:00 PM.",
+    "Member of the board",
+    "Annex: rules and proof",
+    "Letters to the others (1) posted on | ",
     "https://vote.example/verify?meeting=m1 | Check this result:",
-    "Chair | Ada",
   ]);
+});
+
+it("says so if votes were held before the time in the notice", () => {
+  const details = { ...RECORDS.meeting.details, startsAt: "2027-04-01T18:00:00Z" };
+
+  expect(minutes(withMeeting({ details }))).toContain(
+    "The meeting began on March 4, 2027 at 6:30 PM. That was before the time in the notice.",
+  );
+});
+
+it("has no hash before the annex, and no seconds or brackets anywhere", () => {
+  expect(beforeAnnex({})).not.toContain(HASH);
+  expect(minutes().join()).not.toMatch(/\d:\d\d:\d\d|\[/);
+  expect(minutes().join().split("Members vote for or against, or abstain.")).toHaveLength(2);
 });
 
 it("follows a text through its amendments, and hides no vote", () => {
   expectInOrder(minutes(), [
+    "Item 1a: The fee",
     "It is 60",
     "Eva spoke.",
-    "Decision | accepted by vote",
-    "It is [struck out: 60][added: 50]",
-    "Amendment 1 · Vote",
-    "Decision | adopted without objection",
-    "It is 50 [added: euros]",
-    "Decision | refused by the chair: Beyond the notice",
+    "In place of “It is 60”: “It is 50”",
+    "The chair declares: The amendment is accepted.",
+    "It was adopted without objection.",
+    "The chair refused it. Reason: Beyond the notice",
+    "Item 1a as amended",
     "It is 50 euros",
-    "The chair’s declaration | Carried.",
+    "Excluded from this vote: Ben. Proxies that therefore did not count: Hal (10 shares). Proxies that did not count, as their holder was not present: Ida (5 shares).",
+    "Voters present or represented: 7 (15 shares); cast: 15. For: 12 shares. Against: 3 shares. Abstain: 0 shares. Result: Accepted.",
+    "The chair declares: Carried.",
     "Item 2: The fee (not in the notice)",
-    "The vote was canceled.",
-    "Remark | repeated vote · not in the notice · entered afterwards",
+    "The vote that was opened at 6:30 PM was canceled and has no result. Reason: Too early",
+    "The chair declares: The motion is accepted.",
     "Not put to the vote.",
   ]);
 });
 
-it("lists attendance with times, holders and weights, and a line entered afterwards where it was held", () => {
+it.each([
+  [
+    "The term is twelve months from the day of notice.",
+    "The term is six months from the day of notice.",
+    ["In place of “term is twelve months from”: “term is six months from”"],
+  ],
+  ["One.\n\nTwo.", "One.\n\nTwo.\n\nThree.", ["To be added: “Three.”"]],
+  ["One.\nTwo.\nThree.", "One.\nThree.", ["To be left out: “Two.”"]],
+  ["Pay 5 or 6 euros", "Pay 7 or 8 euros", ["In place of “Pay 5 or 6 euros”: “Pay 7 or 8 euros”"]],
+  ["Pay", "**Pay**", ["It changes only the layout, the order or the attached files."]],
+])("words the change of %j into %j", (before, after, words) => {
+  expect(changesOf(wording(before), wording(after))).toEqual(words);
+});
+
+it("names the documents of an item once, and its majority in words", () => {
+  const approval = { base: "CAST", comparison: "GE", numerator: "75", denominator: "100" };
+  const text = wording(`See the accounts.\n\n[Accounts\\_26.pdf](/files/${"a".repeat(32)} "9 bytes")`);
+
+  const words = beforeAnnex(holding([motionOf({ approval })], { text }));
+
+  expect(words).toContain("See the accounts.\nDocuments: Accounts_26.pdf.\n");
+  expect(words).toContain("Required: at least three quarters of the votes cast.");
+});
+
+const [REJECTED, EMPTY, FEW] = [motionOf({}, [group(2, 3n)]), motionOf({}, []), motionOf({}, undefined, "4")];
+
+it.each([
+  ["is no rejection without a ballot", [EMPTY], "ended without a ballot and decided nothing.", /reject/i],
+  [
+    "is one line once it is repeated",
+    [REJECTED, motion],
+    "was repeated, and no longer counts. Its result was: Rejected. For: 0",
+    /is rejected/,
+  ],
+  ["stands if its repeat has no ballot", [REJECTED, EMPTY], "The motion is rejected.", /no longer counts/],
+  ["shows that the quorum was missed", [FEW], "The meeting did not have its quorum.", /had its quorum|is accepted/],
+  ["shows that it was missed once", [FEW, motion], "lacked its quorum in a vote on item 1,", /had its quorum/],
+  [
+    "tells nothing of the quorum if it was a mistake",
+    [motionOf({}, [], "0"), motion],
+    "had its quorum at every",
+    /lacked/,
+  ],
+  [
+    "claims no quorum that was not asked",
+    [motionOf({ quorum: { base: "CAST", comparison: "GE", amount: "0" } })],
+    "No quorum was required.",
+    /had its quorum/,
+  ],
+])("a vote %s", (_, counts, said, unsaid) => {
+  const records = holding(counts);
+  records.meeting.items[0].votes.forEach((one, i) => {
+    one.noBallots = counts[i].groups.length === 0;
+  });
+
+  expect(beforeAnnex(records)).toContain(said);
+  expect(beforeAnnex(records)).not.toMatch(unsaid);
+});
+
+it("declares an optimistic motion accepted that has had no ballot", () => {
+  const { system, choices, rules } = SAMPLE_VOTES.find((one) => one.system === "optimistic");
+
+  expect(beforeAnnex(holding([{ ...EMPTY, system, choices, rules }]))).toContain("The motion is accepted.");
+});
+
+it.each(SAMPLE_VOTES)("has numbers and a declaration for a vote by $system", (counted) => {
+  const words = beforeAnnex(holding([counted])).split("Agenda")[1];
+
+  expect(words).toMatch(/The chair declares: \w/);
+  expect(words).not.toMatch(/[{}]|undefined|NaN|declare\./);
+});
+
+it.each([
+  [{ outcome: "SUCCEEDED", winners: ["Ada", "Ben"] }, "Ada and Ben are elected."],
+  [{ outcome: "DEFEATED", secondRound: {} }, "No candidate is elected. A second round is needed."],
+  [{ outcome: "SUCCEEDED", winners: ["Ada"], secondRound: {} }, "Ada is elected. A second round is needed."],
+  [{ outcome: "NO_QUORUM" }, "Nothing is decided."],
+  [{ outcome: "DEFEATED", noBallots: true }, ""],
+])("proposes the declaration of an election with %o", (more, sentence) => {
+  const election = { voting: { system: "approval", rules: { method: { seats: "2" } } } };
+
+  expect(proposedDeclaration(election, { vote: vote("v", more), amendment: null })).toBe(sentence);
+});
+
+it("keeps a result with its question, or else names the question again", () => {
+  const groupOfResult = (body) => {
+    const [{ blocks }] = meetingDocuments({ ...RECORDS, ...holding([motion], { text: wording(body) }) });
+    const upTo = blocks.slice(0, blocks.findIndex(({ text }) => text?.startsWith("The chair declares")) + 1);
+    return upTo.slice(upTo.findLastIndex(({ keepWithPrevious }) => !keepWithPrevious)).map(({ text }) => text);
+  };
+
+  expect(groupOfResult("It is 60")).toEqual(expect.arrayContaining(["Item 1: The fee", "It is 60"]));
+  expect(groupOfResult("A long text.\n\n".repeat(30))[0]).toBe("Vote on item 1");
+});
+
+it("keeps the signatures on the page of the last item", () => {
+  const [{ blocks }] = meetingDocuments(RECORDS);
+  const signed = blocks.slice(0, blocks.findIndex(({ type }) => type === "SIGNATURES") + 1);
+
+  expect(signed.findLast(({ keepWithPrevious }) => !keepWithPrevious).text).toBe("Item 3: The fee");
+});
+
+it("lists attendance with totals and holders, and a line entered afterwards where it was held", () => {
   expectInOrder(minutes(), [
-    "Ada | from 5:50 PM |  | 3",
-    "Gus | 6:20 PM to 7:00 PM (entered afterwards) · from 7:30 PM | to Ada, 5:00 PM to 6:20 PM | 2",
+    "Members present: 3. Represented: 1. Together: 4 of 10. Weight: 16 of 44 shares.",
+    "Ada | present | 3",
+    "Gus | represented by Ada until 6:20 PM; present from 6:20 PM to 7:00 PM (entered afterwards); present from 7:30 PM | 2",
+    "Hal | represented by Ben | 10",
+    "Ida | proxy to Jo, who did not take part | 5",
   ]);
-  expect(minutes({ withWeights: false }).find((one) => one.startsWith("Gus"))).toMatch(/\| 5:00 PM to 6:20 PM$/);
+  expect(minutes({ withWeights: false })).toContain("Hal | represented by Ben");
+  expect(minutes({ withWeights: false }).join()).not.toContain("10 shares");
+});
+
+it.each([
+  [
+    "API",
+    [
+      { number: 4, undone: true },
+      { number: 6, undone: true, undoes: 4 },
+    ],
+  ],
+  ["archive", [{}, { undoes: 1 }]],
+])("does not list a stay that the journal of the %s has taken back", (_, marks) => {
+  const words = beforeAnnex({
+    journal: [
+      ...marks.map((more) => line("IN", "Wrong", "18:01", more)),
+      ...RECORDS.journal.map((one, i) => ({ ...one, number: 7 + i })),
+    ],
+  });
+
+  expect(words).not.toContain("Wrong");
+  expect(words).toContain("taken back, and are not listed: 1.");
+});
+
+it("does not count a member who left before the opening", () => {
+  const journal = [line("IN", "Ada", "17:00"), line("OUT", "Ada", "17:30")];
+
+  expectInOrder(minutes({ journal }), [
+    "Members present: 0. Represented: 0. Together: 0 of 10. Weight: 0 of 44 shares.",
+    "Ada | present until 5:30 PM | 3",
+  ]);
 });
 
 it("lists who took part in a postal vote", () => {
-  const meeting = { ...RECORDS.meeting, details: { ...RECORDS.meeting.details, form: "POSTAL", endsAt: at("20:00") } };
+  const details = { ...RECORDS.meeting.details, form: "POSTAL", endsAt: at("20:00") };
 
-  expectInOrder(minutes({ meeting, journal: [] }), ["Name | Weight", "Ada | 3", "Gus | 2"]);
+  expectInOrder(minutes(withMeeting({ details }, { journal: [] })), [
+    "Ada | took part | 3",
+    "Voting ended on March 4, 2027 at 8:00 PM.",
+  ]);
 });
 
-it("states the rules that all votes share once", () => {
-  expectInOrder(minutes(), ["Rules of all votes", "Members vote for or against, or abstain."]);
+it("tells a correction, a postponement, a resumption and an addendum in a line each", () => {
+  const corrected = (day, parts, startsAt, text) => ({
+    kind: "CORRECTED",
+    at: `2027-02-${day}T12:00:00Z`,
+    text,
+    correction: { parts, before: { startsAt } },
+  });
+  const first = "2027-02-25T18:00:00Z";
+
+  expectInOrder(
+    minutes(
+      withSteps(
+        corrected(11, ["PLACE"], first, "Wrong house number"),
+        corrected(20, ["START", "END"], first, "Snow"),
+        { kind: "RESUMED", at: at("20:05") },
+        { kind: "ENDED", at: at("20:30") },
+        { kind: "ADDENDUM", at: at("22:00"), by: "Ben", text: "It is Eva, not Eve." },
+      ),
+    ),
+    [
+      "The meeting was called on February 10, 2027 for February 25, 2027 at 6:00 PM, with 14 days’ notice and its agenda. Called by: The board.",
+      "On February 11, 2027 the notice was corrected (place or form), with 14 days’ notice. Reason: Wrong house number",
+      "On February 20, 2027 it was moved to March 4, 2027 at 6:00 PM, with 12 days’ notice. That is less than the usual 21 days; the statutes say what is required. Reason: Snow",
+      "The meeting was ended at 8:00 PM and resumed at 8:05 PM.",
+      "The meeting was closed at 8:30 PM.",
+      "Member of the board",
+      "Addendum by Ben, March 4, 2027 at 10:00 PM",
+      "It is Eva, not Eve.",
+    ],
+  );
+});
+
+it("names the first meeting of a second one, and the proxies that were carried over", () => {
+  const journal = [line("PROXY", "Gus", "17:00", { holderId: "Ada", carriedFrom: "m0" })];
+
+  expect(
+    minutes(withMeeting({ origin: { kind: "SECOND_MEETING" } }, { journal, firstMeetingAt: "2027-02-01T18:00:00Z" })),
+  ).toContain(
+    "This is a second meeting, on items that the meeting of February 1, 2027 left undecided. Proxies carried over from the earlier meeting: 1.",
+  );
 });
 
 it("does not call a secret vote encrypted if it was held on paper alone", () => {
@@ -202,21 +451,13 @@ it("does not call a secret vote encrypted if it was held on paper alone", () => 
 });
 
 it.each([
-  [2, "Item 2: The fee (not in the notice) · Repeated vote · Result"],
-  [3, "Item 3: The fee"],
-])("keeps the signatures after %i items on the page of %s", (items, start) => {
-  const meeting = { ...RECORDS.meeting, items: RECORDS.meeting.items.slice(0, items) };
-  const [{ blocks }] = meetingDocuments({ ...RECORDS, meeting });
-  const lastPage = blocks.slice(blocks.findLastIndex(({ keepWithPrevious }) => !keepWithPrevious));
+  ["Draft minutes: Spring meeting", { record: { ...RECORDS.record, minutes: null } }],
+  ["Rehearsal, not a real meeting: Spring meeting", withMeeting({ origin: { kind: "REHEARSAL" } }, { delivery: null })],
+])("gives %j neither lines to sign nor a proof", (wanted, changes) => {
+  const [{ title, blocks }] = meetingDocuments({ ...RECORDS, ...changes });
 
-  expect([lastPage[0].text, lastPage.at(-1).type]).toEqual([start, "SIGNATURES"]);
-});
-
-it("gives a draft no lines to sign", () => {
-  const [{ title, blocks }] = meetingDocuments({ ...RECORDS, record: { ...RECORDS.record, minutes: null } });
-
-  expect(title).toBe("Draft minutes: Spring meeting");
-  expect(blocks.map(({ type }) => type)).not.toContain("SIGNATURES");
+  expect(title).toBe(wanted);
+  expect(blocks.filter(({ type }) => type === "SIGNATURES" || type === "QR_CODE")).toEqual([]);
 });
 
 it("splits minutes that one file cannot hold, and loses no name", () => {
@@ -237,9 +478,17 @@ it("tells of paper and attendance in the minutes of a single vote too", () => {
     "Excluded | Ben",
     "Tellers’ sheet | entered by Cem, confirmed by Dora",
     "Set aside, having voted online | Cem",
-    "Present or represented | 7 (Weight: 15)",
+    "Present or represented | 7 (shares: 15)",
   ]);
   expect(lines.join()).toContain("Ballots by name: 1; weight 2 of");
+});
+
+it("calls no vote rejected or short of a majority of nothing in the minutes of a single vote", () => {
+  const words = (counted) => linesOf(minutesDocument([decided({}, undefined, counted)], context)).join();
+
+  expect(words(EMPTY)).toContain("Not decided: no ballot was cast.");
+  expect(words(EMPTY)).not.toContain("Rejected");
+  expect(words(motionOf({}, [group(3, 3n)]))).not.toContain("Not reached with 0");
 });
 
 it("has the verifier's statement of each vote, and says if there is none", async () => {
@@ -248,9 +497,10 @@ it("has the verifier's statement of each vote, and says if there is none", async
   const wordsWith = (found) =>
     JSON.stringify(meetingDocuments({ ...RECORDS, votes: new Map([["v2", { ...decided(), statement: found }]]) }));
 
-  expect(wordsWith(statement)).toContain('["Removed from the tellers’ sheet","Weight 6, members: 3. That can decide');
+  expect(wordsWith(statement)).toContain("Removed from the tellers’ sheet: Weight 6, members: 3. That can decide");
   expect(wordsWith(statement)).toContain("It was counted without paper ballots.");
-  expect(wordsWith(statement)).toContain('["Counted without paper by","00000000-0000-000a-');
+  expect(wordsWith(statement)).toContain("Counted without paper by: 00000000-0000-000a-");
   expect(wordsWith(undefined)).toContain("The finished minutes of the meeting say this.");
   expect(wordsWith(null)).toContain("does not pass its check");
+  expect(minutes({ lacksArchive: true }).join()).toContain("made without the meeting’s archive");
 });

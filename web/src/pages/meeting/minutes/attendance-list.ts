@@ -1,11 +1,19 @@
-// Words the journal of a meeting: who was in, and whose proxy was with whom, from when until when.
-import type { Schemas } from "../../../api/types";
-import { formatClock, formatDate, formatTime } from "../../../i18n/dates";
+// Words the journal of a meeting: who was present, who was represented by whom, and how many they were.
 import { language } from "../../../i18n/language";
 import { messages } from "../../../i18n/messages";
-import { formatAmount } from "../../../i18n/weights";
-import { type Block, tables } from "../../minutes/blocks";
-import type { MeetingRecords } from "./records";
+import { formatNumber } from "../../../i18n/numbers";
+import { formatAmount, unitWeight, withUnit } from "../../../i18n/weights";
+import { type Block, paragraphs, tables } from "../../minutes/blocks";
+import {
+  clockOf,
+  countedVotes,
+  endOf,
+  type JournalLine as Line,
+  linesInForce,
+  type MeetingRecords,
+  openingOf,
+  sentences,
+} from "./records";
 
 const text = messages<typeof import("../../../i18n/meeting-minutes.en.json")>("meeting-minutes");
 const shared = messages<typeof import("../../../i18n/minutes.en.json")>("minutes");
@@ -13,20 +21,27 @@ const shared = messages<typeof import("../../../i18n/minutes.en.json")>("minutes
 /** A longer list continues in a further table, which may go into a further file. */
 const ROWS_PER_TABLE = 500;
 
-type Line = Schemas["FloorJournalLine"];
-
 /** A stay or a proxy. */
 interface Period {
   from: Line;
   until?: Line;
 }
 
-const timeOf = ({ heldAt, at }: Line) => new Date(heldAt ?? at);
+interface Attendee {
+  id: string;
+  how: string;
+  /** "absent" has left before the opening, or has a holder who did not come. A "guest" has no vote of their own. */
+  standing: "present" | "represented" | "absent" | "guest";
+}
+
+const timeOf = ({ heldAt, at }: Line) => heldAt ?? at;
+const startOf = ({ from }: Period) => Date.parse(timeOf(from));
+const stopOf = ({ until }: Period) => (until ? Date.parse(timeOf(until)) : Number.POSITIVE_INFINITY);
 
 /** The periods of each member. As in the count, lines take effect when they were held, and checking in ends a proxy. */
 function periodsOf(journal: readonly Line[]): Map<string, Period[]> {
   const all = new Map<string, Period[]>();
-  for (const line of [...journal].sort((one, other) => +timeOf(one) - +timeOf(other))) {
+  for (const line of linesInForce(journal).sort((one, other) => startOf({ from: one }) - startOf({ from: other }))) {
     const own = all.get(line.memberId) ?? [];
     const running = (kind: Line["kind"]) => own.find(({ from, until }) => from.kind === kind && !until);
     const ended = running(line.kind === "OUT" ? "IN" : "PROXY");
@@ -42,37 +57,107 @@ function periodsOf(journal: readonly Line[]): Map<string, Period[]> {
 
 export function attendanceList(records: MeetingRecords): Block[] {
   const { meeting, record, journal, nameOf, withWeights } = records;
-  const periods = periodsOf(journal);
-  const weights = new Map(record.attendees.map(({ memberId, weight }) => [memberId, formatAmount(weight, record)]));
-  const isPostal = meeting.details.form === "POSTAL";
-  const during = (id: string, kind: Line["kind"]) =>
-    (periods.get(id) ?? [])
-      .filter(({ from }) => from.kind === kind)
-      .map((period) => describe(period, records))
-      .join(" · ");
+  const weights = new Map(record.attendees.map(({ memberId, weight }) => [memberId, BigInt(weight)]));
+  const isWeighted = [...weights.values()].some((weight) => weight > 0n && weight !== unitWeight(record));
   const { compare } = new Intl.Collator(language());
-  const head = [shared("name"), text("present"), text("proxy"), record.weightUnit ?? shared("weight")];
-  const rows = [...new Set([...periods.keys(), ...(isPostal ? weights.keys() : [])])]
-    .sort((one, other) => compare(nameOf(one), nameOf(other)))
-    .map((id) => [nameOf(id), during(id, "IN"), during(id, "PROXY"), (withWeights && weights.get(id)) || ""]);
-  const isUsed = head.map((_, column) => rows.some((row) => row[column]));
-  const blocks: Block[] =
-    rows.length > 0 ? [{ type: "SECTION", text: isPostal ? shared("attendance") : text("attendance") }] : [];
+  const people = attendeesOf(records, weights).sort((one, other) => compare(nameOf(one.id), nameOf(other.id)));
+  const head = [shared("name"), shared("attendance"), record.weightUnit ?? shared("weight")];
+  const rows = people.map(({ id, how }) => [
+    nameOf(id),
+    how,
+    weights.get(id) ? formatAmount(weights.get(id) ?? 0n, record) : "",
+  ]);
+  const undone = journal.filter(({ undoes, postponed }) => undoes && !postponed).length;
+  const blocks: Block[] = [
+    { type: "SECTION", text: meeting.details.form === "POSTAL" ? shared("attendance") : text("attendance") },
+    ...paragraphs(totals(people, isWeighted ? weights : null, records)),
+  ];
   while (rows.length > 0) {
-    blocks.push(
-      ...tables([head, ...rows.splice(0, ROWS_PER_TABLE)].map((row) => row.filter((_, column) => isUsed[column]))),
-    );
+    const columns = isWeighted && withWeights ? 3 : 2;
+    blocks.push(...tables([head, ...rows.splice(0, ROWS_PER_TABLE)].map((row) => row.slice(0, columns))));
   }
-  return blocks;
+  return [...blocks, ...paragraphs(undone > 0 ? text("undone", { number: undone }) : "")];
 }
 
-function describe(
-  { from, until }: Period,
-  { meeting, context: { zone }, nameOf, withWeights }: MeetingRecords,
-): string {
-  const day = formatDate(new Date(meeting.details.startsAt), zone);
-  const time = (line: Line) => (formatDate(timeOf(line), zone) === day ? formatClock : formatTime)(timeOf(line), zone);
-  const span = until ? text("span", { from: time(from), until: time(until) }) : text("span.open", { from: time(from) });
-  const whole = from.holderId && withWeights ? text("span.holder", { name: nameOf(from.holderId), span }) : span;
-  return from.heldAt || until?.heldAt ? `${whole} (${shared("afterwards")})` : whole;
+function attendeesOf(records: MeetingRecords, weights: ReadonlyMap<string, bigint>): Attendee[] {
+  const { meeting, record, journal, nameOf } = records;
+  const periods = periodsOf(journal);
+  const isPostal = meeting.details.form === "POSTAL";
+  const opened = Date.parse(openingOf(records));
+  const during = describer(records);
+  const excluded = new Set(record.votes.flatMap((vote) => vote.excluded));
+  const staysOf = (id: string) =>
+    (periods.get(id) ?? []).filter((one) => one.from.kind === "IN" && stopOf(one) > opened);
+  const hasCome = (proxy: Period, holder = proxy.from.holderId ?? "") =>
+    isPostal
+      ? weights.has(holder)
+      : staysOf(holder).some((stay) => startOf(stay) < stopOf(proxy) && startOf(proxy) < stopOf(stay));
+  return [...new Set([...periods.keys(), ...(isPostal ? weights.keys() : [])])].flatMap((id): Attendee[] => {
+    const own = (periods.get(id) ?? []).filter((one) => one.from.kind === "IN" || stopOf(one) > opened);
+    const words = own.map((one) => {
+      const { holderId } = one.from;
+      const how = holderId ? text(hasCome(one) ? "by" : "by.absent", { name: nameOf(holderId) }) : text("present");
+      return sentences(how, during(one));
+    });
+    if (own.length === 0) {
+      return isPostal && weights.get(id) ? [{ id, how: text("took-part"), standing: "present" }] : [];
+    }
+    if (weights.size > 0 && !weights.get(id) && !excluded.has(id)) {
+      return [{ id, how: [...words, text("guest")].join("; "), standing: "guest" }];
+    }
+    const standing =
+      staysOf(id).length > 0
+        ? "present"
+        : own.some((one) => one.from.holderId && hasCome(one))
+          ? "represented"
+          : "absent";
+    return [{ id, how: words.join("; "), standing }];
+  });
+}
+
+/** Words the times of a period, unless it covers the whole meeting. */
+function describer(records: MeetingRecords): (period: Period) => string {
+  const clock = clockOf(records);
+  const opened = Date.parse(openingOf(records));
+  const closed = Date.parse(endOf(records.meeting) ?? "") || Number.POSITIVE_INFINITY;
+  return (period) => {
+    const from = startOf(period) > opened && clock(timeOf(period.from));
+    const until = period.until && stopOf(period) < closed && clock(timeOf(period.until));
+    return sentences(
+      from && (until ? text("span", { from, until }) : text("span.from", { from })),
+      !from && until && text("span.until", { until }),
+      (period.from.heldAt || period.until?.heldAt) && `(${shared("afterwards")})`,
+    );
+  };
+}
+
+/** Only a vote knows all members and their weight, and only if it has excluded none. */
+function totals(people: Attendee[], weights: ReadonlyMap<string, bigint> | null, records: MeetingRecords): string {
+  const there = people.filter(({ standing }) => standing === "present" || standing === "represented");
+  const represented = there.filter(({ standing }) => standing === "represented").length;
+  const whole = countedVotes(records)
+    .filter(({ vote }) => vote.excluded.length === 0)
+    .map(({ decided: { proposal, result } }) => ({ ...result.result.eligible, proposal }));
+  const members = BigInt(whole.at(-1)?.voters ?? 0);
+  const weighted = whole.findLast(({ proposal }) => !proposal.rules?.oneMemberOneVote);
+  const all = weighted && unitWeight(weighted.proposal) === unitWeight(records.record) ? BigInt(weighted.weight) : 0n;
+  const weight = there.reduce((sum, { id }) => sum + (weights?.get(id) ?? 0n), 0n);
+  const outOf = (part: bigint, of: bigint, format: (amount: bigint) => string) =>
+    of > 0n && part <= of ? text("of", { number: format(part), all: format(of) }) : format(part);
+  return sentences(
+    text(records.meeting.details.form === "POSTAL" ? "totals.postal" : "totals", {
+      present: there.length - represented,
+      represented,
+      together: outOf(BigInt(there.length), members, formatNumber),
+    }),
+    weights &&
+      there.every(({ id }) => weights.has(id)) &&
+      text("named", {
+        name: shared("weight"),
+        value: withUnit(
+          outOf(weight, all, (amount) => formatAmount(amount, records.record)),
+          records.record,
+        ),
+      }),
+  );
 }

@@ -1,134 +1,127 @@
-// The minutes of one item: its first text, its amendments, the text that was put to the vote, and every vote.
-import type { Schemas } from "../../../api/types";
+// The minutes of one item: its wording and documents, its amendments, and every vote beside its question.
+import { splitProfiles } from "../../../ballots/candidates";
+import { fillsSeats } from "../../../count/model";
 import { messages } from "../../../i18n/messages";
 import { formatList } from "../../../i18n/numbers";
-import { attendance } from "../../minutes/attendance";
-import { type Block, fitted, paragraphs } from "../../minutes/blocks";
-import { formatExact, hashesOf, headed, outcome, procedure, rulesOf, wording } from "../../minutes/minutes-document";
-import { diffWords } from "../../proposal/versions/diff";
-import { stripMarkdown, trimContext } from "../../proposal/versions/text-diff";
-import { baseTextOf, hasOwnOptions } from "../core/subjects";
+import { type Block, paragraphs, together } from "../../minutes/blocks";
+import { baseTextOf, hasOwnOptions, numberOf } from "../core/subjects";
 import type { Amendment, Item } from "../core/types";
-import type { MeetingRecords } from "./records";
-import { type LabelledVote, labelledVotes } from "./vote-labels";
+import { changesOf } from "./changes";
+import { isDecisive, type MeetingRecords, sentences } from "./records";
+import { voteBlocks } from "./vote-blocks";
+import { labelledVotes, titleOf } from "./vote-labels";
 
 const text = messages<typeof import("../../../i18n/meeting-minutes.en.json")>("meeting-minutes");
 const shared = messages<typeof import("../../../i18n/minutes.en.json")>("minutes");
 
-/** The rules that all votes have. The minutes state them once. */
-export function commonRules(votes: MeetingRecords["votes"]): string[] {
-  const [first = [], ...others] = [...votes.values()].map(rulesOf);
-  return first.filter((sentence) => others.every((rules) => rules.includes(sentence)));
-}
+/** A link to an uploaded document, with its name. */
+const DOCUMENT = /\[((?:\\.|[^\\\]]){1,600})\]\(\/files\/[^)]*\)/g;
 
-function titleOf(item: Item, number: number): string {
-  return text("item", { number, title: item.text.title }) + (item.inNotice ? "" : ` (${shared("not-in-notice")})`);
-}
+/** Keeping more lines together would leave much of the page before them empty. */
+const MAX_LINES_TOGETHER = 20;
+const LETTERS_PER_LINE = 100;
+const LINES_OF_A_PICTURE = 20;
 
-/** The item with the results of its own votes, for the first page. */
-export function agendaRow(item: Item, number: number, records: MeetingRecords): string[] {
-  const results = item.votes.map((vote) => {
-    const decided = records.votes.get(vote.proposalId);
-    const headline = decided && outcome(decided).find(({ type }) => type === "EMPHASIS")?.text;
-    return [
-      vote.kind !== "FIRST" && `${text(`vote.${vote.kind}`)}:`,
-      headline ?? withoutResult(vote),
-      vote.heldAt && `(${shared("afterwards")})`,
-    ]
-      .filter(Boolean)
-      .join(" ");
+export function itemBlocks(item: Item, records: MeetingRecords): Block[] {
+  const { meeting, votes } = records;
+  const { original, amendments } = item;
+  const number = numberOf(meeting, item);
+  const own = labelledVotes(item).filter(({ amendment }) => amendment === null);
+  const hasTable = own.some(({ vote }) => {
+    const decided = votes.get(vote.proposalId);
+    return decided && isDecisive(decided);
   });
-  return [titleOf(item, number), results.join(" · ") || text(item.voting ? "not-voted" : "no-vote")];
-}
-
-export function itemBlocks(item: Item, number: number, records: MeetingRecords): Block[] {
-  const { context } = records;
-  const { original, voting } = item;
-  const votesOn = (subject: Amendment | null) =>
-    labelledVotes(item)
-      .filter(({ amendment }) => amendment === subject)
-      .flatMap((vote) => voteBlocks(vote, titleOf(item, number), records));
-  const whole = ({ title, body, choices }: Item["text"]) => [
-    ...paragraphs(title, "SUBHEADING"),
-    ...context.textBlocks(body),
-    ...paragraphs(hasOwnOptions(item) ? formatList(choices) : ""),
+  const results = [
+    ...own.map((vote) => voteBlocks(item, vote, records)),
+    ...(own.length === 0 && (item.voting || !item.note)
+      ? [paragraphs(text(item.voting ? "not-voted" : "no-vote"))]
+      : []),
   ];
-  const unvoted: Block = { type: "PARAGRAPH", text: text(voting ? "not-voted" : "no-vote"), keepWithPrevious: true };
+  const question: Block[] = [
+    { type: "HEADING", text: titleOf(meeting, item) + (item.inNotice ? "" : ` (${shared("not-in-notice")})`) },
+    ...wording(item, original ?? item.text, records, !hasTable || original !== null),
+    ...paragraphs(item.note),
+  ];
+  const subheading = (words: string) => paragraphs(words, "SUBHEADING");
+  if (amendments.length === 0) {
+    return beside(question, results, subheading(text("vote.on", { number })));
+  }
+  const last = original
+    ? [...subheading(text("text.amended", { number })), ...wording(item, item.text, records, !hasTable)]
+    : subheading(text("text.unchanged", { number }));
   return [
-    { type: "SECTION", text: titleOf(item, number) },
-    ...(original
-      ? headed(text("text.first"), whole(original))
-      : wording({ ...item.text, rules: voting?.rules ?? {} }, context)),
-    ...headed(text("note"), paragraphs(item.note)),
-    ...item.amendments.flatMap((amendment, i) => [
-      ...headed(text("amendment", { number: i + 1 }), amendmentBlocks(item, amendment, records)),
-      ...votesOn(amendment),
-    ]),
-    ...headed(text("text.amended"), original ? whole(item.text) : []),
-    ...(item.votes.length > 0 ? votesOn(null) : [unvoted]),
+    ...beside(question, [], []),
+    ...amendments.flatMap((amendment, i) => amendmentBlocks(item, amendment, i + 1, records)),
+    ...beside(last, results, subheading(text("vote.on", { number }))),
   ];
 }
 
-function amendmentBlocks(item: Item, amendment: Amendment, { meeting, nameOf, context }: MeetingRecords): Block[] {
-  const { id, moverId, movedAt, state, reason } = amendment;
-  const isByChair = meeting.steps.some(({ kind, subjectId, by }) => kind === "AMENDED" && subjectId === id && by);
+/** Candidates are named, but their photos and statements are no part of the decision. */
+function wording(
+  item: Item,
+  { body, choices }: Item["text"],
+  { context }: MeetingRecords,
+  withOptions: boolean,
+): Block[] {
+  const isElection = fillsSeats(item.voting?.rules ?? {});
+  const intro = isElection ? splitProfiles(body, choices).intro : body;
+  const documents = [...intro.matchAll(DOCUMENT)].map(([, name = ""]) => name.replace(/\\(.)/g, "$1"));
+  const lines = intro
+    .split("\n")
+    .map((line) => (/^[\s*-]+$/.test(` ${line.replace(DOCUMENT, "")}`) && line.includes("/files/") ? "" : line));
+  const names = formatList(choices);
+  return [
+    ...context.textBlocks(lines.join("\n")),
+    ...paragraphs(withOptions && hasOwnOptions(item) ? text(isElection ? "candidates" : "options", { names }) : ""),
+    ...paragraphs(documents.length > 0 ? text("documents", { names: formatList([...new Set(documents)]) }) : ""),
+  ];
+}
+
+function amendmentBlocks(item: Item, amendment: Amendment, number: number, records: MeetingRecords): Block[] {
+  const { id, moverId, state, reason } = amendment;
+  const votes = labelledVotes(item).filter((one) => one.amendment === amendment);
+  const isByChair = records.meeting.steps.some(
+    ({ kind, subjectId, by }) => kind === "AMENDED" && subjectId === id && by,
+  );
   const fate = isByChair
     ? text("fate.unopposed")
-    : (text.find(`fate.${state}`, { reason: reason ?? "" }) ?? text("fate.open"));
-  const partsOf = ({ title, body, choices }: Item["text"]) => [title, body, choices.join(" · ")];
-  const before = partsOf(baseTextOf(item, amendment));
-  return [
-    {
-      type: "FACTS",
-      rows: fitted([
-        [text("mover"), nameOf(moverId)],
-        [text("moved"), formatExact(new Date(movedAt), context.zone)],
-        [text("fate"), fate],
-      ]),
-    },
-    ...partsOf(amendment.text).flatMap((part, i) =>
-      part === before[i] ? [] : paragraphs(marked(before[i] ?? "", part)),
-    ),
-  ];
-}
-
-/** A PDF has plain text only, so changes are named. */
-function marked(before: string, after: string): string {
-  return diffWords(stripMarkdown(before), stripMarkdown(after))
-    .map((piece, i, { length }) =>
-      piece.kind === "same"
-        ? trimContext(piece.text, i > 0, i < length - 1)
-        : piece.text.replace(/\S(.*\S)?/g, (words) =>
-            piece.kind === "added" ? text("text.added", { text: words }) : shared("text.struck", { text: words }),
-          ),
-    )
-    .join("");
-}
-
-function voteBlocks({ vote, label }: LabelledVote, item: string, { votes, context }: MeetingRecords): Block[] {
-  const decided = votes.get(vote.proposalId);
-  const declaration: Block = {
-    type: "FACTS",
-    rows: fitted([[text("declaration"), vote.declaration]]),
-    keepWithPrevious: true,
-  };
-  const blocks: Block[] = decided
-    ? [
-        ...procedure(decided, context, commonRules(votes)),
-        ...attendance(decided.proposal, decided.result.result, [], true),
-        ...context.trust(decided),
-        // A result often begins a page.
-        ...outcome(decided, [item, label, text("result")].join(" · ")),
-        declaration,
-        { type: "HASHES", rows: hashesOf(decided), keepWithPrevious: true },
-      ]
-    : [...paragraphs(withoutResult(vote)), declaration];
-  return headed(
-    label,
-    blocks.map((block) => (block.type === "HEADING" ? { ...block, type: "SUBHEADING" } : block)),
+    : state === "REFUSED" || state === "OUTDATED" || state === "WITHDRAWN"
+      ? sentences(text(`fate.${state}`), reason && text("reason", { reason }))
+      : state === "ADOPTED" || state === "REJECTED"
+        ? ""
+        : text("fate.open");
+  const heading = paragraphs(text("amendment.by", { number, name: records.nameOf(moverId) }), "SUBHEADING");
+  return beside(
+    [...heading, ...changesOf(baseTextOf(item, amendment), amendment.text).flatMap((change) => paragraphs(change))],
+    [...votes.map((vote) => voteBlocks(item, vote, records)), paragraphs(fate)],
+    heading,
   );
 }
 
-function withoutResult(vote: Schemas["MeetingVote"]): string {
-  return text(vote.outcome === "CANCELED" ? "canceled" : "undecided");
+/**
+ * Keeps a question on the page of its results. If they are too long for that, the results get the `reminder` of their
+ * question, and each stays whole.
+ */
+function beside(question: Block[], results: Block[][], reminder: Block[]): Block[] {
+  const whole = (blocks: Block[]) => (linesOf(blocks) <= MAX_LINES_TOGETHER ? together(blocks) : blocks);
+  const all = [...question, ...results.flat()];
+  if (linesOf(all) <= MAX_LINES_TOGETHER || results.flat().length === 0) {
+    return whole(all);
+  }
+  // The lines of votes that have decided nothing stay with the first result that has.
+  const lead = results.findIndex(({ length }) => length > 1) + 1 || results.length;
+  const first = results.slice(0, lead).flat();
+  const start =
+    linesOf([...question, ...first]) <= MAX_LINES_TOGETHER
+      ? together([...question, ...first])
+      : [...whole(question), ...whole([...reminder, ...first])];
+  return [...start, ...results.slice(lead).flatMap(whole)];
+}
+
+function linesOf(blocks: readonly Block[]): number {
+  return blocks.reduce(
+    (sum, { text: words = "", rows, picture }) =>
+      sum + (picture ? LINES_OF_A_PICTURE : (rows?.length ?? Math.ceil((words?.length ?? 0) / LETTERS_PER_LINE))),
+    0,
+  );
 }

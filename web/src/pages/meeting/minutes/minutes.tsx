@@ -1,98 +1,116 @@
-// The page on which a meeting is ended, and its minutes are written, finished and saved.
+// The page of a meeting's minutes. Every member saves them here, signed in or by the link of a mail or letter.
 import { useState } from "preact/hooks";
 import { api } from "../../../api/client";
+import type { Schemas } from "../../../api/types";
 import { saveFile } from "../../../components/file/save-file";
 import { ActionButton } from "../../../components/form/action-button";
 import { lazy } from "../../../components/loading/lazy";
-import { confirm } from "../../../components/overlay/dialog";
+import { Skeleton } from "../../../components/loading/skeleton";
 import { Notice } from "../../../components/page/notice";
 import { Icon } from "../../../components/picture/icon";
+import { formatDate } from "../../../i18n/dates";
 import { messages } from "../../../i18n/messages";
-import { formatList } from "../../../i18n/numbers";
 import type { PageProps } from "../../../shell/router";
+import { MeetingLinkGate } from "../../mail-links/meeting-link-gate";
 import { MeetingFrame } from "../core/meeting-frame";
-import type { Meeting } from "../core/types";
 import type { LiveMeeting } from "../core/use-meeting";
-import { NotesForm } from "./notes-form";
 
 const text = messages<typeof import("../../../i18n/meeting-minutes.en.json")>("meeting-minutes");
 
 const AuditorLink = lazy(() => import("../../proposal/audit/auditor-link"), ["auditor"], null, "at-once");
+const Writing = lazy(() => import("./writing"), [], <Skeleton rows={3} lines={3} />, "at-once");
 
 export default function MeetingMinutesPage({ params: { id = "" } }: PageProps) {
   return (
-    <MeetingFrame id={id} page="minutes">
-      {(live) => <Minutes live={live} />}
-    </MeetingFrame>
+    <MeetingLinkGate meetingId={id}>
+      {(link) => (
+        <MeetingFrame id={id} page="minutes" spaceName={link?.space.name}>
+          {(live) => <Minutes live={live} hasOnlyLink={link !== null} />}
+        </MeetingFrame>
+      )}
+    </MeetingLinkGate>
   );
 }
 
-function Minutes({ live }: { live: LiveMeeting }) {
+interface Props {
+  live: LiveMeeting;
+  hasOnlyLink: boolean;
+}
+
+function Minutes({ live, hasOnlyLink }: Props) {
   const { meeting, offices } = live;
-  const { id, state } = meeting;
+  const { id, state, spaceId, steps, origin } = meeting;
   if (state === "DRAFT" || state === "CANCELED") {
     return <Notice>{text("none")}</Notice>;
   }
-  const act = (name: "end" | "finish") => async () => {
-    if (await mayLeaveUnvoted(meeting, text(name))) {
-      await api.post(`/api/v1/meetings/{id}/floor/${name}`, { path: { id } });
-      live.reload();
-    }
-  };
-  const writes = state !== "FINISHED" && (offices.isChair || offices.isSecretary);
+  const isFinished = state === "FINISHED";
+  const hasArchive = isFinished && !hasOnlyLink && origin?.kind !== "REHEARSAL";
+  const writes = offices.isChair || offices.isSecretary;
+  const saveArchive = async () => saveFile(await api.file("/api/v1/meetings/{id}/floor/archive", { path: { id } }));
+  const files = (
+    <>
+      <Downloads live={live} hasOnlyLink={hasOnlyLink} />
+      {steps
+        .filter(({ kind }) => kind === "ADDENDUM")
+        .map(({ at, text: words }) => (
+          <div key={at}>
+            <p class="quiet">{text("addendum.of", { date: formatDate(new Date(at)) })}</p>
+            <blockquote class="changes" dir="auto">
+              {words}
+            </blockquote>
+          </div>
+        ))}
+    </>
+  );
   return (
     <div class="stack">
-      {state === "FINISHED" && (
+      {isFinished && (
         <Notice icon="check" tone="good">
           {text("finished")}
         </Notice>
       )}
-      {state !== "FINISHED" && !writes && <p>{text("who")}</p>}
-      {writes && state === "NOTICED" && (
-        <ActionButton kind="primary" onPress={act("end")}>
-          {text("end")}
-        </ActionButton>
-      )}
-      {writes && <NotesForm live={live} onFinish={state === "ENDED" ? act("finish") : null} />}
-      <Downloads meeting={meeting} />
-      {state === "FINISHED" && <AuditorLink spaceId={meeting.spaceId} scope={{ meetingId: id }} />}
-    </div>
-  );
-}
-
-/** Asks only if an item would stay without a vote. */
-async function mayLeaveUnvoted({ items }: Meeting, action: string): Promise<boolean> {
-  const titles = items.filter(({ voting, votes }) => voting && votes.length === 0).map((item) => item.text.title);
-  return (
-    titles.length === 0 || confirm({ title: text("unvoted"), body: formatList(titles), action, isDangerous: true })
-  );
-}
-
-function Downloads({ meeting }: { meeting: Meeting }) {
-  const { id, state, items } = meeting;
-  const [withWeights, setWithWeights] = useState(false);
-  const hasSecretVote = items.some(({ voting, votes }) => voting?.rules?.secret && votes.length > 0);
-  const isFinished = state === "FINISHED";
-  const savePdf = async () =>
-    (await import("./save-meeting-minutes")).saveMeetingMinutes(meeting, withWeights || !hasSecretVote);
-  const saveArchive = async () => saveFile(await api.file("/api/v1/meetings/{id}/floor/archive", { path: { id } }));
-  return (
-    <>
-      <div class="row">
-        <ActionButton kind={isFinished ? "primary" : ""} onPress={savePdf}>
-          <Icon name="download" />
-          {text(isFinished ? "pdf" : "pdf.draft")}
-        </ActionButton>
-        {isFinished && (
-          <>
+      {!isFinished && !writes && <p>{text("who")}</p>}
+      {writes ? <Writing live={live}>{files}</Writing> : files}
+      {hasArchive && (
+        <>
+          <div class="row">
             <ActionButton onPress={saveArchive}>{text("archive")}</ActionButton>
             <a class="button" href={`/verify?meeting=${id}`}>
               {text("archive.check")}
             </a>
-          </>
-        )}
+          </div>
+          <AuditorLink spaceId={spaceId} scope={{ meetingId: id }} />
+        </>
+      )}
+    </div>
+  );
+}
+
+function Downloads({ live: { meeting, space }, hasOnlyLink }: Props) {
+  const [withWeights, setWithWeights] = useState(false);
+  const isFinished = meeting.state === "FINISHED";
+  const hasWeightedSecret = meeting.items.some(
+    ({ voting, votes }) => voting?.rules?.secret && !voting.rules.oneMemberOneVote && votes.length > 0,
+  );
+  const save = (format: Schemas["DocumentFormat"]) => async () =>
+    (await import("./save-meeting-minutes")).saveMeetingMinutes(
+      { meeting, slug: space?.slug },
+      format,
+      withWeights || !hasWeightedSecret,
+    );
+  return (
+    <>
+      <div class="row">
+        <ActionButton kind={isFinished ? "primary" : ""} onPress={save("PDF")}>
+          <Icon name="download" />
+          {text(isFinished ? "pdf" : "pdf.draft")}
+        </ActionButton>
+        <ActionButton onPress={save("DOCX")}>
+          <Icon name="download" />
+          {text("docx")}
+        </ActionButton>
       </div>
-      {hasSecretVote && (
+      {hasWeightedSecret && !hasOnlyLink && (
         <label class="choice">
           <input type="checkbox" checked={withWeights} onChange={() => setWithWeights(!withWeights)} />
           <span>

@@ -1,73 +1,119 @@
-// The notes of the minutes. Only edited fields are sent, so chair and secretary can write at the same time.
-import { api } from "../../../api/client";
-import { ActionButton } from "../../../components/form/action-button";
-import { readDraft, useDraft } from "../../../components/form/drafts";
+// The notes of the minutes. Chair and secretary can write at the same time: if both change a text, it shows both.
+import { useState } from "preact/hooks";
 import { TextArea } from "../../../components/form/field";
-import { FoldedFields } from "../../../components/form/folded-fields";
 import { Form } from "../../../components/form/form";
 import { toast } from "../../../components/overlay/toast";
+import { Notice } from "../../../components/page/notice";
 import { messages } from "../../../i18n/messages";
+import { formatWeight } from "../../../i18n/weights";
+import { countsForNothing } from "../core/subjects";
 import type { LiveMeeting } from "../core/use-meeting";
-import { labelledVotes } from "./vote-labels";
+import { proposedDeclaration } from "./declaration";
+import type { Notes } from "./use-notes";
+import { labelledVotes, titleOf } from "./vote-labels";
 
 const text = messages<typeof import("../../../i18n/meeting-minutes.en.json")>("meeting-minutes");
 
-/** Texts by the names that the API gives its fields: `notes`, `items.<id>` and `declarations.<id>`. */
-type Edits = Record<string, string>;
-
-function notesRequest(edits: Edits) {
-  const below = (prefix: string) =>
-    Object.fromEntries(
-      Object.entries(edits).flatMap(([name, value]) =>
-        name.startsWith(prefix) ? [[name.slice(prefix.length), value]] : [],
-      ),
-    );
-  const { notes } = edits;
-  return { ...(notes !== undefined && { notes }), items: below("items."), declarations: below("declarations.") };
+export function NotesForm({ live, notes }: { live: LiveMeeting; notes: Notes }) {
+  const { meeting } = live;
+  const save = async () => (await notes.save()) && toast(text("saved"));
+  return (
+    <Form action={text("save")} onSubmit={save}>
+      <NoteField name="notes" label={text("notes")} rows={4} notes={notes} />
+      <MissedQuorum live={live} notes={notes} />
+      {meeting.items.map((item) => (
+        <fieldset key={item.id} class="stack tight item-notes">
+          <legend dir="auto">{titleOf(meeting, item)}</legend>
+          <NoteField name={`items.${item.id}`} label={text("note")} notes={notes} />
+          {labelledVotes(item).map((one) => {
+            const name = `declarations.${one.vote.proposalId}`;
+            const proposed = proposedDeclaration(item, one);
+            const label = `${text("declaration")} (${one.label})`;
+            const isNeeded = proposed || notes.stored[name] || notes.edits[name];
+            return isNeeded && <NoteField key={name} name={name} label={label} proposed={proposed} notes={notes} />;
+          })}
+        </fieldset>
+      ))}
+      {notes.hasConflict && <p class="error">{text("conflict.unsaved")}</p>}
+    </Form>
+  );
 }
 
-export function NotesForm({ live, onFinish }: { live: LiveMeeting; onFinish: (() => Promise<void>) | null }) {
-  const { id, notes, items } = live.meeting;
-  const draft = `minutes/${id}`;
-  const [edits, setEdits] = useDraft<Edits>(draft, {});
-  const store = async () => {
-    if (Object.keys(edits).length > 0) {
-      live.apply((await api.patch("/api/v1/meetings/{id}/notes", { path: { id }, body: notesRequest(edits) })).data);
-      // Keeps what was typed while the request was under way.
-      setEdits(
-        Object.fromEntries(
-          Object.entries(readDraft<Edits>(draft) ?? {}).filter(([name, value]) => value !== edits[name]),
-        ),
-      );
-    }
+interface FieldProps {
+  name: string;
+  label: string;
+  rows?: number;
+  /** Stands in the minutes unless another text is stored. */
+  proposed?: string;
+  notes: Notes;
+}
+
+function NoteField({ name, label, rows = 1, proposed = "", notes }: FieldProps) {
+  const [isEmptied, setEmptied] = useState(false);
+  const stored = notes.stored[name] ?? "";
+  const edit = notes.edits[name];
+  const type = (typed: string) => {
+    setEmptied(typed === "");
+    notes.edit(name, { typed: typed === proposed ? "" : typed, read: edit?.read ?? stored });
   };
-  const save = () => store().then(() => toast(text("saved")));
-  const field = (name: string, label: string, stored: string, rows = 2) => (
-    <TextArea
-      key={name}
-      name={name}
-      label={label}
-      rows={rows}
-      value={edits[name] ?? stored}
-      onInput={({ currentTarget }) => setEdits({ ...edits, [name]: currentTarget.value })}
-    />
-  );
+  const settle = (typed: string) => () => notes.edit(name, { typed, read: stored });
+  const written = edit?.typed ?? stored;
   return (
-    <Form
-      action={text(onFinish ? "finish" : "save")}
-      onSubmit={onFinish ? () => store().then(onFinish) : save}
-      secondaryAction={onFinish && <ActionButton onPress={save}>{text("save")}</ActionButton>}
-    >
-      {field("notes", text("notes"), notes, 4)}
-      {items.map((item, i) => (
-        <FoldedFields key={item.id} title={text("item", { number: i + 1, title: item.text.title })}>
-          {field(`items.${item.id}`, text("note"), item.note)}
-          {labelledVotes(item).map(({ vote, label }) =>
-            field(`declarations.${vote.proposalId}`, `${text("declaration")} (${label})`, vote.declaration),
-          )}
-        </FoldedFields>
-      ))}
-      {onFinish && <p class="hint">{text("finish.hint")}</p>}
-    </Form>
+    <>
+      <TextArea
+        name={name}
+        label={label}
+        rows={rows}
+        value={written || (isEmptied ? "" : proposed)}
+        placeholder={proposed}
+        onInput={({ currentTarget }) => type(currentTarget.value)}
+      />
+      {edit && edit.read !== stored && (
+        <Notice
+          tone="danger"
+          remedy={(
+            [
+              ["both", [stored, edit.typed].filter(Boolean).join("\n")],
+              ["mine", edit.typed],
+              ["theirs", stored],
+            ] as const
+          ).map(([choice, typed]) => (
+            <button key={choice} type="button" class="button small" onClick={settle(typed)}>
+              {text(`conflict.${choice}`)}
+            </button>
+          ))}
+        >
+          <p role="alert">{text("conflict")}</p>
+          <blockquote class="changes" dir="auto">
+            {stored || proposed || "–"}
+          </blockquote>
+        </Notice>
+      )}
+    </>
+  );
+}
+
+/** Only votes record a quorum. A meeting that holds none for lack of it has to note that. */
+function MissedQuorum({ live: { meeting, floor }, notes }: { live: LiveMeeting; notes: Notes }) {
+  const there = floor?.attendance;
+  const hasVoted = meeting.items.some((item) => labelledVotes(item).some(({ vote }) => !countsForNothing(vote)));
+  if (hasVoted || there?.quorumReached !== false) {
+    return null;
+  }
+  const { notes: stored = "" } = notes.stored;
+  const { notes: { typed, read } = { typed: stored, read: stored } } = notes.edits;
+  const sentence = text("quorum.noted", {
+    number: there.people,
+    members: there.members,
+    weight: formatWeight(there.weight, there),
+    all: formatWeight(there.totalWeight, there),
+  });
+  const add = () => notes.edit("notes", { typed: `${typed}\n${sentence}`.trim(), read });
+  return typed.includes(sentence) ? null : (
+    <p>
+      <button type="button" class="button small" onClick={add}>
+        {text("quorum.note")}
+      </button>
+    </p>
   );
 }

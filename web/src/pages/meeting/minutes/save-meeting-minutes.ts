@@ -1,12 +1,13 @@
-// Loads the records of a meeting, and saves its minutes as a PDF: as several if one cannot hold them.
+// Loads the records of a meeting, and saves its minutes: as several files if one cannot hold them.
+import { linkAccess } from "../../../api/account/session";
 import { api } from "../../../api/client";
+import type { Schemas } from "../../../api/types";
 import type { Statement } from "../../../audit/statement/statement";
 import { canHash } from "../../../crypto/sha256";
 import { language } from "../../../i18n/language";
 import { loadMessages, messages } from "../../../i18n/messages";
 import type { DecidedVote } from "../../minutes/minutes-document";
-import { loadNames } from "../../minutes/participants";
-import { loadContext, loadVote, MINUTES_AREAS, savePdf } from "../../minutes/save-minutes";
+import { contextOf, loadResult, MINUTES_AREAS, saveDocument } from "../../minutes/save-minutes";
 import type { Meeting } from "../core/types";
 import { meetingDocuments } from "./meeting-document";
 
@@ -17,43 +18,45 @@ export { meetingDocuments };
 
 const shared = messages<typeof import("../../../i18n/minutes.en.json")>("minutes");
 
-export async function saveMeetingMinutes(meeting: Meeting, withWeights: boolean): Promise<void> {
+/** It asks only for what the link of a mail or a letter may read too, apart from the archive. */
+export async function saveMeetingMinutes(
+  { meeting, slug }: { meeting: Meeting; slug: string | undefined },
+  format: Schemas["DocumentFormat"],
+  withWeights: boolean,
+): Promise<void> {
   const path = { id: meeting.id };
-  const [record, journal, delivery, codes] = await Promise.all([
-    api.get("/api/v1/meetings/{id}/floor/record", { path }).then(({ data }) => data),
+  const isRehearsal = meeting.origin?.kind === "REHEARSAL";
+  const [facts, journal, delivery] = await Promise.all([
+    api.get("/api/v1/meetings/{id}/floor/minutes", { path }).then(({ data }) => data),
     api.get("/api/v1/meetings/{id}/floor/journal", { path }).then(({ data }) => data.lines),
-    api.get("/api/v1/meetings/{id}/notice-delivery", { path }).then(({ data }) => data),
-    api
-      .get("/api/v1/spaces/{idOrSlug}/meetings/{meetingId}/letter-codes", {
-        path: { idOrSlug: meeting.spaceId, meetingId: meeting.id },
-      })
-      .then(({ data }) => data),
+    isRehearsal ? null : api.get("/api/v1/meetings/{id}/notice-delivery", { path }).then(({ data }) => data),
     loadMessages(MINUTES_AREAS, language()),
   ]);
-  const names = new Map<string, string>();
-  await loadNames(
-    [
-      ...namedIn(meeting),
-      ...record.attendees.map(({ memberId }) => memberId),
-      ...journal.flatMap(({ memberId, holderId }) => [memberId, holderId ?? memberId]),
-    ],
-    names,
-  );
-  const votes = new Map<string, DecidedVote>();
-  const statements = record.minutes && canHash() ? await loadStatements(meeting.id) : null;
-  for (const { proposalId } of record.votes.filter(({ resultHash }) => resultHash)) {
-    const statement = statements ? (statements.get(proposalId) ?? null) : undefined;
-    votes.set(proposalId, { ...(await loadVote(proposalId, names, false)), statement });
-  }
-  const context = await loadContext(meeting.spaceId);
+  const { record, firstMeetingAt, space } = facts;
+  const names = new Map(facts.names.map(({ id, name }) => [id, name]));
   const nameOf = (id: string) => names.get(id) ?? shared("closed-account");
-  const parts = meetingDocuments({ meeting, record, journal, delivery, codes, votes, nameOf, withWeights, context });
+  // A link gets forwarded, so it does not open the archive, which has the open ballots.
+  const lacksArchive = isRehearsal || linkAccess.value !== null;
+  const statements = record.minutes && !lacksArchive && canHash() ? await loadStatements(meeting.id) : null;
+  const votes = new Map<string, DecidedVote>();
+  for (const { proposalId } of record.votes.filter(({ resultHash }) => resultHash)) {
+    votes.set(proposalId, {
+      ...(await loadResult(proposalId)),
+      names,
+      trustees: (facts.trustees[proposalId] ?? []).map(({ userId, hasOpened }) => ({
+        name: nameOf(userId),
+        hasOpened,
+      })),
+      statement: statements ? (statements.get(proposalId) ?? null) : undefined,
+    });
+  }
+  const parts = meetingDocuments({
+    ...{ meeting, record, journal, delivery, firstMeetingAt, votes, nameOf, withWeights, lacksArchive },
+    codes: facts.letterCodes as unknown as Schemas["LetterCodeCounts"],
+    context: await contextOf(space.name, space.timeZone),
+  });
   for (const [i, part] of parts.entries()) {
-    savePdf(await api.pdf(part), [
-      context.slug,
-      meeting.details.startsAt.slice(0, 10),
-      ...(parts.length > 1 ? [i + 1] : []),
-    ]);
+    await saveDocument(part, format, [slug, meeting.details.startsAt.slice(0, 10), parts.length > 1 && i + 1]);
   }
 }
 
@@ -66,13 +69,4 @@ async function loadStatements(id: string): Promise<Map<string, Statement | null>
   ]);
   const { read } = await verifyMeeting(await Archive.open(zip), () => {}, true);
   return new Map(read?.votes.map(({ shown, statement }) => [shown.id, statement]));
-}
-
-function namedIn({ steps, items }: Meeting): string[] {
-  return [
-    ...steps.flatMap(({ officers }) =>
-      officers ? [officers.chairId, officers.secretaryId, ...officers.tellerIds] : [],
-    ),
-    ...items.flatMap(({ amendments }) => amendments.map(({ moverId }) => moverId)),
-  ];
 }

@@ -1,26 +1,46 @@
-// Tells the votes of one item apart.
+// Names the items of a meeting, and tells the votes of one item apart.
 import type { Schemas } from "../../../api/types";
 import { messages } from "../../../i18n/messages";
-import type { Amendment, Item } from "../core/types";
+import { countsForNothing, numberOf } from "../core/subjects";
+import type { Amendment, Item, Meeting } from "../core/types";
 
 const text = messages<typeof import("../../../i18n/meeting-minutes.en.json")>("meeting-minutes");
 
+type Vote = Schemas["MeetingVote"];
+
 export interface LabelledVote {
-  vote: Schemas["MeetingVote"];
+  vote: Vote;
   label: string;
   amendment: Amendment | null;
+  /** Whether a later vote on the same subject has taken its place. */
+  isRepeated: boolean;
 }
+
+export const titleOf = (meeting: Meeting, item: Item): string =>
+  text("item", { number: numberOf(meeting, item), title: item.text.title });
 
 /** The votes on its amendments, and then its own. */
 export function labelledVotes({ amendments, votes }: Item): LabelledVote[] {
   return [
     ...amendments.flatMap((amendment, i) =>
-      amendment.votes.map((vote) => ({
-        vote,
+      labelled(amendment.votes).map((one) => ({
+        ...one,
         amendment,
-        label: `${text("amendment", { number: i + 1 })} · ${text(`vote.${vote.kind}`)}`,
+        label: `${text("amendment", { number: i + 1 })} · ${one.label}`,
       })),
     ),
-    ...votes.map((vote) => ({ vote, amendment: null, label: text(`vote.${vote.kind}`) })),
+    ...labelled(votes),
   ];
+}
+
+function labelled(votes: readonly Vote[]): LabelledVote[] {
+  const isWhole = (vote: Vote) => vote.kind !== "SECOND_ROUND" && vote.outcome !== null && !countsForNothing(vote);
+  return votes.map((vote, i) => ({
+    vote,
+    amendment: null,
+    label: text(
+      `vote.${vote.kind === "SECOND_ROUND" ? vote.kind : votes.slice(0, i).some(isWhole) ? "AGAIN" : "FIRST"}`,
+    ),
+    isRepeated: votes.slice(i + 1).some(isWhole),
+  }));
 }

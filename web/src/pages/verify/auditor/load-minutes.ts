@@ -34,8 +34,9 @@ export async function loadMinutes(
 
 async function ofMeeting(audit: Audit, id: string, archive: Archive): Promise<Schemas["PdfDocument"][]> {
   const request = { path: { id }, auditorLink: audit.auditorLink };
-  const { meeting, record, letterCodes, names } = (await api.get("/api/v1/auditor-link/meetings/{id}/minutes", request))
-    .data;
+  const { meeting, record, letterCodes, names, firstMeetingAt } = (
+    await api.get("/api/v1/auditor-link/meetings/{id}/minutes", request)
+  ).data;
   const { verifyMeeting } = await import("../../../audit/meeting/verify-meeting");
   const { shownLines } = await import("../../../audit/meeting/journal");
   const { read } = await verifyMeeting(archive, () => {}, true);
@@ -51,9 +52,12 @@ async function ofMeeting(audit: Audit, id: string, archive: Archive): Promise<Sc
     journal: shownLines(await jsonLines(archive, "journal.jsonl")),
     delivery: (await api.get("/api/v1/auditor-link/meetings/{id}/notice-delivery", request)).data,
     codes: letterCodes as unknown as Schemas["LetterCodeCounts"],
+    firstMeetingAt,
     votes,
     nameOf: (person) => known.get(person) ?? text("closed-account"),
-    withWeights: ![...votes.values()].some(({ proposal }) => proposal.rules?.secret),
+    withWeights: ![...votes.values()].some(
+      ({ proposal }) => proposal.rules?.secret && !proposal.rules.oneMemberOneVote,
+    ),
     context: await loadContext(audit),
   });
 }
