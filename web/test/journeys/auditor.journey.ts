@@ -124,7 +124,7 @@ it("leads from the QR code of a meeting's minutes to its archive, and shows the 
   await auditor.getByLabel("In this vote").waitFor();
   await auditor.getByText("Read the minutes").click();
   await auditor.getByText("The boathouse").waitFor();
-  await auditor.getByText("4 of 5").waitFor();
+  await auditor.getByText("Sent by e-mail: 4 of 5").waitFor();
   await expectAccessible(auditor);
 });
 

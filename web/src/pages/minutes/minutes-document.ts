@@ -17,6 +17,7 @@ import { isAsked } from "../../results/threshold-list";
 import { modelOfResult, type ThresholdStatus } from "../../results/view-model";
 import { votingSentences } from "../../rules/voting-sentences";
 import { timelineOf } from "../proposal/timeline";
+import type { DiffPiece } from "../proposal/versions/diff";
 import { attendance } from "./attendance";
 import { type Block, fitted, MAX_ROWS_ON_A_PAGE, paragraphs, tables, together } from "./blocks";
 import { meetingFacts } from "./meeting-facts";
@@ -59,6 +60,7 @@ export interface MinutesContext extends Meeting {
   now: Date;
   /** Given from outside, so that the parser of Markdown stays a chunk of its own. */
   textBlocks(markdown: string): Block[];
+  diffTexts(before: string, after: string): DiffPiece[];
   /** On whose word a result rests. Also given from outside, because it shares its chunks with the verifier. */
   trust(vote: DecidedVote): Block[];
 }
@@ -147,9 +149,6 @@ export function headed(heading: string, blocks: readonly Block[]): Block[] {
 
 function outcome({ proposal, result: { result, decidedBy } }: DecidedVote): Block[] {
   const heading = text("result", { number: proposal.number });
-  if (proposal.meeting && result.cast.ballots === "0" && result.outcome !== "SUCCEEDED") {
-    return together(headed(heading, paragraphs(text("no-ballots"), "EMPHASIS")));
-  }
   const model = modelOfResult(result, proposal.rules ?? {}, proposal);
   const { headline, why } = summarizeResult(result, decidedBy, model);
   const numbers = resultTables(result, model).flatMap(tables);

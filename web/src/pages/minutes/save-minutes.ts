@@ -70,7 +70,7 @@ async function loadVote(id: string, names: Map<string, string>, withParticipants
 /** Load it after the votes, so that its checkpoint is not older than they are. */
 export async function contextOf(spaceName: string, zone: string | null | undefined): Promise<MinutesContext> {
   const checkpoint = await fetchCheckpoint();
-  const [{ textBlocks }, { trust }] = await Promise.all([import("./text-blocks"), import("./trust")]);
+  const [{ textBlocks, diffTexts }, { trust }] = await Promise.all([import("./text-blocks"), import("./trust")]);
   return {
     spaceName,
     zone: zone ?? localZone(),
@@ -79,6 +79,7 @@ export async function contextOf(spaceName: string, zone: string | null | undefin
     logKey: canHash() ? await fetchLogKey(checkpoint) : null,
     now: new Date(),
     textBlocks,
+    diffTexts,
     trust,
   };
 }

@@ -3,6 +3,8 @@ import { lexer, type MarkedToken, type Token } from "marked";
 import { fileKeyOf } from "../../components/file/file-key";
 import { decodeEntities } from "../../components/text/markdown";
 import { messages } from "../../i18n/messages";
+import { type DiffPiece, diffWords } from "../proposal/versions/diff";
+import { stripMarkdown } from "../proposal/versions/text-diff";
 import { type Block, paragraphs, tables } from "./blocks";
 
 const text = messages<typeof import("../../i18n/minutes.en.json")>("minutes");
@@ -11,6 +13,11 @@ const INDENT = "\u00a0".repeat(4);
 
 export function textBlocks(markdown: string): Block[] {
   return blocksOf(lexer(markdown, { gfm: true }));
+}
+
+/** Compares the words of two texts. Both get a last line break, so that a new last line is a whole one. */
+export function diffTexts(before: string, after: string): DiffPiece[] {
+  return diffWords(`${stripMarkdown(before)}\n`, `${stripMarkdown(after)}\n`);
 }
 
 function blocksOf(tokens: readonly Token[]): Block[] {

@@ -13,7 +13,7 @@ import { changesOf } from "../../../src/pages/meeting/minutes/changes";
 import { proposedDeclaration } from "../../../src/pages/meeting/minutes/declaration";
 import { meetingDocuments } from "../../../src/pages/meeting/minutes/meeting-document";
 import { minutesDocument } from "../../../src/pages/minutes/minutes-document";
-import { textBlocks } from "../../../src/pages/minutes/text-blocks";
+import { diffTexts, textBlocks } from "../../../src/pages/minutes/text-blocks";
 import { trust } from "../../../src/pages/minutes/trust";
 import { MEETING_ARCHIVE, readCase } from "../verify/stand-in";
 
@@ -21,6 +21,7 @@ const HASH = "3f".repeat(32);
 const at = (clock) => `2027-03-04T${clock}:00Z`;
 const context = {
   textBlocks,
+  diffTexts,
   trust,
   spaceName: "Harbour",
   zone: "UTC",
@@ -256,7 +257,7 @@ it.each([
   ["Pay 5 or 6 euros", "Pay 7 or 8 euros", ["In place of “Pay 5 or 6 euros”: “Pay 7 or 8 euros”"]],
   ["Pay", "**Pay**", ["It changes only the layout, the order or the attached files."]],
 ])("words the change of %j into %j", (before, after, words) => {
-  expect(changesOf(wording(before), wording(after))).toEqual(words);
+  expect(changesOf(wording(before), wording(after), context)).toEqual(words);
 });
 
 it("names the documents of an item once, and its majority in words", () => {
@@ -359,22 +360,10 @@ it("lists attendance with totals and holders, and a line entered afterwards wher
   expect(minutes({ withWeights: false }).join()).not.toContain("10 shares");
 });
 
-it.each([
-  [
-    "API",
-    [
-      { number: 4, undone: true },
-      { number: 6, undone: true, undoes: 4 },
-    ],
-  ],
-  ["archive", [{}, { undoes: 1 }]],
-])("does not list a stay that the journal of the %s has taken back", (_, marks) => {
-  const words = beforeAnnex({
-    journal: [
-      ...marks.map((more) => line("IN", "Wrong", "18:01", more)),
-      ...RECORDS.journal.map((one, i) => ({ ...one, number: 7 + i })),
-    ],
-  });
+it("does not list a stay that was taken back", () => {
+  const wrong = [{ undone: true }, { undone: true, undoes: 1 }].map((more) => line("IN", "Wrong", "18:01", more));
+
+  const words = beforeAnnex({ journal: [...wrong, ...RECORDS.journal] });
 
   expect(words).not.toContain("Wrong");
   expect(words).toContain("taken back, and are not listed: 1.");
@@ -486,8 +475,8 @@ it("tells of paper and attendance in the minutes of a single vote too", () => {
 it("calls no vote rejected or short of a majority of nothing in the minutes of a single vote", () => {
   const words = (counted) => linesOf(minutesDocument([decided({}, undefined, counted)], context)).join();
 
-  expect(words(EMPTY)).toContain("Not decided: no ballot was cast.");
-  expect(words(EMPTY)).not.toContain("Rejected");
+  expect(words(EMPTY)).toContain("No one voted");
+  expect(words(EMPTY)).not.toMatch(/Rejected|Not reached with 0/);
   expect(words(motionOf({}, [group(3, 3n)]))).not.toContain("Not reached with 0");
 });
 

@@ -4,16 +4,8 @@ import { messages } from "../../../i18n/messages";
 import { formatNumber } from "../../../i18n/numbers";
 import { formatAmount, unitWeight, withUnit } from "../../../i18n/weights";
 import { type Block, paragraphs, tables } from "../../minutes/blocks";
-import {
-  clockOf,
-  countedVotes,
-  endOf,
-  type JournalLine as Line,
-  linesInForce,
-  type MeetingRecords,
-  openingOf,
-  sentences,
-} from "./records";
+import { type Period, periodsOf, startOf, stopOf, timeOf } from "./periods";
+import { clockOf, countedVotes, endOf, type MeetingRecords, openingOf, sentences } from "./records";
 
 const text = messages<typeof import("../../../i18n/meeting-minutes.en.json")>("meeting-minutes");
 const shared = messages<typeof import("../../../i18n/minutes.en.json")>("minutes");
@@ -21,38 +13,11 @@ const shared = messages<typeof import("../../../i18n/minutes.en.json")>("minutes
 /** A longer list continues in a further table, which may go into a further file. */
 const ROWS_PER_TABLE = 500;
 
-/** A stay or a proxy. */
-interface Period {
-  from: Line;
-  until?: Line;
-}
-
 interface Attendee {
   id: string;
   how: string;
   /** "absent" has left before the opening, or has a holder who did not come. A "guest" has no vote of their own. */
   standing: "present" | "represented" | "absent" | "guest";
-}
-
-const timeOf = ({ heldAt, at }: Line) => heldAt ?? at;
-const startOf = ({ from }: Period) => Date.parse(timeOf(from));
-const stopOf = ({ until }: Period) => (until ? Date.parse(timeOf(until)) : Number.POSITIVE_INFINITY);
-
-/** The periods of each member. As in the count, lines take effect when they were held, and checking in ends a proxy. */
-function periodsOf(journal: readonly Line[]): Map<string, Period[]> {
-  const all = new Map<string, Period[]>();
-  for (const line of linesInForce(journal).sort((one, other) => startOf({ from: one }) - startOf({ from: other }))) {
-    const own = all.get(line.memberId) ?? [];
-    const running = (kind: Line["kind"]) => own.find(({ from, until }) => from.kind === kind && !until);
-    const ended = running(line.kind === "OUT" ? "IN" : "PROXY");
-    if (ended) {
-      ended.until = line;
-    }
-    if (line.kind === "PROXY" || (line.kind === "IN" && !running("IN"))) {
-      all.set(line.memberId, [...own, { from: line }]);
-    }
-  }
-  return all;
 }
 
 export function attendanceList(records: MeetingRecords): Block[] {

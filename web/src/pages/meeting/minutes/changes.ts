@@ -1,7 +1,7 @@
 // Words what an amendment changes, as its mover would: these words in place of those.
 import { messages } from "../../../i18n/messages";
-import { diffWords } from "../../proposal/versions/diff";
-import { stripMarkdown } from "../../proposal/versions/text-diff";
+import type { MinutesContext } from "../../minutes/minutes-document";
+import type { DiffPiece } from "../../proposal/versions/diff";
 import type { Item } from "../core/types";
 
 const text = messages<typeof import("../../../i18n/meeting-minutes.en.json")>("meeting-minutes");
@@ -16,11 +16,15 @@ const MAX_CONTEXT = 200;
 
 type Change = [before: string, after: string];
 
-export function changesOf(before: Item["text"], after: Item["text"]): string[] {
+export function changesOf(
+  before: Item["text"],
+  after: Item["text"],
+  { diffTexts }: Pick<MinutesContext, "diffTexts">,
+): string[] {
   const gone = before.choices.filter((one) => !after.choices.includes(one));
   const come = after.choices.filter((one) => !before.choices.includes(one));
   const words = [
-    ...changedPassages(stripMarkdown(before.body), stripMarkdown(after.body)),
+    ...changedPassages(diffTexts(before.body, after.body)),
     ...gone.map((one): Change => [one, ""]),
     ...come.map((one): Change => ["", one]),
   ].flatMap(describe);
@@ -33,11 +37,10 @@ function describe(change: Change): string[] {
   return old === next ? [] : [text(old === "" ? "change.add" : next === "" ? "change.drop" : "change", { old, next })];
 }
 
-function changedPassages(before: string, after: string): Change[] {
+function changedPassages(pieces: readonly DiffPiece[]): Change[] {
   const changes: Change[] = [];
   let open: Change | null = null;
   let lead = "";
-  const pieces = diffWords(`${before}\n`, `${after}\n`);
   for (const [i, { kind, text: words }] of pieces.entries()) {
     if (kind !== "same") {
       open ??= [lead, lead];

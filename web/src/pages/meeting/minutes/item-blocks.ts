@@ -92,7 +92,12 @@ function amendmentBlocks(item: Item, amendment: Amendment, number: number, recor
         : text("fate.open");
   const heading = paragraphs(text("amendment.by", { number, name: records.nameOf(moverId) }), "SUBHEADING");
   return beside(
-    [...heading, ...changesOf(baseTextOf(item, amendment), amendment.text).flatMap((change) => paragraphs(change))],
+    [
+      ...heading,
+      ...changesOf(baseTextOf(item, amendment), amendment.text, records.context).flatMap((change) =>
+        paragraphs(change),
+      ),
+    ],
     [...votes.map((vote) => voteBlocks(item, vote, records)), paragraphs(fate)],
     heading,
   );

@@ -2,22 +2,13 @@
 import type { Schemas } from "../../../api/types";
 import { formatClock, formatDate } from "../../../i18n/dates";
 import { intlFormatter } from "../../../i18n/intl-cache";
+import { decidesNothing } from "../../../results/result-summary";
 import type { DecidedVote, MinutesContext } from "../../minutes/minutes-document";
 import { numberOf } from "../core/subjects";
 import type { Item, Meeting } from "../core/types";
 import { type LabelledVote, labelledVotes } from "./vote-labels";
 
-/** As the API or the archive has it. Only the API numbers its lines, and marks those that do not count. */
-export type JournalLine = Pick<
-  Schemas["FloorJournalLine"],
-  "kind" | "memberId" | "holderId" | "at" | "heldAt" | "by" | "confirmedBy"
-> & {
-  number?: number;
-  undone?: boolean;
-  undoes?: number | null;
-  postponed?: boolean;
-  carriedFrom?: string | null;
-};
+export type JournalLine = Schemas["FloorJournalLine"];
 
 export interface MeetingRecords {
   meeting: Meeting;
@@ -57,14 +48,9 @@ export function countedVotes({ meeting, votes }: MeetingRecords): CountedVote[] 
 }
 
 /** Leaves out the lines that were taken back, and those that take them back. */
-export function linesInForce(journal: readonly JournalLine[]): JournalLine[] {
-  const takenBack = new Set(journal.map(({ undoes }) => undoes));
-  return journal.filter(({ number, undone, undoes }, i) => !undone && !undoes && !takenBack.has(number ?? i + 1));
-}
+export const linesInForce = (journal: readonly JournalLine[]): JournalLine[] => journal.filter(({ undone }) => !undone);
 
-/** A vote without a ballot decides nothing, unless it passes for lack of objections. */
-export const isDecisive = ({ result: { result } }: DecidedVote): boolean =>
-  result.cast.ballots !== "0" || result.outcome === "SUCCEEDED";
+export const isDecisive = ({ result }: DecidedVote): boolean => !decidesNothing(result.result);
 
 export const heldAt = (vote: Schemas["MeetingVote"]): string => vote.heldAt ?? vote.openedAt;
 

@@ -1,13 +1,11 @@
 // Words one vote of a meeting: how it was held, who could not take part, its numbers, and the chair's declaration.
 import type { Schemas } from "../../../api/types";
-import { replay } from "../../../audit/meeting/journal";
-import { microsOf } from "../../../audit/verify/records";
 import { isElection } from "../../../count/model";
 import { Ratio } from "../../../count/ratio";
 import { messages } from "../../../i18n/messages";
 import { formatList, formatNumber } from "../../../i18n/numbers";
-import { formatWeight, unitWeight, withUnit } from "../../../i18n/weights";
-import { formatScore } from "../../../results/format";
+import { formatWeight, unitWeight } from "../../../i18n/weights";
+import { formatScore, formatVotes } from "../../../results/format";
 import { summarizeResult } from "../../../results/result-summary";
 import { modelOfResult, type TallyViewModel } from "../../../results/view-model";
 import { type Block, paragraphs, tables } from "../../minutes/blocks";
@@ -17,7 +15,8 @@ import { resultTables } from "../../minutes/result-tables";
 import { numberOf } from "../core/subjects";
 import type { Item } from "../core/types";
 import { proposedDeclaration } from "./declaration";
-import { clockOf, heldAt, isDecisive, linesInForce, type MeetingRecords, sentences } from "./records";
+import { periodsOf, startOf, stopOf } from "./periods";
+import { clockOf, heldAt, isDecisive, type MeetingRecords, sentences } from "./records";
 import type { LabelledVote } from "./vote-labels";
 
 const text = messages<typeof import("../../../i18n/meeting-minutes.en.json")>("meeting-minutes");
@@ -69,16 +68,9 @@ export function voteBlocks(item: Item, labelled: LabelledVote, records: MeetingR
   ];
 }
 
-/** "24 shares", or "24 votes" where weights have no unit. */
-function amountOf(value: Ratio, scale: TallyViewModel["scale"]): string {
-  const amount = formatScore(value, scale, 3);
-  const isOne = value.compare(Ratio.of(unitWeight(scale))) === 0;
-  return scale.weightUnit ? withUnit(amount, scale) : text(isOne ? "votes.one" : "votes", { amount });
-}
-
 function scoresOf({ system, scores, scoreScale }: TallyViewModel): string {
   const hasPoints = ["score", "borda", "copeland", "schulze", "quadratic"].includes(system);
-  const format = (value: Ratio) => (hasPoints ? formatScore(value, scoreScale, 3) : amountOf(value, scoreScale));
+  const format = (value: Ratio) => (hasPoints ? formatScore(value, scoreScale, 3) : formatVotes(value, scoreScale));
   return sentences(...scores.map(({ label, value }) => text("named", { name: label, value: format(value) })));
 }
 
@@ -97,7 +89,7 @@ function turnout({ proposal, result: { result } }: DecidedVote, isBrief: boolean
   return text(present ? (isBrief ? "held.present" : "held.turnout") : "held.turnout.postal", {
     members: formatNumber(voters),
     cast: formatScore(Ratio.parse(result.cast.weight), proposal, 3),
-    all: amountOf(Ratio.parse(weight), proposal),
+    all: formatVotes(Ratio.parse(weight), proposal),
   });
 }
 
@@ -122,19 +114,23 @@ function majority({ proposal: { system, rules } }: DecidedVote): string {
 /** The excluded members, and the proxies that were in force and did not count. */
 function exclusions(vote: Vote, { proposal, result: { result } }: DecidedVote, records: MeetingRecords): string {
   const { journal, record, nameOf, withWeights } = records;
-  const [start, end] = [vote.heldAt ?? result.startsAt, vote.heldAt ?? result.endsAt];
-  const lines = linesInForce(journal);
-  const { there } = replay(lines, microsOf(start), microsOf(end));
+  const start = Date.parse(vote.heldAt ?? result.startsAt);
+  const end = Date.parse(vote.heldAt ?? result.endsAt);
+  const periods = [...periodsOf(journal).values()].flat().filter((one) => stopOf(one) > start);
+  const there = new Set(
+    periods.filter((one) => one.from.kind === "IN" && startOf(one) <= end).map(({ from }) => from.memberId),
+  );
   const weightOf = (id: string) => record.attendees.find(({ memberId }) => memberId === id)?.weight;
   const giverOf = (id: string, weight = weightOf(id)) =>
     withWeights && weight && !proposal.rules?.oneMemberOneVote && BigInt(weight) !== unitWeight(record)
       ? `${nameOf(id)} (${formatWeight(weight, record)})`
       : nameOf(id);
-  const proxies = [...replay(lines, microsOf(start)).proxies].filter(
-    ([giver]) => !there.has(giver) && !vote.excluded.includes(giver),
-  );
+  const proxies = periods
+    .filter((one) => one.from.kind === "PROXY" && startOf(one) <= start)
+    .map(({ from }) => from)
+    .filter(({ memberId }) => !there.has(memberId) && !vote.excluded.includes(memberId));
   const lapsed = (why: "excluded" | "absent", applies: (holder: string) => boolean) => {
-    const givers = proxies.filter(([, holder]) => applies(holder)).map(([giver]) => giverOf(giver));
+    const givers = proxies.filter(({ holderId }) => applies(holderId ?? "")).map(({ memberId }) => giverOf(memberId));
     return givers.length > 0 && text(`lapsed.${why}`, { names: formatList(givers) });
   };
   const isExcluded = (id: string) => vote.excluded.includes(id);

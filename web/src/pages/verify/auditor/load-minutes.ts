@@ -98,6 +98,7 @@ async function participantsIn(audit: Audit, id: string, archive: Archive): Promi
 
 async function loadContext({ space }: Audit): Promise<MinutesContext> {
   const checkpoint = await fetchCheckpoint();
+  const { textBlocks, diffTexts } = await import("../../minutes/text-blocks");
   return {
     spaceName: space.name,
     zone: space.timeZone ?? localZone(),
@@ -105,7 +106,8 @@ async function loadContext({ space }: Audit): Promise<MinutesContext> {
     checkpoint,
     logKey: await fetchLogKey(checkpoint),
     now: new Date(),
-    textBlocks: (await import("../../minutes/text-blocks")).textBlocks,
+    textBlocks,
+    diffTexts,
     trust: (await import("../../minutes/trust")).trust,
   };
 }

@@ -1,0 +1,29 @@
+// Reads the journal of a meeting as the stays and proxies of each member.
+import { type JournalLine as Line, linesInForce } from "./records";
+
+/** A stay or a proxy. */
+export interface Period {
+  from: Line;
+  until?: Line;
+}
+
+export const timeOf = ({ heldAt, at }: Line) => heldAt ?? at;
+export const startOf = ({ from }: Period) => Date.parse(timeOf(from));
+export const stopOf = ({ until }: Period) => (until ? Date.parse(timeOf(until)) : Number.POSITIVE_INFINITY);
+
+/** The periods of each member. As in the count, lines take effect when they were held, and checking in ends a proxy. */
+export function periodsOf(journal: readonly Line[]): Map<string, Period[]> {
+  const all = new Map<string, Period[]>();
+  for (const line of linesInForce(journal).sort((one, other) => startOf({ from: one }) - startOf({ from: other }))) {
+    const own = all.get(line.memberId) ?? [];
+    const running = (kind: Line["kind"]) => own.find(({ from, until }) => from.kind === kind && !until);
+    const ended = running(line.kind === "OUT" ? "IN" : "PROXY");
+    if (ended) {
+      ended.until = line;
+    }
+    if (line.kind === "PROXY" || (line.kind === "IN" && !running("IN"))) {
+      all.set(line.memberId, [...own, { from: line }]);
+    }
+  }
+  return all;
+}
