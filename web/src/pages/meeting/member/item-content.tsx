@@ -1,10 +1,11 @@
 import { introOf } from "../../../ballots/candidates";
 import { lazy } from "../../../components/loading/lazy";
+import type { Motion } from "../../proposal/vote/ballot-spec";
 import { ItemText } from "../core/item-text";
-import { hasOwnOptions } from "../core/subjects";
+import { hasOwnOptions, withdrawnAmong } from "../core/subjects";
 import type { Floor, Item } from "../core/types";
 
-const OptionList = lazy(
+const OptionList = lazy<{ proposal: Motion }>(
   () => import("../../proposal/vote/option-list").then((file) => ({ default: file.OptionList })),
   ["ballot", "vote"],
   null,
@@ -18,9 +19,7 @@ export function ItemContent({ item, floor: { vote } }: { item: Item; floor: Pick
     return <ItemText of={text} />;
   }
   const onFloor = vote?.itemId === item.id && vote.textHash === text.hash ? vote.withdrawn : [];
-  const withdrawn = text.choices.flatMap((name, i) =>
-    item.withdrawn.includes(name) || onFloor.includes(i + 1) ? i + 1 : [],
-  );
+  const withdrawn = [...withdrawnAmong(text.choices, item), ...onFloor];
   const motion = { ...text, ...voting, withdrawn };
   return (
     <>
