@@ -1407,6 +1407,11 @@ components:
           maxLength: 16386
           description: "Only in a token vote: the signature of the typed data, as\
             \ 0x and hexadecimal digits"
+        onBehalfOf:
+          $ref: "#/components/schemas/UUID"
+          type: string
+          description: "Only in an open vote of a meeting: the member whose proxy\
+            \ I hold, to cast a separate ballot for them"
     BallotStatus:
       type: object
       required:
@@ -1425,6 +1430,12 @@ components:
           - $ref: "#/components/schemas/MyBallot"
             type: object
           - type: "null"
+        forGivers:
+          type: array
+          items:
+            $ref: "#/components/schemas/MyBallot"
+          description: "The separate ballots that I have cast for givers of proxies,\
+            \ unless their own have replaced them; missing if there are none"
     BallotToSign:
       type: object
       required:
@@ -3100,6 +3111,10 @@ components:
           description: The SHA-256 of the ballot as it was recorded
         castAt:
           $ref: "#/components/schemas/Instant"
+        castBy:
+          $ref: "#/components/schemas/UUID"
+          type: string
+          description: The proxy holder who has cast it in the voter's name
     PublishedKey:
       type: object
       required:
@@ -3185,6 +3200,11 @@ components:
         signatureBlock:
           $ref: "#/components/schemas/WholeNumber"
           description: The block at which a contract wallet accepted the signature
+        castBy:
+          $ref: "#/components/schemas/UUID"
+          type: string
+          description: The proxy holder who has cast it in the voter's name; only
+            in a meeting
     ResultView:
       type: object
       required:
@@ -6447,7 +6467,9 @@ paths:
         \ the same ballot again returns the same receipt. The form of choice depends\
         \ on the voting system. changeOfVote says whether a ballot may be replaced.\
         \ A token vote takes voter, revision and signature in place of a sign-in,\
-        \ and ignores the idempotency key."
+        \ and ignores the idempotency key. In an open vote of a meeting, a proxy holder\
+        \ casts a separate ballot for a giver with onBehalfOf. It never replaces the\
+        \ giver's own, and the giver's own replaces it."
       operationId: castBallot
       tags:
       - votes
@@ -6586,9 +6608,9 @@ paths:
           description: "not-found: no such proposal, or you may not see it"
         "409":
           description: "wrong-revision, with the revision to sign; already-voted,\
-            \ with revision and castAt; no-weight-left: everyone who delegated weight\
-            \ to you has voted in person; state-conflict, with state, startsAt and\
-            \ endsAt"
+            \ with revision and castAt; without them if the giver has voted in person;\
+            \ no-weight-left: everyone who delegated weight to you has voted in person;\
+            \ state-conflict, with state, startsAt and endsAt"
           content:
             application/problem+json:
               schema:

@@ -25,7 +25,7 @@ export async function readReceipt(saved: Blob): Promise<KeptReceipt | null> {
 }
 
 const HASHED =
-  /^castAt,choice,nonce,proposalId,reasonHash,revision,rulesHash,((signatureBlock,)?signatureHash,)?voterId,weight$/;
+  /^castAt,(castBy,(?!.*signature))?choice,nonce,proposalId,reasonHash,revision,rulesHash,((signatureBlock,)?signatureHash,)?voterId,weight$/;
 
 /** Whether the receipt's hash matches its content. With a further field, it could also pass for a record. */
 export async function hasValidHash({ ballotHash, ...ballot }: Schemas["Receipt"]): Promise<boolean> {
@@ -35,6 +35,7 @@ export async function hasValidHash({ ballotHash, ...ballot }: Schemas["Receipt"]
 /** The hash of the record that stands before the ballot in the log. */
 export async function labelHash({
   ballotHash,
+  castBy,
   proposalId,
   revision,
   nonce,
@@ -42,6 +43,14 @@ export async function labelHash({
 }: Schemas["Receipt"]): Promise<string> {
   const salt = (await sha256Hex(`label ${nonce}`)).slice(0, 32);
   return sha256Hex(
-    canonicalJson({ ballotHash, kind: "BALLOT", proposalId, revision: String(revision), salt, voterId }),
+    canonicalJson({
+      ballotHash,
+      ...(castBy && { castBy }),
+      kind: "BALLOT",
+      proposalId,
+      revision: String(revision),
+      salt,
+      voterId,
+    }),
   );
 }

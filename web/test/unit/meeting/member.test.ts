@@ -148,7 +148,7 @@ describe("a member's page says who has their weight, or why it does not count", 
 
     expect(carriedBy({ voter: { received } }, seat, { excluded: [] })).toEqual({
       givers: [{ ...dieter, weight: "7" }],
-      others: 1,
+      others: ["ended"],
     });
   });
 });

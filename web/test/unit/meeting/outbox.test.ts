@@ -1,6 +1,6 @@
 // Tests that a ballot in a meeting counts once, or that its voter learns why it did not.
 import { afterEach, beforeEach, expect, it, vi } from "vitest";
-import { Outbox } from "../../../src/pages/meeting/ballot/outbox";
+import { Outbox, slotOf } from "../../../src/pages/meeting/ballot/outbox";
 import { newPendingBallot } from "../../../src/pages/proposal/vote/cast/send-ballot";
 
 let [server, outbox] = [];
@@ -25,7 +25,7 @@ async function answer(_, { method, headers, body, signal }) {
     throw new TypeError("Failed to fetch");
   }
   if (method === "GET") {
-    return Response.json({ voter: { weight: "1" }, ballot: server.ballot });
+    return Response.json({ voter: { weight: "1", received: [{ ownerId: "ben" }] }, ballot: server.ballot });
   }
   if (server.isClosed) {
     return Response.json(
@@ -33,12 +33,23 @@ async function answer(_, { method, headers, body, signal }) {
       { status: 409, headers: { "Content-Type": "application/problem+json" } },
     );
   }
-  server.ballot = ballotOf(JSON.parse(body).choice);
+  const { choice, onBehalfOf } = JSON.parse(body);
+  if (onBehalfOf && server.forBen) {
+    return Response.json(server.forBen, {
+      status: server.forBen.status,
+      headers: { "Content-Type": "application/problem+json" },
+    });
+  }
+  server.stored.push([onBehalfOf ?? "own", choice]);
+  if (onBehalfOf) {
+    return Response.json(ballotOf(choice).receipt);
+  }
+  server.ballot = ballotOf(choice);
   return Response.json(server.ballot.receipt);
 }
 
 beforeEach(() => {
-  server = { keys: [], ballot: null };
+  server = { keys: [], stored: [], ballot: null };
   vi.useFakeTimers();
   vi.stubGlobal("fetch", answer);
   openPage();
@@ -109,4 +120,35 @@ it("sends nothing in the name of a partner who takes the phone", async () => {
   await wait(60);
 
   expect(server.ballot).toBeNull();
+});
+
+async function castForBenAndOwn(answerForBen) {
+  server.forBen = answerForBen;
+  void outbox.cast(slotOf("fee", "ben"), newPendingBallot(2, ""));
+  void outbox.cast("fee", newPendingBallot(1, ""));
+  await wait(60);
+}
+
+it.each([false, true])("never lets the own ballot overtake that for a giver; after a reload: %s", async (reloads) => {
+  await castForBenAndOwn({ code: "unavailable", status: 503 });
+  expect(server.stored).toEqual([]);
+
+  server.forBen = null;
+  if (reloads) {
+    openPage();
+    void outbox.load("fee");
+  }
+  await wait(60);
+
+  expect(server.stored).toEqual([
+    ["ben", 2],
+    ["own", 1],
+  ]);
+});
+
+it("sends the own ballot, and drops the giver's, if the giver has voted in person", async () => {
+  await castForBenAndOwn({ code: "already-voted", status: 409 });
+
+  expect(server.stored).toEqual([["own", 1]]);
+  expect(outbox.ballots.value[slotOf("fee", "ben")]).toMatchObject({ hasNoVote: true, pending: null });
 });

@@ -48,11 +48,11 @@ export function BallotBody({ ballot, isLate = false, takesFocus = false }: Props
         onChange={ballot.change}
       />
     ) : (
-      <p>{text(isLate && ballot.voter === null ? "no-vote.late" : "no-vote")}</p>
+      <p>{text(ballot.giverId ? "giver.voted" : isLate && ballot.voter === null ? "no-vote.late" : "no-vote")}</p>
     );
   }
   return (
-    <fieldset class="stack tight" disabled={ballot.isEncrypting}>
+    <fieldset class="stack tight" data-slot={ballot.slot} disabled={ballot.isEncrypting}>
       <BallotFields {...spec} value={ballot.choice} onChange={ballot.choose} error={ballot.error} />
       {failure && (
         <div role="alert">

@@ -1,42 +1,101 @@
-// Says on a ballot whose weight it carries.
+// Says on a ballot whose weight it carries, and lets a holder cast a separate ballot for each giver.
+import { useDraft } from "../../../components/form/drafts";
 import { messages } from "../../../i18n/messages";
 import { formatList } from "../../../i18n/numbers";
+import { useStore } from "../../../store";
+import { useIsFinal } from "../../proposal/vote/stored-ballot";
+import { useBallotStorageKey } from "../../proposal/vote/voter-context";
 import { type Giver, giverName, giversOf, type VoteTerms } from "../member/representation";
 import type { Seat } from "../member/seat";
+import type { BallotSet } from "./ballot-set";
+import { GiverBallot } from "./giver-ballot";
+import { slotOf } from "./outbox";
 import type { Ballot } from "./use-ballot";
 
 const text = messages<typeof import("../../../i18n/meeting.en.json")>("meeting");
 
-/** The givers by the vote's electorate, and by the desk's list until that is read. Others are only counted. */
+/** The givers by the vote's electorate, and by the desk's list until that is read. Of others only the ids are known. */
 export function carriedBy({ voter }: Pick<Ballot, "voter">, seat: Seat, terms: VoteTerms) {
   if (voter === undefined) {
-    return { givers: giversOf(seat, terms), others: 0 };
+    return { givers: giversOf(seat, terms), others: [] };
   }
   const flows = voter?.received ?? [];
   const givers = flows.flatMap(({ ownerId, amount }): Giver[] =>
     seat.holds.filter(({ id }) => id === ownerId).map((giver) => ({ ...giver, weight: amount })),
   );
-  return { givers, others: flows.length - givers.length };
+  return { givers, others: flows.map(({ ownerId }) => ownerId).filter((id) => !givers.some((one) => one.id === id)) };
 }
 
-export function BallotProxies({ ballot, seat, terms }: { ballot: Ballot; seat: Seat; terms: VoteTerms }) {
+interface Props {
+  /** The member's own ballot. */
+  ballot: Ballot;
+  seat: Seat;
+  terms: VoteTerms;
+  set: BallotSet;
+  isReview?: boolean;
+}
+
+export function BallotProxies({ ballot, seat, terms, set, isReview = false }: Props) {
+  const { proposal } = ballot;
+  const states = useStore(seat.outbox.ballots);
+  const [opened, setOpened] = useDraft<{ ids: string[] }>(`givers/${useBallotStorageKey(proposal.id)}`, { ids: [] });
+  const isSettled = useIsFinal(proposal) && !!(ballot.stored || ballot.pending);
+  const isApart = (id: string) => {
+    const { stored, pending, hasNoVote } = states[slotOf(proposal.id, id)] ?? {};
+    return !!(stored || pending || hasNoVote) || (opened.ids.includes(id) && !isSettled);
+  };
   const { givers, others } = carriedBy(ballot, seat, terms);
-  const names = givers.map((giver) => giverName(giver, ballot.proposal, terms));
-  if (others > 0) {
-    names.push(text("proxy.others", { count: others }));
+  const together = givers.filter(({ id }) => !isApart(id));
+  const unnamed = others.filter((id) => !isApart(id)).length;
+  const names = together.map((giver) => giverName(giver, proposal, terms));
+  if (unnamed > 0) {
+    names.push(text("proxy.others", { count: unnamed }));
   }
+  const isOutsider = seat.weight === "0";
+  // An outsider's own ballot is that of the last giver.
+  const canDiffer = !isReview && !isSettled && together.length > 0 && (!isOutsider || together.length + unnamed > 1);
   const late = giversOf(seat, terms).filter(({ id }) => !givers.some((giver) => giver.id === id));
   return (
     <>
       {names.length > 0 && (
         <p>
-          <strong>{text(seat.weight === "0" ? "proxy.held.only" : "proxy.held", { names: formatList(names) })}</strong>
+          <strong>{text(isOutsider ? "proxy.held.only" : "proxy.held", { names: formatList(names) })}</strong>
         </p>
       )}
+      {canDiffer &&
+        (proposal.rules?.secret ? (
+          <p class="small">{text("giver.secret")}</p>
+        ) : (
+          <div class="row">
+            {together.map(({ id, name }) => (
+              <button
+                key={id}
+                type="button"
+                class="button small"
+                onClick={() => setOpened({ ids: [...opened.ids, id] })}
+              >
+                {text("giver.open", { name })}
+              </button>
+            ))}
+          </div>
+        ))}
       {late.map(({ id, name }) => (
         <p key={id}>{text("proxy.late", { name })}</p>
       ))}
       {!ballot.stored && !!ballot.voter?.given.length && <p>{text("proxy.unless-you")}</p>}
+      {givers.map(
+        (giver) =>
+          isApart(giver.id) && (
+            <GiverBallot
+              key={giver.id}
+              {...{ proposal, set, isReview }}
+              giverId={giver.id}
+              name={giverName(giver, proposal, terms)}
+              outbox={seat.outbox}
+              onJoin={() => setOpened({ ids: opened.ids.filter((id) => id !== giver.id) })}
+            />
+          ),
+      )}
     </>
   );
 }

@@ -6,10 +6,13 @@ import type { VoteTerms } from "../member/representation";
 import type { Seat } from "../member/seat";
 import { BallotBody } from "./ballot-body";
 import { BallotProxies } from "./ballot-proxies";
+import { areValid, useBallotSet, useInSet } from "./ballot-set";
 import { useBallot } from "./use-ballot";
 import { type Totals, WeightWarning } from "./weight-warning";
 
 const text = messages<typeof import("../../../i18n/vote.en.json")>("vote");
+
+const meetingText = messages<typeof import("../../../i18n/meeting.en.json")>("meeting");
 
 interface Props {
   /** Null between the votes. The page keeps this component, so that its code is there when a vote opens. */
@@ -26,26 +29,31 @@ export default function HallBallot({ proposal, ...props }: Props) {
 
 function OpenBallot({ proposal, seat, terms, totals }: Props & { proposal: BallotProposal }) {
   const ballot = useBallot(proposal, seat.outbox);
+  const set = useBallotSet();
+  useInSet(set, ballot);
+  const forGivers = set.editable().filter(({ giverId }) => giverId).length;
+  const count = forGivers + Number(ballot.isEditable);
   const isBusy = ballot.isChecking || ballot.isEncrypting;
   const submit = (event: Event & { currentTarget: HTMLFormElement }) => {
     event.preventDefault();
-    if (ballot.validate()) {
-      void ballot.send();
-    } else {
-      event.currentTarget.querySelector<HTMLElement>(".ballot")?.focus();
+    const ballots = set.editable();
+    for (const one of areValid(ballots, event.currentTarget) ? ballots : []) {
+      void one.send();
     }
   };
   return (
     <form class="card my-vote" onSubmit={submit} onKeyDown={ignoreEnter} noValidate>
       <BallotBody ballot={ballot} isLate={seat.weight !== "0"} takesFocus />
-      <BallotProxies ballot={ballot} seat={seat} terms={terms} />
-      {ballot.isEditable && (
+      <BallotProxies ballot={ballot} seat={seat} terms={terms} set={set} />
+      {count > 0 && (
         <>
           <BallotFacts proposal={proposal}>
             <WeightWarning proposal={proposal} seat={seat} totals={totals} />
           </BallotFacts>
           <button type="submit" class="button primary" disabled={isBusy} aria-busy={isBusy}>
-            {text(ballot.stored ? "cast.again" : "cast")}
+            {count > 1
+              ? meetingText("giver.cast", { count })
+              : text(ballot.stored && forGivers === 0 ? "cast.again" : "cast")}
           </button>
         </>
       )}

@@ -5,22 +5,32 @@ import { messages } from "../../../i18n/messages";
 import { useStore } from "../../../store";
 import { subjectOf } from "../core/subjects";
 import type { LiveMeeting } from "../core/use-meeting";
-import type { Outbox } from "./outbox";
+import type { Seat } from "../member/seat";
+import { partsOf } from "./outbox";
 
 const text = messages<typeof import("../../../i18n/meeting.en.json")>("meeting");
 
 /** Says which ballots were refused or have not arrived yet, whatever item the meeting has reached. */
-export function OutboxNotice({ live: { meeting, floor }, outbox }: { live: LiveMeeting; outbox: Outbox }) {
+export function OutboxNotice({ live: { meeting, floor }, seat: { outbox, holds } }: { live: LiveMeeting; seat: Seat }) {
   const states = useStore(outbox.ballots);
   const describeError = useDescribeError();
   const reasonOf = (problem: Problem) => text.find(`refused.${problem.code}`) ?? describeError(problem);
-  const refused = (floor?.votes ?? []).flatMap(({ proposalId, itemId }) => {
-    const { refusal, stored } = states[proposalId] ?? {};
-    return refusal ? { proposalId, refusal, stored, number: subjectOf(meeting, itemId)?.number ?? "" } : [];
+  const refused = Object.entries(states).flatMap(([slot, { refusal, stored, hasNoVote }]) => {
+    if (!refusal) {
+      return [];
+    }
+    const { voteId, giverId } = partsOf(slot);
+    const vote = floor?.votes.find(({ proposalId }) => proposalId === voteId);
+    const number = subjectOf(meeting, vote?.itemId)?.number ?? "";
+    const name = holds.find(({ id }) => id === giverId)?.name ?? text("proxy.others", { count: 1 });
+    const what = giverId
+      ? text("refused.for", { number, name })
+      : text(stored ? "refused.change" : "refused", { number });
+    return { slot, what, why: giverId && hasNoVote ? text("giver.voted") : reasonOf(refusal) };
   });
   const dismiss = () => {
-    for (const { proposalId } of refused) {
-      outbox.dismiss(proposalId);
+    for (const { slot } of refused) {
+      outbox.dismiss(slot);
     }
   };
   return (
@@ -34,9 +44,9 @@ export function OutboxNotice({ live: { meeting, floor }, outbox }: { live: LiveM
             </button>
           }
         >
-          {refused.map(({ proposalId, refusal, stored, number }) => (
-            <p key={proposalId}>
-              <strong>{text(stored ? "refused.change" : "refused", { number })}</strong> {reasonOf(refusal)}
+          {refused.map(({ slot, what, why }) => (
+            <p key={slot}>
+              <strong>{what}</strong> {why}
             </p>
           ))}
         </Notice>

@@ -35,13 +35,23 @@ export interface BallotState {
   voter?: Schemas["VoterView"] | null;
 }
 
+/** Names a ballot: the member's own by the id of its vote, and a separate one for a giver by both ids. */
+export const slotOf = (voteId: string, giverId?: string) => (giverId ? `${voteId}:${giverId}` : voteId);
+
+export function partsOf(slot: string): { voteId: string; giverId: string | undefined } {
+  const [voteId = "", giverId] = slot.split(":");
+  return { voteId, giverId };
+}
+
+/** The `id` that its methods take is that of {@link slotOf}. */
 export class Outbox {
-  /** By the id of the vote. */
   readonly ballots = new Store<Readonly<Record<string, BallotState>>>({});
   private readonly stopped = new AbortController();
   /** The server limits the concurrent ballots of one account, so they are sent in turn. */
   private queue: Promise<unknown> = Promise.resolve();
   private readonly loaded = new Set<string>();
+  /** For each vote, the end of the deliveries for givers. */
+  private readonly forGivers = new Map<string, Promise<unknown>>();
 
   constructor(private readonly voter: { id: string; hasOnlyLink: boolean }) {}
 
@@ -74,6 +84,8 @@ export class Outbox {
     const left = readPendingBallot(this.nameOf(id));
     this.update(id, { pending: left, isDelayed: left !== null });
     const stored = await this.readStored(id);
+    const slots = (this.stateOf(id).voter?.received ?? []).map(({ ownerId }) => slotOf(id, ownerId));
+    await Promise.all(slots.filter((slot) => this.hasUnanswered(slot)).map((slot) => this.load(slot)));
     if (left === null || this.stopped.signal.aborted) {
       return;
     }
@@ -95,8 +107,23 @@ export class Outbox {
     this.update(id, { refusal: null });
   }
 
+  /** The own ballot waits for those of givers. Before them it would cast their weight, perhaps for good. */
   private async deliver(id: string, ballot: PendingBallot): Promise<void> {
-    const send = (signal: AbortSignal) => sendBallot(id, ballot, this.nameOf(id), this.voter.id, signal);
+    const { voteId, giverId } = partsOf(id);
+    const before = this.forGivers.get(voteId);
+    if (giverId) {
+      const sent = this.send(id, { ...ballot, onBehalfOf: giverId });
+      this.forGivers.set(voteId, Promise.all([before, sent]));
+      await sent;
+    } else {
+      await before;
+      await this.send(id, ballot);
+    }
+  }
+
+  private async send(id: string, ballot: PendingBallot): Promise<void> {
+    const { voteId } = partsOf(id);
+    const send = (signal: AbortSignal) => sendBallot(voteId, ballot, this.nameOf(id), this.voter.id, signal);
     try {
       const receipt = await this.withRetries(id, () => this.inTurn(() => this.limited(send)));
       this.update(id, { stored: { choice: receipt.choice, reason: null, receipt } });
@@ -105,23 +132,35 @@ export class Outbox {
       // An earlier attempt may have arrived before the vote closed or the member left.
       const stored = await this.readStored(id);
       if (!this.stopped.signal.aborted) {
+        if (ballot.onBehalfOf && stored === null && isAfterGiversOwn(refusal as Problem)) {
+          this.update(id, { stored: null, hasNoVote: true });
+        }
         this.settle(id, stored && (await this.isStored(id, ballot, stored)) ? null : (refusal as Problem));
       }
     }
   }
 
   private async readStored(id: string): Promise<Schemas["MyBallot"] | null> {
-    const read = (signal: AbortSignal) => api.get("/api/v1/proposals/{id}/ballot/status", { path: { id }, signal });
+    const { voteId, giverId } = partsOf(id);
+    const path = { id: voteId };
+    const read = (signal: AbortSignal) => api.get("/api/v1/proposals/{id}/ballot/status", { path, signal });
     const status = await this.withRetries(id, () => this.limited(read)).catch(() => null);
-    const { voter, ballot = null } = status?.data ?? {};
+    const { voter, ballot = null, forGivers } = status?.data ?? {};
     if (voter !== undefined) {
-      this.update(id, { voter });
+      this.update(voteId, { voter });
     }
-    // A slow answer must not hide a ballot that was cast meanwhile.
-    if ((ballot?.receipt.revision ?? 0) >= (this.stateOf(id).stored?.receipt.revision ?? 0)) {
-      this.update(id, { stored: ballot, hasNoVote: voter === null || voter?.weight === "0" });
+    this.show(voteId, { stored: ballot, hasNoVote: voter === null || voter?.weight === "0" });
+    for (const stored of forGivers ?? []) {
+      this.show(slotOf(voteId, stored.voterId), { stored });
     }
-    return ballot;
+    return giverId ? (forGivers?.find(({ voterId }) => voterId === giverId) ?? null) : ballot;
+  }
+
+  /** A slow answer must not hide a ballot that was cast meanwhile. */
+  private show(id: string, read: BallotState): void {
+    if ((read.stored?.receipt.revision ?? 0) >= (this.stateOf(id).stored?.receipt.revision ?? 0)) {
+      this.update(id, read);
+    }
   }
 
   private async isStored(id: string, sent: PendingBallot, stored: Schemas["MyBallot"]): Promise<boolean> {
@@ -175,3 +214,6 @@ export class Outbox {
     this.ballots.set({ ...this.ballots.value, [id]: { ...this.stateOf(id), ...change } });
   }
 }
+
+/** A refused change names the revision that stands. This refusal does not, as it is the giver's. */
+const isAfterGiversOwn = ({ code, extensions }: Problem) => code === "already-voted" && !("revision" in extensions);

@@ -1,16 +1,34 @@
 import "../../chunks/ballot";
 import { useGet } from "../../../api/queries";
 import { ErrorNotice } from "../../../components/loading/error-notice";
+import { messages } from "../../../i18n/messages";
 import { StoredBallot } from "../../proposal/vote/stored-ballot";
+import type { Seat } from "../member/seat";
 
-/** The member's ballot and receipt in a vote that has ended. It asks the server, since tellers may have entered one. */
-export default function OwnBallot({ id }: { id: string }) {
+const text = messages<typeof import("../../../i18n/meeting.en.json")>("meeting");
+
+/**
+ * The member's ballots and receipts in a vote that has ended, also those for givers. It asks the server, since tellers
+ * or a proxy holder may have cast one.
+ */
+export default function OwnBallot({ id, holds }: { id: string; holds: Seat["holds"] }) {
   const status = useGet("/api/v1/proposals/{id}/ballot/status", { path: { id } });
-  const ballot = status.data?.ballot;
-  const proposal = useGet(ballot ? "/api/v1/proposals/{id}" : null, { path: { id } });
+  const { ballot, forGivers } = status.data ?? {};
+  const proposal = useGet(ballot || forGivers ? "/api/v1/proposals/{id}" : null, { path: { id } });
   const { problem, reload } = status.problem ? status : proposal;
-  return ballot && proposal.data ? (
-    <StoredBallot proposal={proposal.data} ballot={ballot} />
+  const vote = proposal.data;
+  const nameOf = (giverId: string) =>
+    holds.find((one) => one.id === giverId)?.name ?? text("proxy.others", { count: 1 });
+  return vote ? (
+    <>
+      {ballot && <StoredBallot proposal={vote} ballot={ballot} />}
+      {forGivers?.map((one) => (
+        <div key={one.voterId} class="stack tight giver-ballot">
+          <h3 dir="auto">{text("giver.title", { name: nameOf(one.voterId) })}</h3>
+          <StoredBallot proposal={vote} ballot={one} />
+        </div>
+      ))}
+    </>
   ) : (
     problem && <ErrorNotice problem={problem} reload={reload} />
   );

@@ -1,6 +1,6 @@
 // All ballots of a postal vote on one page: choose, review, send. Each is an ordinary ballot with its own receipt.
 import "../../chunks/subject";
-import { useCallback, useEffect, useLayoutEffect, useRef, useState } from "preact/hooks";
+import { useRef, useState } from "preact/hooks";
 import { useGet } from "../../../api/queries";
 import { introOf } from "../../../ballots/candidates";
 import { ChoiceSummary } from "../../../ballots/choice-summary";
@@ -17,7 +17,8 @@ import type { Seat } from "../member/seat";
 import { Sentences } from "../member/sentences";
 import { BallotBody } from "./ballot-body";
 import { BallotProxies } from "./ballot-proxies";
-import { type Ballot, useBallot } from "./use-ballot";
+import { areValid, type BallotSet, useBallotSet, useInSet } from "./ballot-set";
+import { useBallot } from "./use-ballot";
 import { WeightWarning } from "./weight-warning";
 
 const text = messages<typeof import("../../../i18n/meeting.en.json")>("meeting");
@@ -32,16 +33,14 @@ export interface PostalVote {
 
 export default function PostalBallots({ votes, seat }: { votes: PostalVote[]; seat: Seat }) {
   const proposals = votes.map(({ proposal }) => proposal);
-  const ballots = useRef(new Map<string, Ballot>()).current;
-  const [, setChanges] = useState(0);
-  const redraw = useCallback(() => setChanges((count) => count + 1), []);
+  const set = useBallotSet();
   const [isReview, setReview] = useState(false);
   const [isEmpty, setEmpty] = useState(false);
   const form = useRef<HTMLFormElement>(null);
   const states = useStore(seat.outbox.ballots);
   const counted = proposals.filter(({ id }) => states[id]?.stored && !states[id].pending).length;
-  const editable = () => proposals.flatMap(({ id }) => ballots.get(id) ?? []).filter((one) => one.isEditable);
-  const chosen = () => editable().filter(({ choice }) => choice !== null);
+  // A separate ballot cannot be skipped: the own one would cast its weight.
+  const chosen = () => set.editable().filter(({ choice, giverId }) => choice !== null || giverId);
   const isBusy = isReview && chosen().some((one) => one.isChecking || one.isEncrypting);
 
   const go = (toReview: boolean) => {
@@ -50,11 +49,11 @@ export default function PostalBallots({ votes, seat }: { votes: PostalVote[]; se
   };
   const submit = async (event: Event) => {
     event.preventDefault();
-    const [invalid] = chosen().filter((one) => !one.validate());
     setEmpty(chosen().length === 0);
-    if (invalid) {
-      form.current?.querySelector<HTMLElement>(`[data-vote="${invalid.proposal.id}"] .ballot`)?.focus();
-    } else if (isReview) {
+    if (!areValid(chosen(), form.current)) {
+      return;
+    }
+    if (isReview) {
       await Promise.all(chosen().map((one) => one.send()));
       go(false);
     } else if (chosen().length > 0) {
@@ -83,7 +82,7 @@ export default function PostalBallots({ votes, seat }: { votes: PostalVote[]; se
             : voteText("title")}
       </h2>
       {votes.map((vote) => (
-        <PostalItem key={vote.proposal.id} {...{ ...vote, seat, ballots, redraw, isReview }} hasFacts={!sharesFacts} />
+        <PostalItem key={vote.proposal.id} {...{ ...vote, seat, set, isReview }} hasFacts={!sharesFacts} />
       ))}
       {isReview && sharesFacts && first && <BallotFacts proposal={first} />}
       {isEmpty && (
@@ -91,7 +90,7 @@ export default function PostalBallots({ votes, seat }: { votes: PostalVote[]; se
           {text("postal.empty")}
         </p>
       )}
-      {editable().length > 0 && (
+      {set.editable().length > 0 && (
         <div class="row">
           <button type="submit" class="button primary" disabled={isBusy} aria-busy={isBusy}>
             {text(isReview ? "postal.send" : "postal.review")}
@@ -109,23 +108,19 @@ export default function PostalBallots({ votes, seat }: { votes: PostalVote[]; se
 
 interface ItemProps extends PostalVote {
   seat: Seat;
-  /** Each item enters its ballot here for the page's one button, and calls `redraw` if that button may change. */
-  ballots: Map<string, Ballot>;
-  redraw(): void;
+  set: BallotSet;
   isReview: boolean;
   hasFacts: boolean;
 }
 
-function PostalItem({ proposal, number, terms, seat, ballots, redraw, isReview, hasFacts }: ItemProps) {
+function PostalItem({ proposal, number, terms, seat, set, isReview, hasFacts }: ItemProps) {
   const { id, title, rules } = proposal;
   // The agenda does not know of candidates who withdraw during the vote.
   const withdrawn = useGet(fillsSeats(rules ?? {}) ? "/api/v1/proposals/{id}" : null, { path: { id } }).data?.withdrawn;
   const ballot = useBallot({ ...proposal, withdrawn: withdrawn ?? [] }, seat.outbox);
-  const { isEditable, isChecking, isEncrypting, choice } = ballot;
-  useLayoutEffect(() => void ballots.set(id, ballot));
-  // biome-ignore lint/correctness/useExhaustiveDependencies: the button depends on these
-  useEffect(redraw, [isEditable, isChecking, isEncrypting]);
-  return isReview && !isEditable ? null : (
+  const { isEditable, choice } = ballot;
+  useInSet(set, ballot);
+  return isReview && !isEditable && !set.editable().some((one) => one.proposal.id === id) ? null : (
     <section class="card my-vote" data-vote={id} aria-labelledby={`title-${id}`}>
       <h3 id={`title-${id}`} dir="auto">
         {number}. {title}
@@ -134,12 +129,12 @@ function PostalItem({ proposal, number, terms, seat, ballots, redraw, isReview, 
       {!isReview && <Sentences of={exclusionSentences(seat, terms)} />}
       {!isReview ? (
         !terms.excluded.includes(seat.id) && <BallotBody ballot={ballot} isLate={seat.weight !== "0"} />
-      ) : choice === null ? (
+      ) : !isEditable ? null : choice === null ? (
         <p class="quiet">{text("postal.skipped")}</p>
       ) : (
         <ChoiceSummary {...ballot.spec} choice={choice} />
       )}
-      <BallotProxies ballot={ballot} seat={seat} terms={terms} />
+      <BallotProxies {...{ ballot, seat, terms, set, isReview }} />
       {isReview && hasFacts && choice !== null && (
         <BallotFacts proposal={proposal}>
           <WeightWarning proposal={proposal} seat={seat} totals={null} />

@@ -10,7 +10,7 @@ import { type BallotProposal, ballotSpecOf } from "../../proposal/vote/ballot-sp
 import { newPendingBallot } from "../../proposal/vote/cast/send-ballot";
 import { useEncryption } from "../../proposal/vote/cast/use-encryption";
 import { useBallotStorageKey } from "../../proposal/vote/voter-context";
-import type { Outbox } from "./outbox";
+import { type Outbox, slotOf } from "./outbox";
 
 const text = messages<typeof import("../../../i18n/vote.en.json")>("vote");
 const ballotText = messages<typeof import("../../../i18n/ballot.en.json")>("ballot");
@@ -19,11 +19,13 @@ const EMPTY: { choice: Choice | null; reason: string } = { choice: null, reason:
 
 export type Ballot = ReturnType<typeof useBallot>;
 
-export function useBallot(proposal: BallotProposal, outbox: Outbox) {
+/** @param giverId for a separate ballot in the name of a proxy's giver */
+export function useBallot(proposal: BallotProposal, outbox: Outbox, giverId?: string) {
+  const slot = slotOf(proposal.id, giverId);
   const spec = ballotSpecOf(proposal);
   const isSecret = !!spec.rules.secret;
-  const state = useStore(outbox.ballots)[proposal.id] ?? {};
-  const kept = useDraft(`ballot/${useBallotStorageKey(proposal.id)}`, EMPTY);
+  const state = useStore(outbox.ballots)[slot] ?? {};
+  const kept = useDraft(`ballot/${useBallotStorageKey(slot)}`, EMPTY);
   const [secretDraft, setSecretDraft] = useState(EMPTY);
   const [draft, setDraft] = isSecret ? [secretDraft, setSecretDraft] : kept;
   const { isChecking, encrypt, check } = useEncryption(proposal);
@@ -33,6 +35,7 @@ export function useBallot(proposal: BallotProposal, outbox: Outbox) {
   /** The hash of the stored ballot that the member is changing. */
   const [changing, setChanging] = useState<string>();
   const storedHash = state.stored?.receipt.ballotHash;
+  const replacesHolders = !giverId && !!state.stored?.receipt.castBy;
   const choice = withoutWithdrawn(spec, draft.choice);
   // biome-ignore lint/correctness/useExhaustiveDependencies: a stored secret choice is not shown again
   useEffect(() => setSecretDraft(EMPTY), [storedHash]);
@@ -49,6 +52,8 @@ export function useBallot(proposal: BallotProposal, outbox: Outbox) {
   };
   return {
     ...state,
+    slot,
+    giverId,
     proposal,
     spec,
     choice,
@@ -75,10 +80,10 @@ export function useBallot(proposal: BallotProposal, outbox: Outbox) {
         setEncrypting(true);
         await sendSecret(chosen).catch(setFailure);
         setEncrypting(false);
-      } else if (state.stored && isSameChoice(chosen, state.stored.choice)) {
+      } else if (state.stored && !replacesHolders && isSameChoice(chosen, state.stored.choice)) {
         setChanging(undefined);
       } else {
-        void outbox.cast(proposal.id, newPendingBallot(chosen, ""));
+        void outbox.cast(slot, newPendingBallot(chosen, ""));
       }
     },
   };

@@ -110,7 +110,7 @@ function EndedVote({ meeting, seat, vote }: { meeting: Meeting; seat: Seat | nul
         <VoteResult id={proposalId} />
       )}
       <CancelReason meeting={meeting} vote={vote} />
-      {seat && !countsForNothing(vote) && <OwnBallot key={phase} id={proposalId} />}
+      {seat && !countsForNothing(vote) && <OwnBallot key={phase} id={proposalId} holds={seat.holds} />}
       {!hasOnlyLink && <a href={`/p/${proposalId}`}>{text("to-vote")}</a>}
     </div>
   );

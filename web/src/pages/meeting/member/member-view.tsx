@@ -61,10 +61,10 @@ export default function MemberView({ live, floor, link }: Props) {
   });
   const facts = <MeetingFacts live={live} state={floor.state} />;
   return (
-    <VoterContext.Provider value={voter}>
+    <VoterContext.Provider value={{ ...voter, holder: seat?.proxy }}>
       <FileAccessContext.Provider value={link === null ? files : link.space.visibility === "PRIVATE" ? SIGNED : OPEN}>
         <div class="stack member-view">
-          {seat && <OutboxNotice live={live} outbox={seat.outbox} />}
+          {seat && <OutboxNotice live={live} seat={seat} />}
           {!isCalled && facts}
           {isOn && person === null && (
             <p class="row">

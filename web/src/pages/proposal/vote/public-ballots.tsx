@@ -4,7 +4,7 @@ import type { Schemas } from "../../../api/types";
 import { ChoiceSummary } from "../../../ballots/choice-summary";
 import { PagedList } from "../../../components/list/paged-list";
 import { PeopleTable, PersonRow } from "../../../components/list/people-table";
-import { PersonById } from "../../../connected/person";
+import { PersonById, PersonName } from "../../../connected/person";
 import { messages } from "../../../i18n/messages";
 import { formatWeight } from "../../../i18n/weights";
 import { ballotSpecOf, isOnPaper } from "./ballot-spec";
@@ -25,12 +25,13 @@ export default function PublicBallots({ proposal }: { proposal: Schemas["Proposa
       empty={<p class="quiet">{text("standing.nothing")}</p>}
       frame={(rows) => <PeopleTable columns={columns}>{rows}</PeopleTable>}
     >
-      {({ voterId, address, choice, weight, reason, castAt }) => {
+      {({ voterId, address, choice, weight, reason, castAt, castBy }) => {
         const person = <PersonById id={voterId} address={address} />;
         const ballot = (
           <div class="public-ballot">
             <ChoiceSummary {...spec} choice={choice} />
             {isOnPaper(proposal, { castAt }) && <p class="quiet small">{text("on-paper")}</p>}
+            {castBy && <p class="quiet small">{text.with("cast-by", { name: <PersonName id={castBy} /> })}</p>}
             {reason && <blockquote dir="auto">{reason}</blockquote>}
           </div>
         );

@@ -12,6 +12,7 @@ import { Disclosure } from "../../../components/page/disclosure";
 import { Icon } from "../../../components/picture/icon";
 import { CopyButton } from "../../../components/text/copy-button";
 import { Time, useNow } from "../../../components/text/time";
+import { PersonName } from "../../../connected/person";
 import { isEncrypted } from "../../../count/model";
 import { canonicalJson } from "../../../crypto/canonical-json";
 import { messages } from "../../../i18n/messages";
@@ -35,8 +36,11 @@ interface Props {
 export function StoredBallot({ proposal, ballot, isNew = false, onChange, children }: Props) {
   const { receipt, reason, choice } = ballot;
   const heading = useRef<HTMLHeadingElement>(null);
-  const isFinal = useIsFinal(proposal);
-  const { hasOnlyLink, space } = useVoter();
+  const { id: readerId, hasOnlyLink, space, holder } = useVoter();
+  const castBy = receipt.castBy === readerId ? null : receipt.castBy;
+  // A giver's own ballot always replaces that of their proxy holder.
+  const isFinal = useIsFinal(proposal) && !castBy;
+  const holderName = castBy === holder?.id ? holder?.name : castBy && !hasOnlyLink && <PersonName id={castBy} />;
   const kept = signedBallots(proposal.id).find((one) => one.receipt.ballotHash === receipt.ballotHash);
   useEffect(() => {
     if (isNew) {
@@ -63,8 +67,9 @@ export function StoredBallot({ proposal, ballot, isNew = false, onChange, childr
     <div class="stack stored">
       <h3 ref={heading} tabIndex={-1}>
         <Icon name="check" />
-        {text("stored")}
+        {text(receipt.castBy ? "stored.for" : "stored")}
       </h3>
+      {castBy && <p>{holderName ? text.with("stored.by", { name: holderName }) : text("stored.by-holder")}</p>}
       <div class="ballot-paper">
         <ChoiceSummary {...ballotSpecOf(proposal)} choice={choice} />
         {isEncrypted(choice) && <p class="small">{text("secret.stored")}</p>}
@@ -95,7 +100,7 @@ export function StoredBallot({ proposal, ballot, isNew = false, onChange, childr
             <code class="hash">{receipt.ballotHash}</code>
             <p class="row">
               <CopyButton value={receipt.ballotHash} />
-              {(!hasOnlyLink || space?.visibility === "PUBLIC") && (
+              {receipt.castBy !== readerId && (!hasOnlyLink || space?.visibility === "PUBLIC") && (
                 <a class="button small" href={`/p/${proposal.id}/check`}>
                   {text("receipt.check")}
                 </a>
@@ -122,7 +127,7 @@ function KeyFingerprint({ id, known }: { id: string; known: string | null | unde
 }
 
 /** Whether the rules no longer allow another vote. */
-function useIsFinal({ rules, endsAt }: BallotProposal): boolean {
+export function useIsFinal({ rules, endsAt }: BallotProposal): boolean {
   const last = new Date(new Date(endsAt).getTime() - Number(rules?.finalMinutes ?? 0) * 60_000);
   const now = useNow(last.toISOString());
   return rules?.changeOfVote === "NONE" || (rules?.changeOfVote === "UNTIL_LAST" && now >= last);

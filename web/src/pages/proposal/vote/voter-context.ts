@@ -16,6 +16,8 @@ export interface Voter {
   space: (LinkVoter["space"] & { slug?: string }) | null;
   /** A link's token only reads this proposal, its tally and the voter's entry, and casts the ballot. Ask for nothing else. */
   hasOnlyLink: boolean;
+  /** In a meeting, the holder of the voter's proxy. A link cannot look up names. */
+  holder?: { id: string; name: string } | null | undefined;
 }
 
 export const VoterContext = createContext<Voter>({ id: null, space: null, hasOnlyLink: false });

@@ -17,6 +17,8 @@ export interface PendingBallot {
   encrypted?: string;
   /** Present if a wallet has signed it. It then needs no sign-in. */
   signed?: { voter: string; revision: number; signature: string };
+  /** The giver of a proxy, if it is a separate ballot for them. */
+  onBehalfOf?: string;
   /** The account of that wallet. */
   voterId?: string;
 }
@@ -60,8 +62,11 @@ export async function sendBallot(
 ): Promise<Schemas["Receipt"]> {
   keepPendingBallot(name, sent);
   try {
-    const { choice, reason, key, encrypted, signed } = sent;
-    const body = encrypted === undefined ? { choice, reason, ...signed } : { encrypted, ...signed };
+    const { choice, reason, key, encrypted, signed, onBehalfOf } = sent;
+    const body =
+      encrypted === undefined
+        ? { choice, reason, ...signed, ...(onBehalfOf && { onBehalfOf }) }
+        : { encrypted, ...signed };
     const path = { id: proposalId };
     let headers = new Headers();
     const onHeaders = (received: Headers) => {

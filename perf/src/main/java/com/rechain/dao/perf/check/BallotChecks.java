@@ -6,6 +6,7 @@ import com.rechain.dao.perf.platform.Sql;
 import com.rechain.dao.tally.json.Sha256;
 import com.rechain.dao.tally.json.StrictJson;
 import com.rechain.dao.tally.record.BallotSignature;
+import com.rechain.dao.tally.record.HolderBallot;
 import com.rechain.dao.tally.record.RecordedBallot;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -55,10 +56,16 @@ final class BallotChecks {
                         HexFormat.of().formatHex(row.getBytes(7)),
                         Objects.requireNonNull(Columns.time(row, 8)));
         BallotSignature signature = signature(row.getBytes(11), row.getString(10));
-        String hash = ballot.hash(signature);
+        UUID holderId = HolderBallot.holderIn(row.getString(10));
+        String hash =
+                holderId == null ? ballot.hash(signature) : HolderBallot.hash(ballot, holderId);
+        String receipt =
+                holderId == null
+                        ? ballot.receipt(hash, signature)
+                        : HolderBallot.receipt(ballot, hash, holderId);
         boolean same =
                 hash.equals(HexFormat.of().formatHex(row.getBytes(9)))
-                        && ballot.receipt(hash, signature).equals(row.getString(10));
+                        && receipt.equals(row.getString(10));
         receipts.looked(1);
         if (!same) {
             receipts.broken("the ballot of %s on %s".formatted(ballot.voterId(), proposal));

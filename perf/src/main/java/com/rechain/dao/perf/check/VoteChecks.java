@@ -52,6 +52,8 @@ final class VoteChecks {
             JOIN electorate_entry v ON v.proposal_id = f.proposal_id AND v.voter_id = f.target_id AND v.own_weight = 0
             WHERE f.proposal_id IN %s AND f.overridden_by IS NULL GROUP BY f.proposal_id\
             """;
+    private static final String BY_HOLDERS =
+            "SELECT proposal_id, COUNT(*) FROM ballot WHERE proposal_id IN %s AND cast_by IS NOT NULL GROUP BY proposal_id";
     private static final String WITHDRAWALS =
             "SELECT proposal_id, document FROM log_record WHERE proposal_id IN %s AND kind = 'CANDIDATE_WITHDRAWN'";
     private static final String OF_MEETINGS =
@@ -137,6 +139,7 @@ final class VoteChecks {
     private void results(Map<UUID, Box> boxes, Map<UUID, Tally> recount, List<UUID> ids) {
         Map<UUID, Long> represented = counts(REPRESENTED, ids);
         Map<UUID, Long> proxyBallots = counts(PROXY_BALLOTS, ids);
+        Map<UUID, Long> byHolders = counts(BY_HOLDERS, ids);
         Map<UUID, List<Integer>> withdrawn = withdrawn(ids);
         Map<UUID, Present> attended = new HashMap<>();
         voting.eachIn(
@@ -155,10 +158,11 @@ final class VoteChecks {
                     if (box.rules().isSecret() || !recount.containsKey(id)) {
                         return;
                     }
+                    long separate = byHolders.getOrDefault(id, 0L);
                     Eligibility eligible =
                             new Eligible(Columns.number(row, 5), row.getLong(6))
-                                    .withRepresented(represented.getOrDefault(id, 0L))
-                                    .withProxyBallots(proxyBallots.getOrDefault(id, 0L))
+                                    .withRepresented(represented.getOrDefault(id, 0L) + separate)
+                                    .withProxyBallots(proxyBallots.getOrDefault(id, 0L) + separate)
                                     .withWithdrawn(withdrawn.getOrDefault(id, List.of()));
                     if (attended.containsKey(id)) {
                         eligible = eligible.withAttendance(attended.get(id));

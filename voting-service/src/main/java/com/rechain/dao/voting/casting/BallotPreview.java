@@ -54,8 +54,8 @@ public record BallotPreview(
                     new BallotPreview(text, "NO_WEIGHT_LEFT", null, null, null);
             case BallotDecision.AlreadyVoted(int revision, _) ->
                     new BallotPreview(text, "ALREADY_VOTED", null, revision, null);
-            case BallotDecision.WrongRevision _ ->
-                    throw new IllegalArgumentException("a preview has no signature");
+            case BallotDecision.WrongRevision _, BallotDecision.GiverVoted _ ->
+                    throw new IllegalArgumentException("a preview has no signature and no giver");
             case BallotDecision.NotOpen(String state, _, _) ->
                     new BallotPreview(text, "NOT_OPEN", null, null, state);
         };

@@ -11,12 +11,15 @@ import com.rechain.dao.tally.json.Fault;
 import com.rechain.dao.tally.json.Parsed;
 import com.rechain.dao.tally.json.StrictJson;
 import com.rechain.dao.tally.rules.Rules;
+import com.rechain.dao.voting.box.Box;
 import com.rechain.dao.voting.box.ballot.WalletSignature;
 import com.rechain.dao.voting.casting.signed.WalletFields;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.UUID;
+import java.util.regex.Pattern;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.jspecify.annotations.Nullable;
 
@@ -52,10 +55,16 @@ public record BallotRequest(
                         maxLength = 16_386,
                         description =
                                 "Only in a token vote: the signature of the typed data, as 0x and hexadecimal digits")
-                @Nullable String signature) {
+                @Nullable String signature,
+        @Schema(
+                        description =
+                                "Only in an open vote of a meeting: the member whose proxy I hold, to cast a separate ballot for them")
+                @Nullable UUID onBehalfOf) {
 
     private static final Set<String> FIELDS =
-            Set.of("choice", "reason", "encrypted", "voter", "revision", "signature");
+            Set.of("choice", "reason", "encrypted", "voter", "revision", "signature", "onBehalfOf");
+    private static final Pattern ID =
+            Pattern.compile("\\p{XDigit}{8}(-\\p{XDigit}{4}){3}-\\p{XDigit}{12}");
     private static final TextRule REASON = TextRule.lines(0, 5_000);
     private static final String NOT_WELL_FORMED = "The ballot does not have the expected form.";
 
@@ -89,7 +98,7 @@ public record BallotRequest(
                                 new FieldError(
                                         name,
                                         "known-field",
-                                        "There is no such field. Send only choice and reason, or encrypted; in a token vote also voter, revision and signature."));
+                                        "There is no such field. Send only choice and reason, or encrypted; for the giver of a proxy also onBehalfOf; in a token vote also voter, revision and signature."));
                     }
                 });
         if (json.has("encrypted") && !json.path("encrypted").isTextual()) {
@@ -103,6 +112,7 @@ public record BallotRequest(
             errors.add(new FieldError("choice", "required", "Send a choice."));
         }
         String reason = reason(json.path("reason"), errors);
+        UUID giverId = giver(json.path("onBehalfOf"), errors);
         WalletFields wallet = WalletFields.read(json, errors);
         if (!errors.isEmpty()) {
             throw malformed(NOT_WELL_FORMED, errors);
@@ -115,7 +125,8 @@ public record BallotRequest(
                 json.path("encrypted").textValue(),
                 wallet.voter(),
                 wallet.revision(),
-                wallet.signature());
+                wallet.signature(),
+                giverId);
     }
 
     /** The signature, not yet checked; empty if there is none. */
@@ -157,6 +168,40 @@ public record BallotRequest(
                                 "reason",
                                 "secret-vote",
                                 "A secret ballot has no reason, because that would tell the choice."));
+    }
+
+    /** The fault if the vote takes no separate ballot for the giver of a proxy. */
+    Optional<Fault> unfitForGiver(Box box) {
+        if (onBehalfOf == null) {
+            return Optional.empty();
+        }
+        if (box.meeting() == null || box.rules().token() != null) {
+            return Optional.of(
+                    new Fault(
+                            "onBehalfOf",
+                            "meeting-vote",
+                            "Only in a meeting can a proxy holder cast a separate ballot. Here your own ballot carries the weight of your proxies."));
+        }
+        return box.rules().isSecret()
+                ? Optional.of(
+                        new Fault(
+                                "onBehalfOf",
+                                "secret-vote",
+                                "In a secret vote your one ballot carries all your proxies. Several ballots of one person would count as several voters, and weaken the secrecy of the others."))
+                : Optional.empty();
+    }
+
+    private static @Nullable UUID giver(JsonNode id, List<FieldError> errors) {
+        if (id.isMissingNode() || id.isNull()) {
+            return null;
+        }
+        if (id.isTextual() && ID.matcher(id.textValue()).matches()) {
+            return UUID.fromString(id.textValue());
+        }
+        errors.add(
+                new FieldError(
+                        "onBehalfOf", "uuid", "Send the id of the member whose proxy you hold."));
+        return null;
     }
 
     private static @Nullable String reason(JsonNode reason, List<FieldError> errors) {

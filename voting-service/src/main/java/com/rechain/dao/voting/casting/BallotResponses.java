@@ -63,6 +63,10 @@ public class BallotResponses {
                     problem(
                             notEligible(
                                     "You are excluded from this vote, and the proxies that you hold do not count in it."));
+            case SubmitOutcome.NoProxy _ ->
+                    problem(
+                            VotingProblem.NOT_ELIGIBLE.with(
+                                    "You can cast a separate ballot only for a member whose whole weight you held by proxy when this vote opened, and who holds no proxy."));
             case SubmitOutcome.NotSignedIn _ -> signInRequired();
             case SubmitOutcome.Unsigned _ -> problem(SignatureProblems.required());
             case SubmitOutcome.FalseSignature _ -> refusedSignature(SignatureProblems.invalid());
@@ -108,6 +112,10 @@ public class BallotResponses {
                                             "You have voted, and the rules of this proposal do not allow a change now.")
                                     .and("revision", revision)
                                     .and("castAt", castAt.toString()));
+            case CastOutcome.GiverVoted _ ->
+                    problem(
+                            VotingProblem.ALREADY_VOTED.with(
+                                    "This member has voted in person, and a proxy holder cannot replace that ballot."));
             case CastOutcome.WrongRevision(int expected) ->
                     problem(SignatureProblems.wrongRevision(expected));
             case NotOpen(String state, Instant startsAt, Instant endsAt) ->

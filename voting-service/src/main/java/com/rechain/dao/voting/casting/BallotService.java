@@ -11,6 +11,7 @@ import com.rechain.dao.tally.ballot.Choice;
 import com.rechain.dao.tally.ballot.EncryptedChoice;
 import com.rechain.dao.tally.json.Fault;
 import com.rechain.dao.tally.json.Parsed;
+import com.rechain.dao.tally.json.Sha256;
 import com.rechain.dao.voting.box.Box;
 import com.rechain.dao.voting.box.BoxRows;
 import com.rechain.dao.voting.box.BoxStatus;
@@ -54,6 +55,7 @@ public class BallotService {
     private final InviteeBallotWriter writer;
     private final SecretBallotCheck secrets;
     private final PresenceCheck presence;
+    private final ProxyCheck proxies;
     private final TallyAnnouncer announcer;
     private final VoteChanges changes;
     private final BallotReads ballots;
@@ -68,6 +70,7 @@ public class BallotService {
             InviteeBallotWriter writer,
             SecretBallotCheck secrets,
             PresenceCheck presence,
+            ProxyCheck proxies,
             TallyAnnouncer announcer,
             VoteChanges changes,
             BallotReads ballots,
@@ -82,6 +85,7 @@ public class BallotService {
         this.writer = writer;
         this.secrets = secrets;
         this.presence = presence;
+        this.proxies = proxies;
         this.announcer = announcer;
         this.changes = changes;
         this.ballots = ballots;
@@ -103,14 +107,16 @@ public class BallotService {
             case Parsed.Refused<SubmittedBallot>(List<Fault> faults) ->
                     CompletableFuture.completedStage(new Invalid(faults.getFirst()));
             case Parsed.Accepted<SubmittedBallot>(SubmittedBallot cast) ->
-                    presence.ifPresent(byLink ? cast.withLink() : cast, this::store);
+                    proxies.ifEntitled(
+                            byLink ? cast.withLink() : cast,
+                            entitled -> presence.ifPresent(entitled, this::store));
         };
     }
 
     /** The ballot of a request, if it fits the frozen rules. It is received now. */
     Parsed<SubmittedBallot> read(
             Box box, UUID voterId, BallotRequest request, @Nullable String key) {
-        Optional<Fault> unfit = request.unfitFor(box.rules());
+        Optional<Fault> unfit = request.unfitForGiver(box).or(() -> request.unfitFor(box.rules()));
         if (unfit.isPresent()) {
             return new Parsed.Refused<>(List.of(unfit.get()));
         }
@@ -124,8 +130,15 @@ public class BallotService {
         }
         return switch (box.check(request.choice())) {
             case BallotCheck.Invalid(Fault broken) -> new Parsed.Refused<>(List.of(broken));
-            case BallotCheck.Valid(Choice choice) ->
-                    new Parsed.Accepted<>(cast(box, voterId, choice, request.reason(), key));
+            case BallotCheck.Valid(Choice choice) -> {
+                UUID giverId = request.onBehalfOf();
+                yield new Parsed.Accepted<>(
+                        giverId == null
+                                ? cast(box, voterId, choice, request.reason(), key)
+                                : castFor(
+                                        giverId,
+                                        cast(box, voterId, choice, request.reason(), key)));
+            }
         };
     }
 
@@ -178,6 +191,10 @@ public class BallotService {
      * change.
      */
     public PreviewOutcome preview(Box box, UUID voterId, BallotRequest request) {
+        if (request.onBehalfOf() != null) {
+            return new PreviewOutcome.Invalid(
+                    new Fault("onBehalfOf", "own-ballot", "Only your own ballot has a preview."));
+        }
         if (box.rules().isSecret()) {
             return new PreviewOutcome.Invalid(
                     new Fault(
@@ -230,6 +247,23 @@ public class BallotService {
                 clock.instant(),
                 keyed(box, voterId, choice.canonical(), reason, key),
                 traceparent());
+    }
+
+    /**
+     * The key is stored under the giver, and its hash names the holder, so neither can replay the
+     * other's.
+     */
+    private static SubmittedBallot castFor(UUID giverId, SubmittedBallot own) {
+        KeyedRequest keyed = own.request();
+        return own.forGiver(
+                giverId,
+                keyed == null
+                        ? null
+                        : new KeyedRequest(
+                                keyed.proposalId(),
+                                giverId,
+                                keyed.key(),
+                                Sha256.hex(own.voterId() + keyed.requestHash())));
     }
 
     private static @Nullable String traceparent() {

@@ -86,7 +86,8 @@ public class CastBallotResource {
             description =
                     "The response comes once the ballot is stored durably. Sending the same ballot again returns the same receipt. The form of"
                             + " choice depends on the voting system. changeOfVote says whether a ballot may be replaced."
-                            + " A token vote takes voter, revision and signature in place of a sign-in, and ignores the idempotency key.")
+                            + " A token vote takes voter, revision and signature in place of a sign-in, and ignores the idempotency key."
+                            + " In an open vote of a meeting, a proxy holder casts a separate ballot for a giver with onBehalfOf. It never replaces the giver's own, and the giver's own replaces it.")
     @APIResponse(
             responseCode = "201",
             description = "The receipt of a first ballot",
@@ -125,7 +126,8 @@ public class CastBallotResource {
     @Problems("chain-unavailable: repeat the same request after Retry-After")
     @Problems("not-present: you are not checked in at the meeting of this vote")
     @Problems("not-found: no such proposal, or you may not see it")
-    @Problems("already-voted, with revision and castAt")
+    @Problems(
+            "already-voted, with revision and castAt; without them if the giver has voted in person")
     @Problems("no-weight-left: everyone who delegated weight to you has voted in person")
     @Problems("state-conflict, with state, startsAt and endsAt")
     @Problems("invalid-ballot, with field and rule")

@@ -48,7 +48,7 @@ class PresenceCheck {
             SubmittedBallot cast,
             Function<SubmittedBallot, CompletionStage<SubmitOutcome>> submit) {
         MeetingPart part = cast.box().meeting();
-        if (part != null && part.excluded().contains(cast.voterId())) {
+        if (part != null && part.excluded().contains(cast.senderId())) {
             return CompletableFuture.completedStage(new SubmitOutcome.Excluded());
         }
         UUID meetingId = meetingToAttend(cast);
@@ -103,6 +103,6 @@ class PresenceCheck {
     }
 
     private static boolean isIn(Optional<FloorState> floor, SubmittedBallot cast) {
-        return floor.isPresent() && floor.get().desk().present().contains(cast.voterId());
+        return floor.isPresent() && floor.get().desk().present().contains(cast.senderId());
     }
 }

@@ -19,6 +19,9 @@ public sealed interface SubmitOutcome {
     /** The voter is barred from this vote of a meeting. */
     record Excluded() implements SubmitOutcome {}
 
+    /** The sender does not hold all the weight of the member whose ballot it is. */
+    record NoProxy() implements SubmitOutcome {}
+
     /** A guest has sent a ballot for an ordinary vote. */
     record NotSignedIn() implements SubmitOutcome {}
 

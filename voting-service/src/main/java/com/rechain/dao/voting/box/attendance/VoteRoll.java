@@ -25,6 +25,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The electorate of a meeting's vote, and its voters so far.
@@ -32,13 +33,19 @@ import java.util.stream.Collectors;
  * @param own the own weight of each voter with an account
  * @param flows all flows as they were frozen
  * @param voted the voters who have a ballot
+ * @param castBy for each of them whose ballot a proxy holder has cast, that holder
  */
-public record VoteRoll(Box box, Map<UUID, BigInteger> own, List<Flow> flows, Set<UUID> voted) {
+public record VoteRoll(
+        Box box,
+        Map<UUID, BigInteger> own,
+        List<Flow> flows,
+        Set<UUID> voted,
+        Map<UUID, UUID> castBy) {
     private static final int PAGE = 5_000;
     private static final int PAGE_OF_FLOWS = 500;
     private static final String ENTRIES =
             """
-            SELECT entry.voter_id, entry.own_weight, ballot.revision
+            SELECT entry.voter_id, entry.own_weight, ballot.revision, ballot.cast_by
             FROM electorate_entry entry
             LEFT JOIN ballot FORCE INDEX (PRIMARY) ON ballot.proposal_id = entry.proposal_id AND ballot.voter_id = entry.voter_id
             WHERE entry.proposal_id = ? AND entry.voter_id > ? ORDER BY entry.voter_id LIMIT ?\
@@ -46,7 +53,8 @@ public record VoteRoll(Box box, Map<UUID, BigInteger> own, List<Flow> flows, Set
     private static final String FLOWS =
             "SELECT owner_id, path, amount FROM electorate_flow WHERE proposal_id = ? AND flow_no >= ? ORDER BY flow_no LIMIT ?";
 
-    private record Entry(UUID voterId, BigInteger weight, boolean hasBallot) {}
+    private record Entry(
+            UUID voterId, BigInteger weight, boolean hasBallot, @Nullable UUID holderId) {}
 
     public static VoteRoll read(Connection connection, Box box) throws SQLException {
         List<Entry> entries = new ArrayList<>();
@@ -66,7 +74,8 @@ public record VoteRoll(Box box, Map<UUID, BigInteger> own, List<Flow> flows, Set
                                             new Entry(
                                                     Columns.id(row, 1),
                                                     Columns.number(row, 2),
-                                                    row.getInt(3) > 0));
+                                                    row.getInt(3) > 0,
+                                                    Columns.idOrNull(row, 4)));
             entries.addAll(page);
         } while (page.size() == PAGE);
         return new VoteRoll(
@@ -76,7 +85,28 @@ public record VoteRoll(Box box, Map<UUID, BigInteger> own, List<Flow> flows, Set
                 entries.stream()
                         .filter(Entry::hasBallot)
                         .map(Entry::voterId)
-                        .collect(Collectors.toSet()));
+                        .collect(Collectors.toSet()),
+                entries.stream()
+                        .filter(entry -> entry.holderId() != null)
+                        .collect(
+                                Collectors.toMap(
+                                        Entry::voterId,
+                                        entry -> Objects.requireNonNull(entry.holderId()))));
+    }
+
+    /**
+     * The roll as the tellers' sheet meets it. A giver's own paper replaces the ballot that the
+     * holder has cast for them, and the holder's paper does not carry that weight.
+     */
+    public VoteRoll forPaper() {
+        Set<UUID> inPerson = new HashSet<>(voted);
+        inPerson.removeAll(castBy.keySet());
+        return new VoteRoll(
+                box,
+                own,
+                flows.stream().filter(flow -> !castBy.containsKey(flow.ownerId())).toList(),
+                inPerson,
+                Map.of());
     }
 
     /** The members who were in at any time during a vote. */
@@ -87,10 +117,12 @@ public record VoteRoll(Box box, Map<UUID, BigInteger> own, List<Flow> flows, Set
                 : journal.inAt(heldAt);
     }
 
-    /** All who were in during the vote or have a ballot, and the members whom they represent. */
+    /**
+     * All who were in during the vote or have cast a ballot, and the members whom they represent.
+     */
     public Attendance attendance(Journal journal, BoxStatus status) {
         Set<UUID> all = new HashSet<>(there(box, status, journal));
-        all.addAll(voted);
+        voted.forEach(voterId -> all.add(castBy.getOrDefault(voterId, voterId)));
         return Attendance.of(own, flows, all);
     }
 

@@ -29,6 +29,9 @@ public sealed interface CastOutcome {
 
     record AlreadyVoted(int revision, Instant castAt) implements CastOutcome {}
 
+    /** A proxy holder's ballot comes after the giver's own. */
+    record GiverVoted() implements CastOutcome {}
+
     /** A signed ballot names another revision than the next, which is {@code expected}. */
     record WrongRevision(int expected) implements CastOutcome {}
 
@@ -58,7 +61,7 @@ public sealed interface CastOutcome {
             case KeyReused _ -> "key-reused";
             case NotEligible _ -> "not-eligible";
             case NoWeightLeft _ -> "no-weight-left";
-            case AlreadyVoted _ -> "already-voted";
+            case AlreadyVoted _, GiverVoted _ -> "already-voted";
             case WrongRevision _ -> "wrong-revision";
             case NotOpen _ -> "state-conflict";
             case Overloaded _ -> "overloaded";

@@ -1,8 +1,10 @@
 package com.rechain.dao.voting.box.ballot;
 
+import com.rechain.dao.tally.record.HolderBallot;
 import java.math.BigInteger;
 import java.time.Instant;
 import java.util.Objects;
+import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -33,8 +35,15 @@ public record CurrentBallot(
         return new CurrentBallot(revision, choice, reasonHash, less, castAt, receipt);
     }
 
-    /** Whether a new ballot has the same choice and the same reason as this one. */
+    /** The proxy holder who has cast it; null if it is the voter's own. */
+    public @Nullable UUID holderId() {
+        return HolderBallot.holderIn(receipt);
+    }
+
+    /** Whether a new ballot has the same choice, reason and sender as this one. */
     public boolean says(SubmittedBallot cast) {
-        return choice.equals(cast.choice()) && Objects.equals(reasonHash, cast.reasonHash());
+        return choice.equals(cast.choice())
+                && Objects.equals(reasonHash, cast.reasonHash())
+                && Objects.equals(holderId(), cast.holderId());
     }
 }

@@ -1,8 +1,10 @@
 package com.rechain.dao.voting.box.ballot;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import com.rechain.dao.tally.json.Sha256;
 import com.rechain.dao.tally.record.BallotLabel;
 import com.rechain.dao.tally.record.BallotSignature;
+import com.rechain.dao.tally.record.HolderBallot;
 import com.rechain.dao.tally.record.RecordedBallot;
 import java.math.BigInteger;
 import java.time.Instant;
@@ -43,11 +45,17 @@ public record Receipt(
                 @Schema(
                         ref = "WholeNumber",
                         description = "The block at which a contract wallet accepted the signature")
-                @Nullable String signatureBlock) {
+                @Nullable String signatureBlock,
+        @JsonInclude(JsonInclude.Include.NON_NULL)
+                @Schema(
+                        description =
+                                "The proxy holder who has cast it in the voter's name; only in a meeting")
+                @Nullable UUID castBy) {
 
     public static Receipt of(SubmittedBallot cast, int revision, BigInteger weight) {
         WalletSignature signed = cast.signature();
         BallotSignature signature = signed == null ? null : signed.inReceipt();
+        UUID holderId = cast.holderId();
         Receipt unhashed =
                 new Receipt(
                         cast.box().proposalId(),
@@ -63,8 +71,12 @@ public record Receipt(
                         signature == null ? null : signature.hash(),
                         signature == null || signature.block() == null
                                 ? null
-                                : signature.block().toString());
-        return unhashed.withHash(unhashed.ballot().hash(signature));
+                                : signature.block().toString(),
+                        holderId);
+        return unhashed.withHash(
+                holderId == null
+                        ? unhashed.ballot().hash(signature)
+                        : HolderBallot.hash(unhashed.ballot(), holderId));
     }
 
     private Receipt withHash(String hash) {
@@ -80,12 +92,15 @@ public record Receipt(
                 castAt,
                 hash,
                 signatureHash,
-                signatureBlock);
+                signatureBlock,
+                castBy);
     }
 
     /** The canonical receipt (RFC 8785), which is the body of the response. */
     public String canonical() {
-        return ballot().receipt(ballotHash, signature());
+        return castBy == null
+                ? ballot().receipt(ballotHash, signature())
+                : HolderBallot.receipt(ballot(), ballotHash, castBy);
     }
 
     private @Nullable BallotSignature signature() {
@@ -96,9 +111,11 @@ public record Receipt(
                         signatureBlock == null ? null : Long.valueOf(signatureBlock));
     }
 
-    /** The record that stands before this ballot in the log. */
-    public BallotLabel label() {
-        return new BallotLabel(proposalId, voterId, revision, nonce, ballotHash);
+    /** The hash of the record that stands before this ballot in the log. */
+    public String labelHash() {
+        return Sha256.hex(
+                HolderBallot.label(
+                        new BallotLabel(proposalId, voterId, revision, nonce, ballotHash), castBy));
     }
 
     /** The hashed part of the receipt, without the signature. */

@@ -22,6 +22,7 @@ import org.jspecify.annotations.Nullable;
  * @param byLink whether it was cast with the personal link of a mail
  * @param encrypted the checked text of a secret ballot, whose hash is the choice
  * @param signature the checked signature of a ballot in a token vote
+ * @param holderId the proxy holder who casts it in the name of the voter
  */
 public record SubmittedBallot(
         Box box,
@@ -35,7 +36,8 @@ public record SubmittedBallot(
         @Nullable String traceparent,
         boolean byLink,
         @Nullable String encrypted,
-        @Nullable WalletSignature signature) {
+        @Nullable WalletSignature signature,
+        @Nullable UUID holderId) {
 
     public SubmittedBallot(
             Box box,
@@ -56,6 +58,7 @@ public record SubmittedBallot(
                 request,
                 traceparent,
                 false,
+                null,
                 null,
                 null);
     }
@@ -80,6 +83,7 @@ public record SubmittedBallot(
                 traceparent,
                 false,
                 text,
+                null,
                 null);
     }
 
@@ -98,6 +102,7 @@ public record SubmittedBallot(
                 null,
                 false,
                 null,
+                null,
                 null);
     }
 
@@ -115,7 +120,31 @@ public record SubmittedBallot(
                 traceparent,
                 true,
                 encrypted,
-                signature);
+                signature,
+                holderId);
+    }
+
+    /** The same choice in the name of a member whose proxy this ballot's voter holds. */
+    public SubmittedBallot forGiver(UUID giverId, @Nullable KeyedRequest keyed) {
+        return new SubmittedBallot(
+                box,
+                giverId,
+                choice,
+                reason,
+                reasonHash,
+                receivedAt,
+                nonce,
+                keyed,
+                traceparent,
+                byLink,
+                encrypted,
+                signature,
+                voterId);
+    }
+
+    /** The member who casts it: the voter, or the holder of their proxy. */
+    public UUID senderId() {
+        return holderId == null ? voterId : holderId;
     }
 
     public SubmittedBallot signedWith(WalletSignature checked) {
@@ -131,7 +160,8 @@ public record SubmittedBallot(
                 traceparent,
                 byLink,
                 encrypted,
-                checked);
+                checked,
+                holderId);
     }
 
     /** The same ballot, with an event that belongs to the trace of {@code step}. */
@@ -152,7 +182,8 @@ public record SubmittedBallot(
                 parent,
                 byLink,
                 encrypted,
-                signature);
+                signature,
+                holderId);
     }
 
     public BallotKey key() {

@@ -93,6 +93,12 @@ public class ElectorateReads {
                 last -> Cursor.encode(last.number()));
     }
 
+    /** Whether all that a giver's ballot would weigh flows directly to one holder. */
+    public boolean holdsAllOf(UUID proposalId, UUID holderId, UUID giverId) {
+        return reads.read(
+                connection -> FlowRows.isWhole(connection, proposalId, giverId, holderId));
+    }
+
     public boolean isVoter(UUID proposalId, UUID userId) {
         return voter(proposalId, userId).isPresent();
     }

@@ -17,7 +17,24 @@ final class FlowRows {
             WHERE proposal_id = ? AND %s = ? AND flow_no > ? ORDER BY flow_no LIMIT ?\
             """;
 
+    // The votes of a meeting pass no weight on, so a flow's target is its only hop.
+    private static final String WHOLE =
+"""
+SELECT flow.flow_no FROM electorate_flow flow
+JOIN electorate_entry entry ON entry.proposal_id = flow.proposal_id AND entry.voter_id = flow.owner_id
+WHERE flow.proposal_id = ? AND flow.owner_id = ? AND flow.target_id = ?
+AND flow.amount = entry.own_weight + entry.received_weight\
+""";
+
     private FlowRows() {}
+
+    static boolean isWhole(Connection connection, UUID proposalId, UUID ownerId, UUID targetId)
+            throws SQLException {
+        return Sql.of(WHOLE)
+                .with(proposalId, ownerId, targetId)
+                .first(connection, row -> row.getInt(1))
+                .isPresent();
+    }
 
     /** Selects up to {@code limit} flows of a voter with numbers above {@code after}. */
     record FlowQuery(UUID proposalId, UUID voterId, int after, int limit) {}

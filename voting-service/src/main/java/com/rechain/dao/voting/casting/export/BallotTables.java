@@ -107,7 +107,11 @@ public class BallotTables {
                                 .map(BoxStatus::endsAt)
                                 .orElse(Instant.MAX)
                         : null;
-        table.row(columns(box.rules(), withScale, withNames).toArray());
+        Map<UUID, UUID> castBy =
+                box.meeting() == null
+                        ? Map.of()
+                        : reads.read(connection -> RepresentedRows.castByHolders(connection, box));
+        table.row(columns(box.rules(), !castBy.isEmpty(), withScale, withNames).toArray());
         UUID last = Ids.BEFORE_ALL;
         List<Ballot> page;
         do {
@@ -130,6 +134,9 @@ public class BallotTables {
                 if (paperFrom != null) {
                     cells.add(ballot.castAt().isBefore(paperFrom) ? "no" : "yes");
                 }
+                if (!castBy.isEmpty()) {
+                    cells.add(castBy.get(ballot.voterId()));
+                }
                 if (withScale) {
                     Collections.addAll(cells, scale.unit(), scale.decimals());
                 }
@@ -142,7 +149,8 @@ public class BallotTables {
         } while (page.size() == PAGE);
     }
 
-    private static List<String> columns(Rules rules, boolean withScale, boolean withNames) {
+    private static List<String> columns(
+            Rules rules, boolean withHolders, boolean withScale, boolean withNames) {
         List<String> columns = new ArrayList<>(COLUMNS);
         if (rules.token() != null) {
             columns.add("address");
@@ -152,6 +160,9 @@ public class BallotTables {
         }
         if (rules.allowsPaper()) {
             columns.add("onPaper");
+        }
+        if (withHolders) {
+            columns.add("castBy");
         }
         if (withScale) {
             Collections.addAll(columns, "unit", "decimals");

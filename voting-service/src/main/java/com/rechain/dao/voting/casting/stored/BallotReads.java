@@ -7,6 +7,7 @@ import com.rechain.dao.platform.storage.replica.PrimaryFirstReads;
 import com.rechain.dao.platform.storage.replica.ReplicaReads;
 import com.rechain.dao.platform.storage.sql.Columns;
 import com.rechain.dao.platform.storage.sql.Sql;
+import com.rechain.dao.tally.record.HolderBallot;
 import com.rechain.dao.voting.box.Box;
 import com.rechain.dao.voting.box.electorate.store.AddressColumn;
 import com.rechain.dao.voting.log.LogReads;
@@ -37,6 +38,8 @@ public class BallotReads {
             """;
     private static final String MINE =
             COLUMNS + "WHERE ballot.proposal_id = ? AND ballot.voter_id = ?";
+    private static final String BY_HOLDER =
+            COLUMNS + "WHERE ballot.proposal_id = ? AND ballot.cast_by = ? AND ballot.voter_id IN ";
     private static final String REVISION =
             "SELECT revision FROM ballot WHERE proposal_id = ? AND voter_id = ?";
     // Ballots are sorted by the time of their voter's first ballot, so that a replaced ballot
@@ -77,6 +80,19 @@ public class BallotReads {
                                 .with(box.proposalId(), voterId)
                                 .first(connection, BallotReads::listed))
                 .map(this::withReceipt);
+    }
+
+    /** The ballots that count, and that a proxy holder has cast for any of these givers. */
+    List<MyBallot> byHolder(Box box, UUID holderId, List<UUID> giverIds) {
+        return reads
+                .read(connection ->
+                        Sql.of(BY_HOLDER)
+                                .with(box.proposalId(), holderId)
+                                .add(Sql.marks(giverIds.size()), giverIds.toArray())
+                                .list(connection, BallotReads::listed))
+                .stream()
+                .map(this::withReceipt)
+                .toList();
     }
 
     /** The revision of a voter's current ballot; 0 if there is none. */
@@ -133,7 +149,8 @@ public class BallotReads {
                 row.getString(5),
                 row.getString(10),
                 row.getString(6).toLowerCase(Locale.ROOT),
-                Columns.instant(row, 7));
+                Columns.instant(row, 7),
+                HolderBallot.holderIn(row.getString(9)));
     }
 
     MyBallot withReceipt(Listed row) {

@@ -16,6 +16,7 @@ import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Clock;
+import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
@@ -66,7 +67,28 @@ public class BallotStatusReads {
 
     private record Read(Row row, @Nullable VoterView view) {}
 
+    /**
+     * A proxy holder in an open vote of a meeting needs one more statement, for the givers'
+     * ballots.
+     */
     public BallotStatus find(Box box, UUID voterId) {
+        BallotStatus own = own(box, voterId);
+        VoterView voter = own.voter();
+        if (box.meeting() == null
+                || box.rules().isSecret()
+                || voter == null
+                || voter.received().isEmpty()) {
+            return own;
+        }
+        List<MyBallot> forGivers =
+                ballots.byHolder(
+                        box,
+                        voterId,
+                        voter.received().stream().map(VoterView.FlowView::ownerId).toList());
+        return forGivers.isEmpty() ? own : new BallotStatus(voter, own.ballot(), forGivers);
+    }
+
+    private BallotStatus own(Box box, UUID voterId) {
         Optional<Read> read = replica.read(connection -> read(connection, box, voterId));
         VoterView view = read.map(Read::view).orElse(null);
         if (view != null) {

@@ -16,6 +16,7 @@ import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.core.HttpHeaders;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
+import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import org.eclipse.microprofile.openapi.annotations.Operation;
@@ -45,7 +46,17 @@ public class BallotStatusResource {
     @JsonInclude(JsonInclude.Include.ALWAYS)
     public record BallotStatus(
             @Schema(description = "Null if I am not in the electorate") @Nullable VoterView voter,
-            @Schema(description = "Null if I have not voted") @Nullable MyBallot ballot) {}
+            @Schema(description = "Null if I have not voted") @Nullable MyBallot ballot,
+            @JsonInclude(JsonInclude.Include.NON_NULL)
+                    @Schema(
+                            description =
+                                    "The separate ballots that I have cast for givers of proxies, unless their own have replaced them; missing if there are none")
+                    @Nullable List<MyBallot> forGivers) {
+
+        BallotStatus(@Nullable VoterView voter, @Nullable MyBallot ballot) {
+            this(voter, ballot, null);
+        }
+    }
 
     @GET
     @Operation(

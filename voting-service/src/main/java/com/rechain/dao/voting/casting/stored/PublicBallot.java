@@ -25,4 +25,7 @@ public record PublicBallot(
                 String castWeight,
         @Schema(ref = "Sha256", description = "The SHA-256 of the ballot as it was recorded")
                 String ballotHash,
-        Instant castAt) {}
+        Instant castAt,
+        @JsonInclude(JsonInclude.Include.NON_NULL)
+                @Schema(description = "The proxy holder who has cast it in the voter's name")
+                @Nullable UUID castBy) {}

@@ -8,6 +8,7 @@ import com.rechain.dao.tally.chain.Hex;
 import com.rechain.dao.tally.json.CanonicalJson;
 import com.rechain.dao.tally.record.BallotLabel;
 import com.rechain.dao.tally.record.EligibleVoter;
+import com.rechain.dao.tally.record.HolderBallot;
 import com.rechain.dao.voting.box.electorate.store.AddressColumn;
 import com.rechain.dao.voting.secret.election.CredentialRows;
 import java.math.BigInteger;
@@ -64,7 +65,8 @@ final class ArchiveRows {
 
     private static final String LABELS =
             """
-            SELECT voter_id, revision, nonce, ballot_hash FROM ballot_revision
+            SELECT voter_id, revision, nonce, ballot_hash, CASE WHEN receipt LIKE '%"castBy"%' THEN receipt ELSE '' END
+            FROM ballot_revision
             WHERE proposal_id = ? AND voter_id >= ? AND (voter_id > ? OR revision > ?) ORDER BY voter_id, revision LIMIT ?\
             """;
 
@@ -209,13 +211,14 @@ final class ArchiveRows {
                             HexFormat hex = HexFormat.of();
                             return new Line<>(
                                     key,
-                                    new BallotLabel(
+                                    HolderBallot.label(
+                                            new BallotLabel(
                                                     proposalId,
                                                     key.voterId(),
                                                     key.number(),
                                                     hex.formatHex(row.getBytes(3)),
-                                                    hex.formatHex(row.getBytes(4)))
-                                            .canonical());
+                                                    hex.formatHex(row.getBytes(4))),
+                                            HolderBallot.holderIn(row.getString(5))));
                         });
     }
 

@@ -27,6 +27,8 @@ class PersonColumnsIT {
                     // weight.
                     "ballot_reweighting.overridden_by",
                     "ballot_reweighting.voter_id",
+                    // The giver's archive has this ballot, and the holder's has the proxy.
+                    "ballot.cast_by",
                     // Copies of the weights and delegations that user-service hands out.
                     "electorate_entry.voter_id",
                     "electorate_flow.overridden_by",

@@ -1,5 +1,6 @@
 package com.rechain.dao.voting.box.electorate.store;
 
+import com.rechain.dao.platform.storage.sql.Columns;
 import com.rechain.dao.platform.storage.sql.Sql;
 import com.rechain.dao.tally.outcome.Eligibility;
 import com.rechain.dao.voting.box.Box;
@@ -41,12 +42,30 @@ public final class RepresentedRows {
                 AND (ballot.voter_id IS NOT NULL OR flow.target_id IN %1$s)\
             """;
 
+    private static final String BY_HOLDERS =
+"""
+SELECT ballot.voter_id, ballot.cast_by FROM electorate_flow flow
+JOIN ballot ON ballot.proposal_id = flow.proposal_id AND ballot.voter_id = flow.owner_id
+WHERE flow.proposal_id = ? AND ballot.cast_by IS NOT NULL\
+""";
+
     private RepresentedRows() {}
 
     /** The electorate with what delegates have cast. Reads only the numbers that this vote has. */
     public static Eligibility added(Connection connection, Box box, Electorate frozen)
             throws SQLException {
-        return addedAfter(connection, box, frozen, List.of());
+        Eligibility eligible = addedAfter(connection, box, frozen, List.of());
+
+        // A giver stays represented if the holder casts a separate ballot, so no quorum changes by
+        // it.
+        long separate = castByHolders(connection, box).size();
+        return separate == 0
+                ? eligible
+                : eligible.withProxyBallots(eligible.proxyBallots() + separate)
+                        .withRepresented(
+                                box.rules().countsRepresented()
+                                        ? eligible.represented() + separate
+                                        : 0);
     }
 
     /** The eligibility as it will be once the ballots of {@code voters} are written. */
@@ -75,6 +94,21 @@ public final class RepresentedRows {
                 .with(voters.toArray())
                 .with(box.proposalId())
                 .with(voters.toArray());
+    }
+
+    /** For each giver whose ballot a proxy holder has cast, that holder. Only meetings have any. */
+    public static Map<UUID, UUID> castByHolders(Connection connection, Box box)
+            throws SQLException {
+        if (box.meeting() == null
+                || box.rules().isSecret()
+                || box.rules().delegation().depth() == 0) {
+            return Map.of();
+        }
+        return Sql.of(BY_HOLDERS)
+                .with(box.proposalId())
+                .list(connection, row -> Map.entry(Columns.id(row, 1), Columns.id(row, 2)))
+                .stream()
+                .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
     }
 
     /** How many voters each delegate represents. A voter with several counts for the lowest id. */

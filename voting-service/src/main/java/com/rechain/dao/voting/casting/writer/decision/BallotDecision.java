@@ -25,6 +25,7 @@ public sealed interface BallotDecision {
                 case NoWeightLeft() -> new CastOutcome.NoWeightLeft();
                 case AlreadyVoted(int revision, Instant castAt) ->
                         new CastOutcome.AlreadyVoted(revision, castAt);
+                case GiverVoted() -> new CastOutcome.GiverVoted();
                 case WrongRevision(int expected) -> new CastOutcome.WrongRevision(expected);
                 case NotOpen(String state, Instant startsAt, Instant endsAt) ->
                         new CastOutcome.NotOpen(state, startsAt, endsAt);
@@ -34,6 +35,9 @@ public sealed interface BallotDecision {
 
     /** A signed ballot names another revision than the next. */
     record WrongRevision(int expected) implements Refusal {}
+
+    /** A proxy holder's ballot never replaces the giver's own. */
+    record GiverVoted() implements Refusal {}
 
     /** The voter is not in the electorate. */
     record NotEligible() implements Refusal {}

@@ -60,18 +60,41 @@ public final class BallotRules {
         if (current == null) {
             return weight.signum() == 0 ? new NoWeightLeft() : new First(weight);
         }
-        boolean mayChange =
-                switch (cast.box().rules().changeOfVote()) {
-                    case NONE -> false;
-                    case UNTIL_CLOSE -> true;
-                    case UNTIL_LAST -> mayStillChange(cast, box);
-                };
+        if ((current.holderId() == null) != (cast.holderId() == null)) {
+            // A giver's first own ballot is no change of vote.
+            return cast.holderId() == null
+                    ? new Replace(current, weight)
+                    : new BallotDecision.GiverVoted();
+        }
+        boolean mayChange = mayChange(cast, box);
         if (current.says(cast) && !(mayChange && usesUpItsRevision(cast))) {
             return new Repeat(current);
         }
         return mayChange
                 ? new Replace(current, weight)
                 : new AlreadyVoted(current.revision(), current.castAt());
+    }
+
+    /**
+     * Adjusts the decision on a holder's ballot for a giver. If the holder's own ballot has cast
+     * that weight already, even the first one is a change of vote.
+     */
+    static BallotDecision afterHoldersOwn(
+            BallotDecision decision,
+            SubmittedBallot cast,
+            BoxStatus box,
+            @Nullable CurrentBallot holdersOwn) {
+        return decision instanceof First && holdersOwn != null && !mayChange(cast, box)
+                ? new AlreadyVoted(holdersOwn.revision(), holdersOwn.castAt())
+                : decision;
+    }
+
+    private static boolean mayChange(SubmittedBallot cast, BoxStatus box) {
+        return switch (cast.box().rules().changeOfVote()) {
+            case NONE -> false;
+            case UNTIL_CLOSE -> true;
+            case UNTIL_LAST -> mayStillChange(cast, box);
+        };
     }
 
     /**

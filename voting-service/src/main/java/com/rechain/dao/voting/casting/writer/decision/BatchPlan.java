@@ -1,6 +1,7 @@
 package com.rechain.dao.voting.casting.writer.decision;
 
 import com.rechain.dao.tally.ballot.Count;
+import com.rechain.dao.voting.box.BoxStatus;
 import com.rechain.dao.voting.box.ballot.BallotKey;
 import com.rechain.dao.voting.box.ballot.CastOutcome;
 import com.rechain.dao.voting.box.ballot.CastOutcome.Accepted;
@@ -103,11 +104,16 @@ public final class BatchPlan {
     }
 
     private BallotDecision ruling(SubmittedBallot cast) {
-        return BallotRules.decide(
-                cast,
-                Objects.requireNonNull(facts.boxes().get(cast.box().proposalId())),
-                weights.get(cast.key()),
-                ballots.get(cast.key()));
+        UUID proposalId = cast.box().proposalId();
+        BoxStatus box = Objects.requireNonNull(facts.boxes().get(proposalId));
+        BallotDecision decision =
+                BallotRules.decide(cast, box, weights.get(cast.key()), ballots.get(cast.key()));
+        UUID holderId = cast.holderId();
+        // The giver's flow ends at the holder, whose entry is therefore locked too.
+        return holderId == null
+                ? decision
+                : BallotRules.afterHoldersOwn(
+                        decision, cast, box, ballots.get(new BallotKey(proposalId, holderId)));
     }
 
     private String record(
@@ -181,6 +187,21 @@ public final class BatchPlan {
 
     public List<Current> currents() {
         return List.copyOf(currents.values());
+    }
+
+    /**
+     * The new current ballots that a proxy holder has cast first, or that replace such a ballot.
+     */
+    public List<Receipt> changesOfSender() {
+        List<Receipt> changed = new ArrayList<>();
+        currents.forEach((key, current) -> {
+            CurrentBallot stored = facts.current().get(key);
+            if (!Objects.equals(
+                    current.receipt().castBy(), stored == null ? null : stored.holderId())) {
+                changed.add(current.receipt());
+            }
+        });
+        return changed;
     }
 
     /** The changes of the tally's counters, without those that are zero. */

@@ -47,6 +47,11 @@ final class BatchWriteRows {
                 reason_hash = VALUES(reason_hash), ballot_hash = VALUES(ballot_hash)\
             """;
 
+    // A statement of its own, so that other ballots pay nothing for it. The time moves too: the
+    // count finds paper ballots by it, and a meeting's ballots are not listed before its result.
+    private static final String SENDER =
+            "UPDATE ballot SET cast_by = ?, cast_at = ? WHERE proposal_id = ? AND voter_id = ?";
+
     /** An upsert counts 2 for a row that it updated, and 1 for a row that it inserted. */
     private static final int REPLACED = 2;
 
@@ -73,6 +78,7 @@ final class BatchWriteRows {
                 BatchWriteRows::ballot,
                 "");
         plan.recorded().forEach(ballot -> encrypted(ballot).ifPresent(statements::add));
+        plan.changesOfSender().forEach(receipt -> statements.add(sender(receipt)));
         List<Sql> last = consequences(plan, shard, now);
         // Overrides change ballots of this batch too. Counters come late, because all writers wait
         // for them.
@@ -132,7 +138,7 @@ final class BatchWriteRows {
                 .map(Recorded::receipt)
                 .flatMap(receipt ->
                         Stream.of(
-                                new LogEntry(receipt.proposalId(), receipt.label().hash()),
+                                new LogEntry(receipt.proposalId(), receipt.labelHash()),
                                 new LogEntry(receipt.proposalId(), receipt.ballotHash())))
                 .toList();
     }
@@ -165,6 +171,11 @@ final class BatchWriteRows {
                 bytes(receipt.reasonHash()),
                 bytes(receipt.ballotHash()),
                 receipt.castAt());
+    }
+
+    private static Sql sender(Receipt receipt) {
+        return Sql.of(SENDER)
+                .with(receipt.castBy(), receipt.castAt(), receipt.proposalId(), receipt.voterId());
     }
 
     private static Optional<Sql> encrypted(Recorded ballot) {

@@ -4,7 +4,6 @@ import com.rechain.dao.voting.box.Box;
 import com.rechain.dao.voting.box.BoxState;
 import com.rechain.dao.voting.box.BoxStatus;
 import com.rechain.dao.voting.box.ballot.BallotKey;
-import com.rechain.dao.voting.box.ballot.CastOutcome;
 import com.rechain.dao.voting.box.ballot.SubmittedBallot;
 import com.rechain.dao.voting.casting.writer.decision.BatchFacts;
 import com.rechain.dao.voting.casting.writer.decision.BatchPlan;
@@ -33,7 +32,7 @@ public final class PaperBallotRows {
     /**
      * The transaction must hold the exclusive lock of the box.
      *
-     * @param choices by voter; each voter has weight, and no ballot yet
+     * @param choices by voter; each voter has weight, and no ballot of their own yet
      */
     public static void write(Connection connection, Box box, Map<UUID, String> choices, Instant at)
             throws SQLException {
@@ -44,9 +43,14 @@ public final class PaperBallotRows {
                         .map(row -> SubmittedBallot.onPaper(box, row.getKey(), row.getValue(), at))
                         .gather(Gatherers.windowFixed(BATCH))
                         .toList()) {
-            BatchPlan plan = BatchPlan.of(batch, facts(connection, open, batch));
-            if (!plan.outcomes().stream().allMatch(CastOutcome.Accepted.class::isInstance)) {
-                throw new SQLException("a row of a checked sheet is not a first ballot");
+            BatchFacts facts = facts(connection, open, batch);
+            BatchPlan plan = BatchPlan.of(batch, facts);
+            boolean replacesOwn =
+                    batch.stream()
+                            .map(row -> facts.current().get(row.key()))
+                            .anyMatch(stored -> stored != null && stored.holderId() == null);
+            if (replacesOwn || plan.recorded().size() != batch.size()) {
+                throw new SQLException("a row of a checked sheet is not its voter's first ballot");
             }
             BatchWriteRows.write(connection, plan, 0, at);
         }

@@ -49,6 +49,7 @@ class LostCommitIT {
                         Instant.EPOCH,
                         hash,
                         null,
+                        null,
                         null);
         return primary.call(connection -> BatchLockRows.isRecorded(connection, receipt));
     }

@@ -1,0 +1,52 @@
+package com.rechain.dao.tally.record;
+
+import com.rechain.dao.tally.json.Sha256;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The texts of a ballot that a proxy holder has cast in the name of the giver. Receipt and label
+ * are those of any ballot, with the holder as a further field.
+ */
+public final class HolderBallot {
+    /** The name of that field. */
+    public static final String FIELD = "castBy";
+
+    private static final String START = "\"" + FIELD + "\":\"";
+    private static final int ID_LENGTH = 36;
+
+    private HolderBallot() {}
+
+    /** The identifier of the ballot: the SHA-256 of its canonical text. */
+    public static String hash(RecordedBallot ballot, UUID holderId) {
+        return Sha256.hex(insert(ballot.canonical(), "\"choice\":", holderId));
+    }
+
+    /** The canonical receipt (RFC 8785). */
+    public static String receipt(RecordedBallot ballot, String hash, UUID holderId) {
+        return insert(ballot.receipt(hash), "\"choice\":", holderId);
+    }
+
+    /** The canonical label (RFC 8785); without a holder, that of a voter's own ballot. */
+    public static String label(BallotLabel label, @Nullable UUID holderId) {
+        return holderId == null
+                ? label.canonical()
+                : insert(label.canonical(), "\"kind\":", holderId);
+    }
+
+    /** The holder whom a canonical receipt names; null if it is of a voter's own ballot. */
+    public static @Nullable UUID holderIn(String receipt) {
+        int start = receipt.indexOf(START) + START.length();
+        return start < START.length()
+                ? null
+                : UUID.fromString(receipt.substring(start, start + ID_LENGTH));
+    }
+
+    /**
+     * Only a hash and a time stand before the next field, so its first match is the field itself.
+     */
+    private static String insert(String canonical, String nextField, UUID holderId) {
+        int at = canonical.indexOf(nextField);
+        return canonical.substring(0, at) + START + holderId + "\"," + canonical.substring(at);
+    }
+}

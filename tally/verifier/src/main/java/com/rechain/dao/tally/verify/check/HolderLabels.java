@@ -1,0 +1,31 @@
+package com.rechain.dao.tally.verify.check;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.rechain.dao.tally.record.HolderBallot;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+
+/** The labels of the ballots that proxy holders have cast for givers, replaced ones included. */
+final class HolderLabels {
+    private final Map<UUID, List<Label>> byGiver = new HashMap<>();
+
+    record Label(int revision, UUID holderId) {}
+
+    /** Takes any label. */
+    void add(JsonNode label) {
+        if (label.has(HolderBallot.FIELD)) {
+            byGiver.computeIfAbsent(Fields.id(label, "voterId"), _ -> new ArrayList<>())
+                    .add(
+                            new Label(
+                                    Integer.parseInt(Fields.text(label, "revision")),
+                                    Fields.id(label, HolderBallot.FIELD)));
+        }
+    }
+
+    Map<UUID, List<Label>> byGiver() {
+        return byGiver;
+    }
+}

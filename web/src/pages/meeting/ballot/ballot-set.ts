@@ -1,0 +1,38 @@
+// The ballots that one button sends: those of several votes, and the separate ones for givers of proxies.
+import { useCallback, useEffect, useLayoutEffect, useRef, useState } from "preact/hooks";
+import type { Ballot } from "./use-ballot";
+
+export interface BallotSet {
+  bySlot: Map<string, Ballot>;
+  /** Renders the form again, because its button may change. */
+  redraw(): void;
+  /** The ballots that show their fields, those for givers first. */
+  editable(): Ballot[];
+}
+
+export function useBallotSet(): BallotSet {
+  const bySlot = useRef(new Map<string, Ballot>()).current;
+  const [, setChanges] = useState(0);
+  const redraw = useCallback(() => setChanges((count) => count + 1), []);
+  const editable = () =>
+    [...bySlot.values()].filter((one) => one.isEditable).sort((one, other) => +!one.giverId - +!other.giverId);
+  return { bySlot, redraw, editable };
+}
+
+/** Keeps a ballot in the set for as long as its component is shown. */
+export function useInSet({ bySlot, redraw }: BallotSet, ballot: Ballot): void {
+  const { slot, isEditable, isChecking, isEncrypting } = ballot;
+  useLayoutEffect(() => void bySlot.set(slot, ballot));
+  useLayoutEffect(() => () => void (bySlot.delete(slot) && redraw()), [bySlot, slot, redraw]);
+  // biome-ignore lint/correctness/useExhaustiveDependencies: the button depends on these
+  useEffect(redraw, [isEditable, isChecking, isEncrypting]);
+}
+
+/** Checks the ballots, and moves the focus to the first that is not valid. */
+export function areValid(ballots: readonly Ballot[], form: HTMLElement | null): boolean {
+  const invalid = ballots.filter((one) => !one.validate()).map(({ slot }) => `[data-slot="${slot}"] .ballot`);
+  if (invalid.length > 0) {
+    form?.querySelector<HTMLElement>(invalid.join())?.focus();
+  }
+  return invalid.length === 0;
+}

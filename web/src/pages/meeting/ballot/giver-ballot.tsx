@@ -1,0 +1,43 @@
+import { ChoiceSummary } from "../../../ballots/choice-summary";
+import { messages } from "../../../i18n/messages";
+import type { BallotProposal } from "../../proposal/vote/ballot-spec";
+import { BallotBody } from "./ballot-body";
+import { type BallotSet, useInSet } from "./ballot-set";
+import type { Outbox } from "./outbox";
+import { useBallot } from "./use-ballot";
+
+const text = messages<typeof import("../../../i18n/meeting.en.json")>("meeting");
+
+interface Props {
+  proposal: BallotProposal;
+  giverId: string;
+  name: string;
+  outbox: Outbox;
+  set: BallotSet;
+  isReview: boolean;
+  /** Lets the holder's own ballot carry this proxy again. */
+  onJoin(): void;
+}
+
+/** The separate ballot that a holder casts for the giver of a proxy. */
+export function GiverBallot({ proposal, giverId, name, outbox, set, isReview, onJoin }: Props) {
+  const ballot = useBallot(proposal, outbox, giverId);
+  const { choice, isEditable, stored } = ballot;
+  useInSet(set, ballot);
+  const title = text("giver.title", { name });
+  return isReview && !isEditable ? null : (
+    <section class="stack tight giver-ballot" aria-label={title}>
+      <h3 dir="auto">{title}</h3>
+      {isReview && choice !== null ? (
+        <ChoiceSummary {...ballot.spec} choice={choice} />
+      ) : (
+        <BallotBody ballot={ballot} />
+      )}
+      {isEditable && !stored && !isReview && (
+        <button type="button" class="link" onClick={onJoin}>
+          {text("giver.join")}
+        </button>
+      )}
+    </section>
+  );
+}
