@@ -6,7 +6,7 @@ import { microsOf, textsOf } from "../verify/records";
 import { holding, inOrder, type Journal, type JournalLine, periodOf, replay } from "./journal";
 
 export function deskShares(vote: MeetingVote, journal: Journal): DeskMembers {
-  const { records, own, flows, voters } = vote;
+  const { records, own, flows, voters, ownVoters, senders } = vote;
   const [start, end] = periodOf(vote);
   const known = (kind: string, isMade?: (line: JournalLine) => boolean) =>
     holding(journal.slice(0, Number(records.first(kind).journalLines)), isMade);
@@ -33,12 +33,12 @@ export function deskShares(vote: MeetingVote, journal: Journal): DeskMembers {
   const otherHolders = replay(known("ELECTORATE", isNoUndo), start).proxies;
   const otherIn = replay(known("ATTENDED", isNoUndo), start, end).there;
   const isIn = replay(known("ATTENDED"), start, end).there;
-  const undone = without(own.keys(), voters).filter(
+  const undone = without(own.keys(), ownVoters).filter(
     (id) => isIn.has(id) !== otherIn.has(id) || holders.get(id) !== otherHolders.get(id),
   );
   const parts = [
-    ["entered", without(byOfficers(proxies, "PROXY"), voters).filter((id) => holders.has(id))],
-    ["carried", without(holders.keys(), [...voters, ...proxies.map(({ memberId }) => memberId)])],
+    ["entered", without(byOfficers(proxies, "PROXY"), ownVoters).filter((id) => holders.has(id))],
+    ["carried", without(holders.keys(), [...ownVoters, ...proxies.map(({ memberId }) => memberId)])],
     ["ended", without(byOfficers(proxies, "PROXY_ENDED"), voters)],
     ["lapsed", without(lapsed, ofExcludedHolders)],
     ["idle", silent("IN")],
@@ -47,7 +47,8 @@ export function deskShares(vote: MeetingVote, journal: Journal): DeskMembers {
   ] as const;
 
   const online = without(voters, textsOf(records.first("PAPER").voters));
-  const there = (lines: Journal) => [...online, ...replay(lines, start, end).there].filter((id) => own.has(id));
+  const sentOnline = without(senders, textsOf(records.first("PAPER").voters));
+  const there = (lines: Journal) => [...sentOnline, ...replay(lines, start, end).there].filter((id) => own.has(id));
   const atEnd = there(known("ATTENDED", ({ at }) => microsOf(at) <= end));
   const now = there(known("ATTENDED"));
   const late = [...without(atEnd, now), ...without(now, atEnd)];

@@ -80,7 +80,7 @@ export function periodOf({ records, shown: { result } }: MeetingVote): [number, 
 }
 
 export function checkAgainstJournal(vote: MeetingVote, journal: Journal, isPostal: boolean, findings: Findings): void {
-  const { records, own, voters } = vote;
+  const { records, own, senders } = vote;
   const [start, end] = periodOf(vote);
   /** The journal as a record knew it, which must have all that was entered until then. */
   const known = (kind: string, until: number) => {
@@ -94,7 +94,7 @@ export function checkAgainstJournal(vote: MeetingVote, journal: Journal, isPosta
   const { there } = replay(holding(atEnd), start, end);
   checkProxies(vote, proxies, isPostal, findings);
   findings.require(
-    namesExactly(records.first("ATTENDED").inPerson, new Set([...there, ...voters].filter((id) => own.has(id)))),
+    namesExactly(records.first("ATTENDED").inPerson, new Set([...there, ...senders].filter((id) => own.has(id)))),
     "attendance",
   );
   // After a member's own ballot, their arrival can be undone or a departure be dated back.
@@ -106,7 +106,7 @@ export function checkAgainstJournal(vote: MeetingVote, journal: Journal, isPosta
     end + CLOCK_ERROR,
   ).there;
   const onPaper = new Set(textsOf(records.first("PAPER").voters));
-  for (const id of isPostal ? [] : voters) {
+  for (const id of isPostal ? [] : senders) {
     findings.require((onPaper.has(id) ? there : plausible).has(id), "attendance", id);
   }
   // A postponement does not correct the votes before it.

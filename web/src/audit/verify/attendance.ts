@@ -14,6 +14,10 @@ export interface MeetingVote {
   flows: Electorate["flows"];
   /** All who have a ballot. */
   voters: readonly string[];
+  /** Those of them who have cast it themselves. */
+  ownVoters: readonly string[];
+  /** All who have cast a ballot: their own, or that of a giver. */
+  senders: readonly string[];
   present: { voters: string; weight: string };
   excluded: readonly string[];
   admitted: Electorate["admitted"];
@@ -30,7 +34,7 @@ export function checkAttendance(
     electorate: { weights, flows, admitted },
     sheet,
   }: { vote: ShownVote; records: Records; electorate: Electorate; sheet: Sheet },
-  counted: ReadonlyMap<string, unknown>,
+  { counted, castBy }: { counted: ReadonlyMap<string, unknown>; castBy: ReadonlyMap<string, string> },
   findings: Findings,
 ): MeetingVote | null {
   const { meetingId, heldAt } = records.first("PUBLISHED");
@@ -51,7 +55,10 @@ export function checkAttendance(
   }
   const received = sums(flows, ({ target }) => target);
   const own = new Map([...weights].map(([id, weight]) => [id, weight - (received.get(id) ?? 0n)]));
-  const read = { shown: vote, records, own, flows, voters: [...counted.keys()] };
+  const voters = [...counted.keys()];
+  const ownVoters = voters.filter((id) => !castBy.has(id));
+  const senders = [...new Set([...ownVoters, ...castBy.values()])];
+  const read = { shown: vote, records, own, flows, voters, ownVoters, senders };
   checkProxies(read, findings);
   const isWaived = textsOf(records.first("ATTENDED").waivedBy).length > 0;
   findings.require(!isWaived || (!!vote.rules.paper && records.of("PAPER").length === 0), "paper");
@@ -80,7 +87,7 @@ function checkProxies({ shown, own, flows }: Pick<MeetingVote, "shown" | "own" |
 }
 
 function countPresent(
-  { records, own, flows, voters }: Pick<MeetingVote, "records" | "own" | "flows" | "voters">,
+  { records, own, flows, senders }: Pick<MeetingVote, "records" | "own" | "flows" | "senders">,
   findings: Findings,
 ): MeetingVote["present"] {
   const logged = records.first("ATTENDED");
@@ -94,7 +101,7 @@ function countPresent(
   findings.require(
     records.of("ATTENDED").length === 1 &&
       records.of("ATTENDED")[0]?.number === records.closed &&
-      voters.every((id) => there.has(id)) &&
+      senders.every((id) => there.has(id)) &&
       namesExactly(logged.inPerson, there) &&
       namesExactly(logged.represented, represented.keys()) &&
       logged.voters === present.voters &&

@@ -10,6 +10,7 @@ import type { Archive } from "./archive";
 import { delegatedAfter, type Electorate } from "./electorate";
 import type { Findings } from "./findings";
 import { readForm } from "./forms";
+import { Holders } from "./holders";
 import { microsOf, type Records, type ShownVote } from "./records";
 import { checkReplaced, checkRevisions } from "./revisions";
 import type { Sheet } from "./sheet";
@@ -46,6 +47,7 @@ export interface Ballots {
   secret: SecretBallot[];
   represented: bigint;
   proxyBallots: number;
+  castBy: Holders["castBy"];
 }
 
 /** Reads the ballots twice: the weight of one depends on who else has voted. */
@@ -63,6 +65,13 @@ export async function checkBallots(
     counted.set(voterId, { revision: receipt?.revision ?? 0, ballotHash: receipt?.ballotHash ?? "" });
   }
   const { takenBack, represented, proxyBallots } = delegatedAfter(electorate, counted);
+  const { records } = context;
+  const labelled = {
+    rules: vote.rules,
+    isOfMeeting: "meetingId" in records.first("PUBLISHED"),
+    labels: records.labels.values(),
+  };
+  const holders = new Holders(labelled, electorate, findings);
   const rulesHash = await sha256Hex(canonicalJson(vote.rules));
   const groups = new Map<string, BallotGroup>();
   const secret: SecretBallot[] = [];
@@ -81,8 +90,14 @@ export async function checkBallots(
     findings.require(await matches(ballot, receipt, vote.id), "ballot", voterId);
     findings.require(!!vote.rules.token || !("signatureHash" in receipt || "signature" in ballot), "ballot", voterId);
     findings.require(BigInt(ballot.weight) === weight && weight <= cast && cast <= frozen, "weight", voterId);
-    sheet.add(receipt, context.numbers.get(receipt.ballotHash) ?? -1, weight);
-    const isAllowed = receipt.rulesHash === rulesHash && keepsToRules(receipt, vote, sheet);
+    holders.add(receipt);
+    sheet.add(
+      receipt,
+      !receipt.castBy && holders.isFirst(receipt),
+      context.numbers.get(receipt.ballotHash) ?? -1,
+      weight,
+    );
+    const isAllowed = receipt.rulesHash === rulesHash && keepsToRules(receipt, vote, sheet, holders.isFirst(receipt));
     if (!findings.require(isAllowed, "invalid", voterId) || weight === 0n || sheet.isInUrn(voterId)) {
       continue;
     }
@@ -97,7 +112,10 @@ export async function checkBallots(
   if (vote.rules.secret) {
     await checkReplaced(archive, counted, context.numbers, context.records, findings);
   }
-  return { counted, groups: [...groups.values()], secret, represented, proxyBallots };
+  const { castBy } = holders;
+  // A ballot that a holder has cast counts with its weight, and its giver as represented.
+  const heads = { represented: represented + BigInt(castBy.size), proxyBallots: proxyBallots + castBy.size };
+  return { counted, groups: [...groups.values()], secret, castBy, ...heads };
 }
 
 async function matches(ballot: StoredBallot, receipt: Schemas["Receipt"], proposalId: string): Promise<boolean> {
@@ -116,12 +134,13 @@ function keepsToRules(
   { voterId, castAt, revision, choice }: Schemas["Receipt"],
   { rules, result, choices }: ShownVote,
   sheet: Sheet,
+  isFirst: boolean,
 ): boolean {
   const at = microsOf(castAt);
   return (
     microsOf(result.startsAt) <= at &&
     (at < microsOf(result.endsAt) || sheet.has(voterId)) &&
-    (revision === 1 || (Number.isInteger(revision) && revision > 1 && rules.changeOfVote !== "NONE")) &&
+    (isFirst || (Number.isInteger(revision) && revision > 1 && rules.changeOfVote !== "NONE")) &&
     (sheet.isInUrn(voterId) || (rules.secret ? isEncrypted(choice) : isValidChoice(choice, choices.length, rules)))
   );
 }

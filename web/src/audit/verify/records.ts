@@ -35,6 +35,8 @@ export const microsOf = (time: string) =>
 export const textsOf = (field: unknown): string[] => (Array.isArray(field) ? field.map(String) : []);
 
 interface Label {
+  /** The proxy holder who has cast the ballot. */
+  castBy?: unknown;
   voterId: string;
   revision: number;
 }
@@ -118,7 +120,11 @@ export async function checkRecords(
     if (fields.kind !== "BALLOT") {
       found.push({ number, fields });
     } else if (findings.require(numbers.get(fields.ballotHash) === number + 1, "entries")) {
-      labels.set(number + 1, { voterId: String(fields.voterId), revision: Number(fields.revision) });
+      labels.set(number + 1, {
+        voterId: String(fields.voterId),
+        revision: Number(fields.revision),
+        castBy: fields.castBy,
+      });
     }
   }
   found.sort((one, other) => one.number - other.number);

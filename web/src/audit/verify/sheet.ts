@@ -38,22 +38,27 @@ export class Sheet {
   }
 
   /** Takes each ballot, of paper or not, with its place among the entries and its final weight. */
-  add({ voterId, revision, choice, castAt, reasonHash }: Schemas["Receipt"], number: number, weight: bigint): void {
+  add(
+    { voterId, choice, castAt, reasonHash }: Schemas["Receipt"],
+    isFirstOwn: boolean,
+    number: number,
+    weight: bigint,
+  ): void {
     if (!this.has(voterId)) {
       this.findings.require(this.takesOwnBallots && number < this.record.number, "paper", voterId);
       return;
     }
     const isRow = canonicalJson(choice) === this.rows.get(voterId) && castAt === this.record.fields.at && !reasonHash;
-    this.findings.require(isRow && revision === 1 && number > this.record.number, "paper", voterId);
+    this.findings.require(isRow && isFirstOwn && number > this.record.number, "paper", voterId);
     this.cast = addCast(this.cast, { weight, ballots: weight > 0n ? 1n : 0n });
   }
 
   /** Returns the urn, if there is one and its totals fit. */
-  finish(voters: ReadonlyMap<string, unknown>): Sums | null {
+  finish(voters: ReadonlyMap<string, unknown>, castBy: ReadonlyMap<string, string>): Sums | null {
     const { setAside, totals, blank } = this.record.fields;
     const isWhole =
       [...this.rows.keys()].every((id) => voters.has(id)) &&
-      textsOf(setAside).every((id) => voters.has(id) && !this.has(id));
+      textsOf(setAside).every((id) => voters.has(id) && !this.has(id) && !castBy.has(id));
     this.findings.require(isWhole, "paper");
     if (totals === undefined) {
       return null;

@@ -184,13 +184,14 @@ async function check(
     secret: ballots,
     represented,
     proxyBallots,
+    castBy,
   } = await checkBallots(archive, context, findings, rules.secret ? () => {} : onProgress);
   const secret =
     rules.secret && !isQuick
       ? await (await import("./secret")).checkSecret(archive, { vote, records, ballots }, findings, onProgress)
       : null;
-  const urn = sheet.finish(counted);
-  const ofMeeting = checkAttendance(context, counted, findings);
+  const urn = sheet.finish(counted, castBy);
+  const ofMeeting = checkAttendance(context, { counted, castBy }, findings);
   const eligible = {
     weight: String(electorate.total),
     voters: String(electorate.size),

@@ -18,7 +18,7 @@ final class NamedBallotRows {
 
     private static final String OWN =
             """
-            SELECT ballot.voter_id, ballot.cast_at, ballot.choice, box.ends_at
+            SELECT ballot.voter_id, ballot.cast_at, ballot.choice, box.ends_at, ballot.cast_by
             FROM box JOIN ballot ON ballot.proposal_id = box.proposal_id
             WHERE box.proposal_id = ? AND ballot.voter_id IN \
             """;
@@ -76,6 +76,11 @@ final class NamedBallotRows {
 
     private static NamedBallot own(Box box, ResultSet row) throws SQLException {
         Instant castAt = Columns.instant(row, 2);
+        UUID holderId = Columns.idOrNull(row, 5);
+        if (holderId != null) {
+            return new NamedBallot(
+                    box.proposalId(), Columns.id(row, 1), Way.PROXY, holderId, castAt, null);
+        }
         String choice = row.getString(3);
         Way onSheet = Box.isInUrn(choice) ? Way.URN : Way.PAPER;
         Way way = castAt.isBefore(Columns.instant(row, 4)) ? Way.OWN : onSheet;

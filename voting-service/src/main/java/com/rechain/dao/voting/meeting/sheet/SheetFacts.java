@@ -43,7 +43,7 @@ record SheetFacts(
             throws SQLException {
         Sheet sheet = SheetRows.find(connection, box.proposalId());
         List<Sheet.Line> lines = SheetRows.lines(connection, box.proposalId());
-        VoteRoll roll = VoteRoll.read(connection, box);
+        VoteRoll roll = VoteRoll.read(connection, box).forPaper();
         Optional<ConfirmedSheet> confirmed =
                 SheetRefusals.isFinal(status)
                         ? ConfirmedSheet.find(connection, box)

@@ -29,6 +29,7 @@ public final class BallotsCheck {
     private final Findings findings;
     private final Recount count;
     private final PaperCheck paper;
+    private final HolderCheck holders;
     private final String rulesHash;
 
     private final Map<UUID, Integer> revisions = new HashMap<>();
@@ -50,6 +51,7 @@ public final class BallotsCheck {
         this.findings = findings;
         count = new Recount(vote, secret, findings);
         paper = Fields.ofRecords(() -> new PaperCheck(vote, records, findings));
+        holders = new HolderCheck(vote, electorate, records.revisions().holders, findings);
         rulesHash = vote.rules().hash();
     }
 
@@ -70,9 +72,12 @@ public final class BallotsCheck {
                             "Voter %s has two ballots.",
                             voterId);
                 });
+        holders.checkLabels(records);
         takenBack = electorate.takenBack(revisions.keySet());
         archive.eachLine(ArchiveFile.BALLOTS, line -> check(archive.json("ballot", line)));
-        paper.finish(voters()).ifPresent(urn -> count.addUrn(urn, paper.cast()));
+        records.setCastBy(holders.castBy());
+        paper.finish(voters(), holders.castBy().keySet())
+                .ifPresent(urn -> count.addUrn(urn, paper.cast()));
         if (archive.has(ArchiveFile.REPLACED)) {
             archive.eachLine(
                     ArchiveFile.REPLACED,
@@ -99,8 +104,9 @@ public final class BallotsCheck {
     /** The same with the attendance, if the vote is of a meeting. */
     public void recount(Optional<Present> attendance) {
         Eligibility eligible =
-                electorate
-                        .eligible(revisions.keySet(), vote.rules().countsRepresented())
+                holders.addTo(
+                                electorate.eligible(
+                                        revisions.keySet(), vote.rules().countsRepresented()))
                         .withWithdrawn(WithdrawalCheck.run(vote, records, findings));
         count.finish(
                 attendance.map(eligible::withAttendance).orElse(eligible),
@@ -137,7 +143,7 @@ public final class BallotsCheck {
                 voterId)) {
             return;
         }
-        ReceiptFields receipt = ReceiptFields.of(stored.path("receipt"));
+        CastReceipt receipt = CastReceipt.of(stored.path("receipt"));
         RecordedBallot ballot = receipt.ballot();
         String reason = stored.path("reason").textValue();
         findings.require(
@@ -149,7 +155,7 @@ public final class BallotsCheck {
                 "The receipt of %s does not have its hash: it was changed.",
                 voterId);
         findings.require(
-                stored.path("choice").equals(receipt.choice()),
+                stored.path("choice").equals(receipt.fields().choice()),
                 "The choice of %s is not the one on the receipt.",
                 voterId);
         findings.require(
@@ -159,10 +165,11 @@ public final class BallotsCheck {
                 voterId);
         findings.require(
                 vote.rules().token() != null
-                        || (receipt.signature() == null && !stored.has("signature")),
+                        || (receipt.fields().signature() == null && !stored.has("signature")),
                 "The ballot of %s has a wallet's signature, but the rules name no token.",
                 voterId);
         missing.remove(receipt.hash());
+        holders.add(receipt);
         checkRules(ballot);
         if (records.hasAllBallots() || entries.has(receipt.computedHash())) {
             checkEntry(ballot, receipt.computedHash());
@@ -182,7 +189,7 @@ public final class BallotsCheck {
                 "The ballot of %s was cast while the vote was not open.",
                 voterId);
         findings.require(
-                ballot.revision() == 1 || vote.rules().changeOfVote() != ChangeOfVote.NONE,
+                holders.isFirst(ballot) || vote.rules().changeOfVote() != ChangeOfVote.NONE,
                 "The ballot of %s replaces another, which the rules forbid.",
                 voterId);
     }
@@ -201,7 +208,7 @@ public final class BallotsCheck {
         }
     }
 
-    private void count(UUID voterId, ReceiptFields receipt, BigInteger shown) {
+    private void count(UUID voterId, CastReceipt receipt, BigInteger shown) {
         Optional<BigInteger> frozen = electorate.frozenWeight(voterId);
         if (!findings.require(
                 frozen.isPresent(), "%s has a ballot, and is not in the electorate.", voterId)) {
@@ -221,9 +228,13 @@ public final class BallotsCheck {
                 voterId,
                 cast,
                 weight);
-        paper.add(receipt.ballot(), entries.numberOf(receipt.hash()), weight);
+        paper.add(
+                receipt.ballot(),
+                receipt.holderId() == null && holders.isFirst(receipt.ballot()),
+                entries.numberOf(receipt.hash()),
+                weight);
         if (!paper.isInUrn(voterId)) {
-            count.add(voterId, receipt.choice(), weight);
+            count.add(voterId, receipt.fields().choice(), weight);
         }
     }
 }

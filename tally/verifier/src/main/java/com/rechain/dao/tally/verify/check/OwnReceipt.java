@@ -14,13 +14,13 @@ import org.jspecify.annotations.Nullable;
 
 /** A receipt that a voter has kept, with its signature if the file has one. */
 public final class OwnReceipt {
-    private final ReceiptFields receipt;
+    private final CastReceipt receipt;
     private final @Nullable String signature;
 
     private final Optional<Fingerprint> logKey;
 
     private OwnReceipt(
-            ReceiptFields receipt, @Nullable String signature, Optional<Fingerprint> logKey) {
+            CastReceipt receipt, @Nullable String signature, Optional<Fingerprint> logKey) {
         this.logKey = logKey;
         this.receipt = receipt;
         this.signature = signature;
@@ -34,7 +34,7 @@ public final class OwnReceipt {
     public static OwnReceipt parse(String text) {
         JsonNode file = Fields.json(text);
         return new OwnReceipt(
-                ReceiptFields.of(file.has("receipt") ? file.path("receipt") : file),
+                CastReceipt.of(file.has("receipt") ? file.path("receipt") : file),
                 file.path("receiptSignature").textValue(),
                 Fingerprint.parse(file.path("keyFingerprint").asText()));
     }

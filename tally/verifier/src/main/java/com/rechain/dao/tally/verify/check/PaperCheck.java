@@ -59,7 +59,7 @@ final class PaperCheck {
     /**
      * Takes each ballot, of paper or not, with its place among the entries and its final weight.
      */
-    void add(RecordedBallot ballot, int number, BigInteger weight) {
+    void add(RecordedBallot ballot, boolean isFirstOwn, int number, BigInteger weight) {
         UUID voterId = ballot.voterId();
         if (!has(voterId)) {
             findings.require(
@@ -68,8 +68,7 @@ final class PaperCheck {
                     voterId);
             return;
         }
-        findings.require(
-                ballot.revision() == 1, "Paper has replaced the own ballot of %s.", voterId);
+        findings.require(isFirstOwn, "Paper has replaced the own ballot of %s.", voterId);
         findings.require(
                 ballot.choice().equals(rows.get(voterId))
                         && ballot.castAt().equals(confirmedAt)
@@ -81,10 +80,11 @@ final class PaperCheck {
     }
 
     /** Returns the urn, if there is one and its totals fit. */
-    Optional<Urn> finish(Set<UUID> voters) {
+    Optional<Urn> finish(Set<UUID> voters, Set<UUID> byHolders) {
         findings.require(voters.containsAll(rows.keySet()), "A row of the sheet was not counted.");
         findings.require(
-                setAside.stream().allMatch(id -> voters.contains(id) && !has(id)),
+                setAside.stream()
+                        .allMatch(id -> voters.contains(id) && !has(id) && !byHolders.contains(id)),
                 "A row of the sheet was set aside, though its voter has no own ballot.");
         if (!rows.isEmpty() && vote.hasResult()) {
             findings.note(

@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.UUID;
 import java.util.stream.Stream;
 
 /** Compares the vote as it is shown with its records in the log. */
@@ -25,6 +26,7 @@ public final class RecordCheck {
     private final Findings findings;
     private final Map<Kind, List<Logged>> byKind = new EnumMap<>(Kind.class);
     private final RevisionCheck revisions;
+    private Map<UUID, UUID> castBy = Map.of();
     private boolean reliesOnFormat1;
 
     /**
@@ -93,6 +95,18 @@ public final class RecordCheck {
             reliesOnFormat1 = true;
             findings.cannotProve(clause, values);
         }
+    }
+
+    void setCastBy(Map<UUID, UUID> holders) {
+        castBy = holders;
+    }
+
+    /**
+     * For each giver whose counted ballot a proxy holder has cast, that holder. Empty until the
+     * ballots are checked.
+     */
+    public Map<UUID, UUID> castBy() {
+        return castBy;
     }
 
     RevisionCheck revisions() {

@@ -29,6 +29,8 @@ final class RevisionCheck {
     /** The entries whose ballots the archive shows. */
     private final BitSet opened = new BitSet();
 
+    final HolderLabels holders = new HolderLabels();
+
     private record Labels(int last, int count) {}
 
     RevisionCheck(VoteEntries entries, Findings findings) {
@@ -45,6 +47,7 @@ final class RevisionCheck {
                 entries.numberOf(Fields.text(label, "ballotHash")) == number + 1,
                 "The label of a ballot of %s is not followed by that ballot.",
                 voterId)) {
+            holders.add(label);
             voters[number + 1] = voterId;
             revisions[number + 1] = Integer.parseInt(Fields.text(label, "revision"));
         }

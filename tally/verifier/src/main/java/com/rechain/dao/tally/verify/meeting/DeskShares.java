@@ -129,14 +129,14 @@ final class DeskShares {
 
     private Set<UUID> entered() {
         return members.where(id ->
-                !vote.voters().contains(id)
+                !vote.hasOwnBallot(id)
                         && holders.containsKey(id)
                         && isByOfficer(proxies, id, JournalLine.Kind.PROXY));
     }
 
     private Set<UUID> carriedOver() {
         return members.where(id ->
-                !vote.voters().contains(id) && holders.containsKey(id) && !proxies.containsKey(id));
+                !vote.hasOwnBallot(id) && holders.containsKey(id) && !proxies.containsKey(id));
     }
 
     /**
@@ -150,7 +150,7 @@ final class DeskShares {
         Set<UUID> in = known.journal().inDuring(vote.start(), vote.end());
         return members.withGivers(
                 members.where(id ->
-                        !vote.voters().contains(id)
+                        !vote.hasOwnBallot(id)
                                 && (in.contains(id) != otherIn.contains(id)
                                         || !Objects.equals(
                                                 holders.get(id), otherHolders.get(id)))));
@@ -203,7 +203,7 @@ final class DeskShares {
 
     /** Those who were in by a journal, or have cast a ballot themselves. */
     private Set<UUID> there(Journal journal) {
-        Set<UUID> there = new HashSet<>(vote.voters());
+        Set<UUID> there = new HashSet<>(vote.senders());
         vote.ids(Kind.PAPER, "voters").forEach(there::remove);
         there.addAll(journal.inDuring(vote.start(), vote.end()));
         return there;

@@ -87,7 +87,7 @@ final class JournalCheck {
         Set<UUID> in = atEnd.journal().inDuring(vote.start(), vote.end());
         checkProxies(vote, proxies);
         Set<UUID> there =
-                Stream.concat(in.stream(), vote.voters().stream())
+                Stream.concat(in.stream(), vote.senders().stream())
                         .filter(vote.own()::containsKey)
                         .collect(Collectors.toSet());
         findings.require(
@@ -172,10 +172,11 @@ final class JournalCheck {
                                 })
                         .inDuring(from, vote.end().plus(CLOCK_ERROR));
         for (UUID voterId : vote.voters()) {
+            UUID senderId = vote.records().castBy().getOrDefault(voterId, voterId);
             findings.require(
-                    (onPaper.contains(voterId) ? in : plausible).contains(voterId),
+                    (onPaper.contains(voterId) ? in : plausible).contains(senderId),
                     "%s has a ballot, and was not in by the journal.",
-                    voterId);
+                    senderId);
         }
     }
 

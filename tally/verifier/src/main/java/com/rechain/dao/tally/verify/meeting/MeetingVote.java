@@ -75,6 +75,17 @@ public record MeetingVote(
         return Attendance.of(own, flows, Set.copyOf(ids(Kind.ATTENDED, "inPerson")));
     }
 
+    /** All who have cast a ballot: their own, or that of a giver. */
+    Set<UUID> senders() {
+        return voters.stream()
+                .map(id -> records.castBy().getOrDefault(id, id))
+                .collect(Collectors.toSet());
+    }
+
+    boolean hasOwnBallot(UUID memberId) {
+        return voters.contains(memberId) && !records.castBy().containsKey(memberId);
+    }
+
     /** Present if the vote was entered afterwards. */
     Optional<Instant> heldAt() {
         return Optional.of(records.field(Kind.PUBLISHED, "heldAt"))
@@ -145,7 +156,7 @@ public record MeetingVote(
                         ids(Kind.ATTENDED, "represented"),
                         MeetingRecords.present(attended.fields().toString()));
         findings.require(
-                counted.equals(logged) && Set.copyOf(counted.inPerson()).containsAll(voters),
+                counted.equals(logged) && Set.copyOf(counted.inPerson()).containsAll(senders()),
                 "The attendance does not follow from the electorate, the proxies and the ballots.");
         findings.require(
                 Stream.of(Kind.SECRET_TALLY, Kind.RESULT)

@@ -49,6 +49,7 @@ final class ForgedMeetings {
                         ForgedOrders.all(),
                         OfficersAlone.all(),
                         UndoneLines.all(),
+                        SeparateBallots.all(),
                         ForgedCounts.all(group))
                 .flatMap(List::stream)
                 .toList();

@@ -130,7 +130,7 @@ final class HallVote extends OperatedVote {
 
     HallVote attend(UUID... invented) {
         Set<UUID> there = new HashSet<>(meeting.journal().inDuring(start, end));
-        there.addAll(ballots.keySet());
+        ballots.forEach((voterId, ballot) -> there.add(castBy.getOrDefault(ballot, voterId)));
         there.addAll(List.of(invented));
         attendance = Attendance.of(own, flows, there);
         append(MeetingRecords.attended(id, attendance, meeting.file().size()));
@@ -171,7 +171,13 @@ final class HallVote extends OperatedVote {
     Eligibility eligible() {
         return attendance == null
                 ? super.eligible()
-                : super.eligible().withAttendance(attendance.present());
+                : super.eligible()
+                        .withAttendance(attendance.present())
+                        .withProxyBallots(
+                                super.eligible().proxyBallots()
+                                        + ballots.values().stream()
+                                                .filter(castBy::containsKey)
+                                                .count());
     }
 
     @Override

@@ -21,6 +21,7 @@ import com.rechain.dao.tally.record.ArchivePage;
 import com.rechain.dao.tally.record.BallotLabel;
 import com.rechain.dao.tally.record.CertifiedResult;
 import com.rechain.dao.tally.record.EligibleVoter;
+import com.rechain.dao.tally.record.HolderBallot;
 import com.rechain.dao.tally.record.MeetingRecords;
 import com.rechain.dao.tally.record.RecordedBallot;
 import com.rechain.dao.tally.record.VoteRecord;
@@ -75,6 +76,10 @@ class OperatedVote {
     final List<String> records = new ArrayList<>();
     final Map<UUID, RecordedBallot> ballots = new LinkedHashMap<>();
     final List<RecordedBallot> replaced = new ArrayList<>();
+
+    /** The proxy holders whom receipts name. */
+    final Map<RecordedBallot, UUID> castBy = new HashMap<>();
+
     final Map<UUID, BigInteger> weights = new HashMap<>();
     final List<EligibleVoter> electorate = new ArrayList<>();
 
@@ -175,11 +180,15 @@ class OperatedVote {
     }
 
     String hashOf(RecordedBallot ballot) {
-        return ballot.hash();
+        return castBy.containsKey(ballot)
+                ? HolderBallot.hash(ballot, castBy.get(ballot))
+                : ballot.hash();
     }
 
     String receiptOf(RecordedBallot ballot) {
-        return ballot.receipt(ballot.hash());
+        return castBy.containsKey(ballot)
+                ? HolderBallot.receipt(ballot, hashOf(ballot), castBy.get(ballot))
+                : ballot.receipt(ballot.hash());
     }
 
     String lineOf(RecordedBallot ballot) {
