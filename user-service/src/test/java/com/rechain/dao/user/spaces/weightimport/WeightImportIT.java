@@ -173,9 +173,10 @@ class WeightImportIT {
                 .body("rows.userId", contains(ada.id().toString()))
                 .body("rows[0].weightBefore", equalTo("100"))
                 .body("weightSum", equalTo("1325"))
-                .body(
-                        "change",
-                        equalTo(Map.of("unchanged", 1, "totalBefore", "200", "totalAfter", "1325")))
+                .body("change.unchanged", equalTo(1))
+                .body("change.totalBefore", equalTo("200"))
+                .body("change.totalAfter", equalTo("1325"))
+                .body("change.peopleAfter", equalTo(2))
                 .body("leftOut.rule", contains("member"));
         imports(owner, space, csv)
                 .then()
