@@ -98,6 +98,7 @@ function Checkboxes({ legend, groups, list }: { legend: string; groups: Question
 function GroupCheckbox({ of, list }: Props) {
   const id = subjectOf(of);
   const [kind] = id.split("-");
+  const [label, other] = kind === "person" ? of.cell.split(" ≠ ") : [of.cell];
   const count = Number(of.answers[0]?.shows);
   const remarks = [
     text.find(`doubt.${kind}`),
@@ -112,8 +113,9 @@ function GroupCheckbox({ of, list }: Props) {
       />
       <span>
         <span>
-          <bdi>{of.cell || text.find(`rule.${kind}`)}</bdi> {remarks.length > 0 && `(${remarks.join(" ")})`}
+          <bdi>{label || text.find(`rule.${kind}`)}</bdi> {remarks.length > 0 && `(${remarks.join(" ")})`}
         </span>
+        {other && <bdi class="list-other">{other}</bdi>}
       </span>
     </label>
   );
