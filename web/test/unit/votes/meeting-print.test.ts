@@ -5,6 +5,7 @@ import { setLanguage } from "../../../src/i18n/language";
 import { loadMessages } from "../../../src/i18n/messages";
 import { Letter } from "../../../src/pages/meeting/print/letter";
 import { listRows } from "../../../src/pages/meeting/print/list-rows";
+import { PaperBallots } from "../../../src/pages/meeting/print/paper-ballots";
 import { needsLetter, reasonsOf } from "../../../src/pages/meeting/print/recipients";
 import { lastNameFirst, searchIn } from "../../../src/pages/meeting/register/people-search";
 import { readQr } from "../qr-reader";
@@ -58,6 +59,7 @@ function letter(changes = {}, props = {}, more = {}) {
       zone: "UTC",
       person: person("Finn", "102"),
       code: CODE,
+      Ballots: PaperBallots,
       ...props,
     }),
   );

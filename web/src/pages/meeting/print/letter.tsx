@@ -1,5 +1,5 @@
 // The printed notice for one person: agenda, code, ballots and proxy form.
-import "../../chunks/ballot";
+
 import { shapeOf } from "../../../components/file/file-key";
 import { QUIET_ZONE, toSvgPath } from "../../../components/picture/qr-code";
 import { encodeQr } from "../../../components/picture/qr-encoder";
@@ -14,7 +14,7 @@ import type { Meeting } from "../core/types";
 import type { LiveMeeting } from "../core/use-meeting";
 import { ItemTitle } from "./item-title";
 import { LetterHead, plainName } from "./letter-head";
-import { PaperBallots } from "./paper-ballots";
+import type { PaperBallots } from "./paper-ballots";
 import { isRehearsal, type Person } from "./recipients";
 import { formatInFull, SheetHead, WriteLines } from "./sheet-head";
 
@@ -26,10 +26,12 @@ interface Props {
   person: Person;
   /** Only members who cannot sign in have one. */
   code: string | undefined;
+  /** Its code is loaded only for a meeting that allows paper. */
+  Ballots: typeof PaperBallots | undefined;
 }
 
 export function Letter(props: Props) {
-  const { live, zone, person } = props;
+  const { live, zone, person, Ballots } = props;
   const { form, paper, proxyLimit, startsAt } = live.meeting.details;
   const canVote = person.weight !== "0";
   const takesProxies = proxyLimit !== 0 && (form !== "POSTAL" || Date.parse(startsAt) > Date.now());
@@ -50,7 +52,7 @@ export function Letter(props: Props) {
         <WayIn {...props} />
         <Agenda meeting={live.meeting} />
       </section>
-      {canVote && paper && <PaperBallots live={live} zone={zone} person={person} />}
+      {canVote && paper && Ballots && <Ballots live={live} zone={zone} person={person} />}
       {canVote && takesProxies && <ProxyForm {...props} />}
     </div>
   );

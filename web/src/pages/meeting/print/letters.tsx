@@ -53,10 +53,17 @@ function Letters({ live }: { live: LiveMeeting }) {
     }
   }, [letters]);
   const print = async (people: readonly Person[]) => {
-    const { Letter } = await import("./letter");
+    const [{ Letter }, paper] = await Promise.all([
+      import("./letter"),
+      live.meeting.details.paper ? import("./paper-ballots") : undefined,
+    ]);
     const addressees = await withCodes(live.meeting, people).finally(register.reload);
     if (addressees) {
-      setLetters(addressees.map((one) => <Letter key={one.person.id} live={live} zone={zone} {...one} />));
+      setLetters(
+        addressees.map((one) => (
+          <Letter key={one.person.id} live={live} zone={zone} Ballots={paper?.PaperBallots} {...one} />
+        )),
+      );
     }
     return addressees !== null;
   };

@@ -1,4 +1,5 @@
 // The ballots of a letter. Open ones carry the name. Secret ones are slips without it, on a sheet of their own.
+import "../../chunks/ballot";
 import type { Schemas } from "../../../api/types";
 import { BALLOT_KINDS } from "../../../ballots/kinds";
 import { choiceName } from "../../../i18n/choice-name";
