@@ -1629,6 +1629,7 @@ components:
       - kind
       - memberId
       - onlyBy
+      - discards
       properties:
         number:
           type: integer
@@ -1644,6 +1645,9 @@ components:
           - $ref: "#/components/schemas/UUID"
             type: string
           - type: "null"
+        discards:
+          type: boolean
+          description: Whether it has discarded a correction of this kind
     DeskLatecomers:
       type: object
       required:
