@@ -29,7 +29,7 @@ it("a register of flats invites members, not owners, with their names and shares
 
   expect(await page.getByLabel("Which column has the voting weights?").inputValue()).toBe("6:WEIGHT");
   await press(page, "Set the decimals to 1");
-  await page.getByText("Total weight: 185.5.").waitFor();
+  await page.getByRole("row", { name: "Total weight 1 186.5" }).waitFor();
   await page.getByText("No e-mail: counts for every quorum").waitFor();
   await expectAccessible(page);
   await press(page, "No, ignore them");
