@@ -130,8 +130,8 @@ public class MeetingVoteService {
                                                         || vote.outcome()
                                                                 .equals(MeetingVote.CANCELED))
                         : meeting.votes().stream()
-                                .allMatch(vote ->
-                                        vote.outcome() == null || vote.countsForNothing());
+                                .allMatch(
+                                        vote -> vote.outcome() == null || vote.countsForNothing());
         Refusals.require(
                 isUndecided,
                 ProposalProblem.ITEM_VOTED,
