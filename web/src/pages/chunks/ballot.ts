@@ -2,4 +2,5 @@
 import "../../ballots/candidate-row";
 import "../../ballots/choice-summary";
 import "../proposal/vote/cast/send-ballot";
+import "../proposal/vote/option-list";
 import "../proposal/vote/stored-ballot";

@@ -1,6 +1,7 @@
 // Tests that a ballot in a meeting counts once, or that its voter learns why it did not.
 import { afterEach, beforeEach, expect, it, vi } from "vitest";
-import { Outbox, slotOf } from "../../../src/pages/meeting/ballot/outbox";
+import { Outbox } from "../../../src/pages/meeting/ballot/outbox";
+import { slotOf } from "../../../src/pages/meeting/ballot/slots";
 import { newPendingBallot } from "../../../src/pages/proposal/vote/cast/send-ballot";
 
 let [server, outbox] = [];

@@ -9,7 +9,7 @@ import { type Giver, giverName, giversOf, type VoteTerms } from "../member/repre
 import type { Seat } from "../member/seat";
 import type { BallotSet } from "./ballot-set";
 import { GiverBallot } from "./giver-ballot";
-import { slotOf } from "./outbox";
+import { slotOf } from "./slots";
 import type { Ballot } from "./use-ballot";
 
 const text = messages<typeof import("../../../i18n/meeting.en.json")>("meeting");

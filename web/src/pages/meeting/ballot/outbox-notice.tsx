@@ -6,7 +6,7 @@ import { useStore } from "../../../store";
 import { subjectOf } from "../core/subjects";
 import type { LiveMeeting } from "../core/use-meeting";
 import type { Seat } from "../member/seat";
-import { partsOf } from "./outbox";
+import { partsOf } from "./slots";
 
 const text = messages<typeof import("../../../i18n/meeting.en.json")>("meeting");
 

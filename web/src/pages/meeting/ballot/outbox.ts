@@ -18,6 +18,7 @@ import {
   sendBallot,
 } from "../../proposal/vote/cast/send-ballot";
 import { ballotStorageKey } from "../../proposal/vote/voter-context";
+import { partsOf, slotOf } from "./slots";
 
 const ANSWER_TIMEOUT = 10_000;
 const RETRY_DELAY = 2000;
@@ -33,14 +34,6 @@ export interface BallotState {
   hasNoVote?: boolean;
   /** The member's entry in the electorate; null if there is none, and missing until it is read. */
   voter?: Schemas["VoterView"] | null;
-}
-
-/** Names a ballot: the member's own by the id of its vote, and a separate one for a giver by both ids. */
-export const slotOf = (voteId: string, giverId?: string) => (giverId ? `${voteId}:${giverId}` : voteId);
-
-export function partsOf(slot: string): { voteId: string; giverId: string | undefined } {
-  const [voteId = "", giverId] = slot.split(":");
-  return { voteId, giverId };
 }
 
 /** The `id` that its methods take is that of {@link slotOf}. */

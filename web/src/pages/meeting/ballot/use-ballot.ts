@@ -10,7 +10,8 @@ import { type BallotProposal, ballotSpecOf } from "../../proposal/vote/ballot-sp
 import { newPendingBallot } from "../../proposal/vote/cast/send-ballot";
 import { useEncryption } from "../../proposal/vote/cast/use-encryption";
 import { useBallotStorageKey } from "../../proposal/vote/voter-context";
-import { type Outbox, slotOf } from "./outbox";
+import type { Outbox } from "./outbox";
+import { slotOf } from "./slots";
 
 const text = messages<typeof import("../../../i18n/vote.en.json")>("vote");
 const ballotText = messages<typeof import("../../../i18n/ballot.en.json")>("ballot");

@@ -14,9 +14,8 @@ import { VoteResult } from "../core/vote-result";
 import { Amendments } from "./amendments";
 import { CancelReason } from "./endings";
 import { ItemContent } from "./item-content";
-import { exclusionSentences, termsOf } from "./representation";
+import { exclusionSentences, Sentences, termsOf } from "./representation";
 import type { Seat } from "./seat";
-import { Sentences } from "./sentences";
 
 const text = messages<typeof import("../../../i18n/meeting.en.json")>("meeting");
 

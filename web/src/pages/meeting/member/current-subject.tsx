@@ -16,9 +16,8 @@ import { VoteResult } from "../core/vote-result";
 import { Amendments } from "./amendments";
 import { CancelReason, randomDelay } from "./endings";
 import { ItemContent } from "./item-content";
-import { exclusionSentences } from "./representation";
+import { exclusionSentences, Sentences } from "./representation";
 import { calledTerms, obstacleOf, type Seat } from "./seat";
-import { Sentences } from "./sentences";
 
 const text = messages<typeof import("../../../i18n/meeting.en.json")>("meeting");
 

@@ -1,16 +1,10 @@
 import { introOf } from "../../../ballots/candidates";
 import { lazy } from "../../../components/loading/lazy";
-import type { Motion } from "../../proposal/vote/ballot-spec";
 import { ItemText } from "../core/item-text";
 import { hasOwnOptions, withdrawnAmong } from "../core/subjects";
 import type { Floor, Item } from "../core/types";
 
-const OptionList = lazy<{ proposal: Motion }>(
-  () => import("../../proposal/vote/option-list").then((file) => ({ default: file.OptionList })),
-  ["ballot", "vote"],
-  null,
-  "at-once",
-);
+const OptionList = lazy(() => import("./candidates"), ["ballot", "vote"], null, "at-once");
 
 /** An item's text with its documents, and its candidates as the page of a single vote shows them. */
 export function ItemContent({ item, floor: { vote } }: { item: Item; floor: Pick<Floor, "vote"> }) {

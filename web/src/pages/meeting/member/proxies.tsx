@@ -4,9 +4,8 @@ import { useLazyDialog } from "../../../components/overlay/use-lazy-dialog";
 import { messages } from "../../../i18n/messages";
 import type { Floor } from "../core/types";
 import type { LiveMeeting } from "../core/use-meeting";
-import { proxySentences } from "./representation";
+import { proxySentences, Sentences } from "./representation";
 import { calledTerms, obstacleOf, type Seat } from "./seat";
-import { Sentences } from "./sentences";
 
 const text = messages<typeof import("../../../i18n/meeting.en.json")>("meeting");
 

@@ -9,7 +9,6 @@ import { confirm, Dialog } from "../../../components/overlay/dialog";
 import { messages } from "../../../i18n/messages";
 import type { Meeting } from "../core/types";
 import type { Seat } from "./seat";
-import { Sentences } from "./sentences";
 
 const text = messages<typeof import("../../../i18n/meeting.en.json")>("meeting");
 
@@ -24,7 +23,12 @@ export function ProxyDialog({ meeting, seat, onClose }: { meeting: Meeting; seat
   );
   const others = found.data?.items.filter(({ userId }) => userId !== seat.id);
   const give = async (holderId: string, name: string) => {
-    const body = <Sentences of={[text("proxy.ask.hint", { name }), ...(seat.present ? [text("proxy.leaves")] : [])]} />;
+    const body = (
+      <>
+        <p>{text("proxy.ask.hint", { name })}</p>
+        {seat.present && <p>{text("proxy.leaves")}</p>}
+      </>
+    );
     if (await confirm({ title: text("proxy.ask", { name }), body, action: text("proxy.give") })) {
       const path = { id: meeting.id };
       seat.apply(await api.put("/api/v1/meetings/{id}/floor/me/proxy", { path, body: { holderId } }));

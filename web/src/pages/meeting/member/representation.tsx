@@ -82,3 +82,14 @@ function givenSentence({ id, proxy, uncounted }: Member, terms: VoteTerms): stri
   const cause = uncounted?.cause ?? (proxy && !proxy.confirmed ? "UNCONFIRMED" : null);
   return cause ? [text(`proxy.${cause}`, { name })] : proxy ? [text("proxy.given", { name })] : [];
 }
+
+/** A paragraph for each sentence. */
+export function Sentences({ of }: { of: readonly string[] }) {
+  return (
+    <>
+      {of.map((sentence) => (
+        <p key={sentence}>{sentence}</p>
+      ))}
+    </>
+  );
+}
