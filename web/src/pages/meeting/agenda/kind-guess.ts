@@ -14,7 +14,7 @@ const STEMS: [ItemKind, string][] = [
   ],
   [
     "election",
-    "(?:neu|nach|wieder|\\p{L}+s)?wahl(?:en)?(?!\\p{L})(?<!auswahl)|(?:re-?)?elect(?:ions?)?(?!\\p{L})|[eé]lections?|elecci[oó]n|(?:ال)?انتخاب",
+    "(?!\\p{L}*auswahl)(?:neu|nach|wieder|\\p{L}+s)?wahl(?:en)?(?!\\p{L})|(?:re-?)?elect(?:ions?)?(?!\\p{L})|[eé]lections?|elecci[oó]n|(?:ال)?انتخاب",
   ],
   [
     "basic",
@@ -25,7 +25,7 @@ const STEMS: [ItemKind, string][] = [
     "begrü|eröffnung(?! eine)|verschiedenes|sonstiges|\\p{L}*bericht|welcome|apologies|other business|aob|report|accueil|ouverture(?! d.un)|questions diverses|rapport|bienvenida|ruegos|informe|(?:ال)?(?:افتتاح|ترحيب|تقرير|تقارير)|ما يستجد",
   ],
 ];
-const ROWS = STEMS.map(([kind, stems]) => [kind, new RegExp(`(?<!\\p{L})(?:${stems})`, "iu")] as const);
+const ROWS = STEMS.map(([kind, stems]) => [kind, new RegExp(`(?:^|\\P{L})(?:${stems})`, "iu")] as const);
 
 /** Null if the title has none of the words. */
 export function guessKind(title: string): ItemKind | null {

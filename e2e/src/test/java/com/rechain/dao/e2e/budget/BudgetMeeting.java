@@ -100,6 +100,10 @@ final class BudgetMeeting {
             requests.use("userId", addressless.removeLast());
             requests.read(chair, ADDRESSLESS + "/{userId}");
             requests.send(chair, "PUT " + ADDRESSLESS + "/{userId}", Map.of("name", "Eva " + i));
+            requests.send(
+                    chair,
+                    "PUT " + ADDRESSLESS + "/{userId}/address",
+                    Map.of("email", Community.freshHandle() + "@example.org"));
             requests.send(chair, "DELETE " + ADDRESSLESS + "/{userId}", null);
         }
     }
@@ -251,6 +255,7 @@ final class BudgetMeeting {
         post(FLOOR + "/finish", Map.of());
         Waiting.until(() -> chair.get(requests.path(FLOOR + "/archive")), Reply::succeeded);
         requests.read(chair, FLOOR + "/archive");
+        requests.read(chair, FLOOR + "/minutes");
     }
 
     private void audit() {
