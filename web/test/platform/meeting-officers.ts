@@ -128,13 +128,25 @@ export async function nextItem(chair: Phone, title: string) {
   await chair.page.locator(".subject-heading", { hasText: title, hasNotText: "Amendment to" }).waitFor();
 }
 
+/** The meetings of the journeys lie weeks ahead, so the chair is asked each time. */
 export async function openVote(chair: Phone) {
   await chair.tap("button", "Open");
+  await chair.tap("button", "Open anyway");
   await chair.sees(/have voted$/);
 }
 
-export function closeVote(chair: Phone, { paper = false } = {}) {
-  return chair.tap("button", paper ? "Close, then paper" : "Close");
+/** Some who are in have not voted, so the chair is asked unless paper follows. */
+export async function closeVote(chair: Phone, { paper = false } = {}) {
+  await chair.tap("button", paper ? "Close, then paper" : "Close");
+  if (!paper) {
+    await chair.tap("button", "Close anyway");
+  }
+}
+
+/** Presses a button, and the one of the same name in its question. */
+export async function confirmed(officer: Phone, name: string) {
+  await officer.tap("button", name);
+  await officer.tapOn(officer.page.getByRole("dialog").getByRole("button", { name, exact: true }));
 }
 
 /** Admits the one amendment of the current item, which also calls it. */

@@ -89,6 +89,8 @@ async function arrive({ secretary, chair, wall, byMail, byLetter, signedIn }) {
   await byLetter.tap("button", "Give my proxy");
   await byLetter.fill("Who votes for you?", "Sam");
   await byLetter.tap("button", "Sam");
+  await byLetter.sees("Give your proxy to Sam?");
+  await byLetter.tapOn(byLetter.page.getByRole("dialog").getByRole("button", { name: "Give my proxy" }));
   await signedIn.sees("You also vote for Finn.");
 
   await officer.openTab(secretary, "Desk");
@@ -96,7 +98,7 @@ async function arrive({ secretary, chair, wall, byMail, byLetter, signedIn }) {
     await officer.checkIn(secretary, name);
   }
   await officer.enterProxy(secretary, "Gus", "Mira");
-  expect(tapsOf(secretary), "the tab, 1 for each arrival, and 3 for a proxy").toBe(7);
+  expect(tapsOf(secretary), "the tab, 1 for each arrival, 1 for being early, and 3 for a proxy").toBe(8);
   await signedIn.page.getByText("You also vote for Finn.").waitFor({ state: "detached" });
   await byMail.sees("Proxies not confirmed yet: Gus.");
   await officer.openTab(chair, "Desk");
@@ -143,7 +145,7 @@ async function voteOnAMotion({ secretary, chair, wall, byMail, byLetter, signedI
   await Promise.all([wall.sees(/\d s left/), officer.closeVote(chair)]);
   await Promise.all([wall, byMail].map((one) => one.sees(/Present or represented: 5 /)));
   await expectResult(wall, 3, 1);
-  expect([chair, byMail, byLetter, signedIn].map(tapsOf)).toEqual([3, 2, 2, 2]);
+  expect([chair, byMail, byLetter, signedIn].map(tapsOf)).toEqual([5, 2, 2, 2]);
 }
 
 function expectResult({ page }, inFavour: number, against: number) {
@@ -203,10 +205,10 @@ async function electInSecret({ chair, wall, byMail, byLetter, signedIn }) {
 
 async function finish({ secretary, byMail }) {
   await officer.openTab(secretary, "Minutes");
-  await secretary.tap("button", "End the meeting");
-  await secretary.tap("button", "Finish");
+  await officer.confirmed(secretary, "End the meeting");
+  await officer.confirmed(secretary, "Finish");
   await secretary.sees("The minutes are finished.");
-  await byMail.sees("The meeting has ended.");
+  await byMail.sees("The meeting has ended, and its minutes are finished.");
   const [wording, file] = await Promise.all([
     secretary.page.waitForRequest("**/pdfs"),
     secretary.page.waitForEvent("download"),

@@ -75,6 +75,18 @@ class RevisionIT {
     }
 
     @Test
+    void aLaterDefaultOfTheSpaceEntersNoCorrectedItem() {
+        club.space.settle(
+                """
+                {"proposing":{"role":"MEMBER","threshold":"0"},"signOffs":{"count":0,"role":"MEMBER"},\
+                "timelock":{"challengeSeconds":0,"minDelaySeconds":0,"graceSeconds":60,"vetoRoles":[]},\
+                "defaultRules":{"oneMemberOneVote":true}}\
+                """);
+
+        correct(club.chair, asStored()).body("steps.kind", contains("NOTICE"));
+    }
+
+    @Test
     void aCorrectionLosesNothingThatMembersHaveDone() {
         club.amend("The fee is 50.");
         Map<String, Object> withoutFee = asStored();

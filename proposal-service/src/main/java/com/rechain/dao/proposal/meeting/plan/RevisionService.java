@@ -117,7 +117,7 @@ public class RevisionService {
         draft.plan(
                 details,
                 checked.officers(),
-                new RuleCompletion(draft.meeting(), space).forCorrection(),
+                new RuleCompletion(draft.meeting(), space, true).forCorrection(),
                 scale);
         return draft.meeting();
     }

@@ -36,8 +36,17 @@ public final class RuleCompletion {
     private final Meeting meeting;
     private final PublishingFacts space;
     private final ObjectNode defaults;
+    private final boolean isRevision;
 
     public RuleCompletion(Meeting meeting, PublishingFacts space) {
+        this(meeting, space, meeting.origin() != null);
+    }
+
+    /**
+     * @param isRevision whether the items may have the rules of an earlier notice
+     */
+    RuleCompletion(Meeting meeting, PublishingFacts space, boolean isRevision) {
+        this.isRevision = isRevision;
         this.meeting = meeting;
         this.space = space;
         defaults =
@@ -119,16 +128,11 @@ public final class RuleCompletion {
         if (chosen == null) {
             return item;
         }
-        // The quorum of an optimistic vote counts objections, so the meeting's cannot replace it.
-        JsonNode inherited =
-                chosen.system().equals(SystemName.OPTIMISTIC.code())
-                        ? defaults.deepCopy().without(QUORUM)
-                        : defaults;
         Rules rules =
                 switch (RulesOutcome.complete(
                         Motions.wording(item.text(), chosen),
                         fromDecimals,
-                        inherited,
+                        inheritedBy(chosen),
                         space.scale(),
                         null)) {
                     case RulesOutcome.Complete(Rules complete) ->
@@ -152,6 +156,18 @@ public final class RuleCompletion {
                 item.number(),
                 item.excluded(),
                 item.withdrawn());
+    }
+
+    private JsonNode inheritedBy(MeetingRules chosen) {
+        ObjectNode inherited = defaults.deepCopy();
+        // Complete rules leave out what is switched off, and a later default must not switch it on.
+        if (isRevision && chosen.rules().has("system")) {
+            inherited.retain(QUORUM);
+        }
+        // The quorum of an optimistic vote counts objections, so the meeting's cannot replace it.
+        return chosen.system().equals(SystemName.OPTIMISTIC.code())
+                ? inherited.without(QUORUM)
+                : inherited;
     }
 
     private Rules underTheMeeting(Rules rules, int decimals) {
