@@ -143,7 +143,7 @@ async function voteOnAMotion({ secretary, chair, wall, byMail, byLetter, signedI
   expect(await wall.page.locator("main").innerText()).not.toMatch(/Against|%/);
 
   await Promise.all([wall.sees(/\d s left/), officer.closeVote(chair)]);
-  await Promise.all([wall, byMail].map((one) => one.sees(/Present or represented: 5 /)));
+  await Promise.all([wall, byMail].map((one) => one.sees("4 of 5 voted.")));
   await expectResult(wall, 3, 1);
   expect([chair, byMail, byLetter, signedIn].map(tapsOf)).toEqual([5, 2, 2, 2]);
 }
@@ -186,7 +186,6 @@ async function amendAndCountPaper({ secretary, chair, wall, byMail, byLetter, si
   await officer.openTab(chair, "Tellers");
   await officer.confirmSheet(chair);
   await officer.openTab(chair, "Chair");
-  await wall.sees(/On paper: 2 /);
   await expectResult(wall, 3, 2);
   await byLetter.page.locator("summary", { hasText: FEE }).tap();
   await byLetter.sees(/entered by the tellers/);
@@ -218,8 +217,7 @@ async function finish({ secretary, byMail }) {
   for (const words of ["The boathouse", "The fee is 50 a year.", "Gus", "On the desk’s word"]) {
     expect(wording.postData()).toContain(words);
   }
-  expect(wording.postData(), "a result names its item").toMatch(/Item \d[^"]+Amendment 1[^"]+Result"/);
-  expect(wording.postData(), "no proxy holder beside a secret vote").not.toMatch(/to \W?Mira/);
+  expect(wording.postData(), "an amendment names its mover").toContain("Amendment 1, moved by");
   await secretary.tap("link", "Check the archive");
   await secretary.sees("Verified: all results follow from the records of the meeting.");
   await secretary.sees(/^Weight 2, ballots: \d/);

@@ -41,7 +41,9 @@ export function votesToOpen({ id, item, amendment, voting, votes }: Subject, flo
   if (last === undefined || !isVotedOn(id, floor)) {
     return ["FIRST"];
   }
-  return votes.find(({ proposalId }) => proposalId === last.proposalId)?.secondRound
+  // A repeat that was canceled leaves the second round due.
+  const counted = floor.votes.filter((one) => one.itemId === item.id && one.phase === "CLOSED").at(-1);
+  return votes.find(({ proposalId }) => proposalId === counted?.proposalId)?.secondRound
     ? ["SECOND_ROUND", "AGAIN"]
     : ["AGAIN"];
 }

@@ -1,5 +1,8 @@
 package com.rechain.dao.test.contract;
 
+import io.restassured.filter.Filter;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.List;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.rechain.dao.test.folder.DaoRoot;
 import io.quarkus.test.junit.callback.QuarkusTestBeforeEachCallback;
@@ -17,24 +20,26 @@ import org.eclipse.microprofile.config.ConfigProvider;
 public final class ResponseContractCallback implements QuarkusTestBeforeEachCallback {
     private static final ObjectMapper JSON = new ObjectMapper().findAndRegisterModules();
 
+    /** When the contract in use was last modified. */
+    private static final AtomicLong LOADED = new AtomicLong();
+
     @Override
     public void beforeEach(QuarkusTestMethodContext context) {
         CompiledJsonPaths.install();
         spareWork();
-        if (Boolean.getBoolean("dao.contracts.update")) {
-            // ContractIT may have written the file anew.
-            RestAssured.replaceFiltersWith(
-                    RestAssured.filters().stream()
-                            .filter(filter -> !(filter instanceof ResponseContract))
-                            .toList());
-        } else if (RestAssured.filters().stream().anyMatch(ResponseContract.class::isInstance)) {
-            return;
-        }
         String service =
                 ConfigProvider.getConfig().getValue("quarkus.application.name", String.class);
         Path contract =
                 DaoRoot.path().resolve("contracts").resolve("openapi").resolve(service + ".yaml");
-        if (Files.exists(contract)) {
+        // With dao.contracts.update, ContractIT writes the file anew during the run.
+        long modified = contract.toFile().lastModified();
+        List<Filter> others =
+                RestAssured.filters().stream()
+                        .filter(filter -> !(filter instanceof ResponseContract))
+                        .toList();
+        boolean isInstalled = others.size() < RestAssured.filters().size();
+        if (Files.exists(contract) && (LOADED.getAndSet(modified) != modified || !isInstalled)) {
+            RestAssured.replaceFiltersWith(others);
             RestAssured.filters(ResponseContract.of(contract));
         }
     }

@@ -1,5 +1,7 @@
 package com.rechain.dao.proposal.meeting.vote;
 
+import com.rechain.dao.proposal.meeting.Participant;
+import java.util.stream.Stream;
 import com.rechain.dao.platform.domain.meeting.Meeting;
 import com.rechain.dao.platform.domain.meeting.MeetingAmendment;
 import com.rechain.dao.platform.domain.meeting.MeetingAmendment.AmendmentState;
@@ -78,6 +80,9 @@ public final class VoteOrder {
         check.requireInOrder();
         MeetingLimits.requireAtMost(MeetingLimits.VOTES, meeting.votes().size() + 1, "votes");
         VoteKind kind = kind(opening.kind(), earlier);
+        if (kind == VoteKind.AGAIN && !earlier.stream().allMatch(MeetingVote::countsForNothing)) {
+            Participant.signedIn(opening.by()).requireChair(meeting);
+        }
         MeetingMotion motion =
                 kind == VoteKind.SECOND_ROUND ? secondRound(earlier) : motion(opening.subjectId());
         // The text may have been amended or corrected since a vote that counts for nothing.
@@ -166,7 +171,7 @@ public final class VoteOrder {
         MeetingVote last = earlier.isEmpty() ? null : earlier.getLast();
         if (asked == VoteKind.SECOND_ROUND) {
             Refusals.require(
-                    last != null && last.secondRound() != null,
+                    withResult(earlier).limit(1).anyMatch(vote -> vote.secondRound() != null),
                     ProposalProblem.NO_SECOND_ROUND,
                     "The last vote has left no tie and no seat that its rules fill by a second round.");
             return asked;
@@ -183,11 +188,17 @@ public final class VoteOrder {
 
     /** The last vote that is no second round has called for it. */
     private static MeetingMotion secondRound(List<MeetingVote> earlier) {
-        return earlier.reversed().stream()
+        return withResult(earlier)
                 .filter(vote -> vote.kind() != VoteKind.SECOND_ROUND)
                 .findFirst()
                 .map(MeetingVote::secondRound)
                 .orElseThrow();
+    }
+
+    /** The latest first. A repeat that was canceled leaves the second round due. */
+    private static Stream<MeetingVote> withResult(List<MeetingVote> votes) {
+        return votes.reversed().stream()
+                .filter(vote -> !MeetingVote.CANCELED.equals(vote.outcome()));
     }
 
     private MeetingMotion motion(UUID subjectId) {

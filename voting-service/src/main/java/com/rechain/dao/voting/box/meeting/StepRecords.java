@@ -129,6 +129,7 @@ public record StepRecords(Meeting meeting) {
         List<MeetingVote> votes = placed.item().votes();
         return votes.subList(0, votes.indexOf(placed.vote())).reversed().stream()
                 .filter(vote -> vote.kind() != MeetingVote.VoteKind.SECOND_ROUND)
+                .filter(vote -> !MeetingVote.CANCELED.equals(vote.outcome()))
                 .findFirst();
     }
 }
