@@ -66,7 +66,7 @@ final class DocxFile {
             new DocxBlock(body, blocks.get(i), request.runsRightToLeft(), keepsWithNext)
                     .write(uploads, pictures);
         }
-        // A4 with the margins of the PDF, in twentieths of a point.
+        // A4 with its margins, in twentieths of a point.
         DocxElement pages = body.add("w:sectPr");
         pages.add("w:footerReference", "w:type", "default", "r:id", "footer");
         pages.add("w:pgSz", "w:w", 11_906, "w:h", 16_838);
