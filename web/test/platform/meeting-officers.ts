@@ -80,7 +80,7 @@ export async function draftMeeting(admin: Phone, plan: Plan): Promise<string> {
     await pick(admin, "Tellers", teller);
   }
   if (plan.quorum) {
-    await select(admin, page.getByLabel("Quorum", { exact: true }), plan.quorum);
+    await select(admin, page.locator('select[name="quorum"]'), plan.quorum);
   }
   if (plan.proxies !== undefined) {
     await admin.fill("Proxies per holder", String(plan.proxies));

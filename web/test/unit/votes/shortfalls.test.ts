@@ -41,9 +41,9 @@ it("names no threshold if all seats are filled", () => {
 });
 
 it("names the tie rule", () => {
-  expect(why("approval", { ...TWO_SEATS, ties: "RUNOFF" }, [1, 2], [1, 3])).toContain("call for a second vote");
+  expect(why("approval", { ...TWO_SEATS, ties: "RUNOFF" }, [1, 2], [1, 3])).toContain("call for a second round");
   expect(why("approval", { ...TWO_SEATS, ties: "STATUS_QUO" }, [1, 2], [1, 3])).toContain("draw no lots");
-  expect(why("approval", { ties: "RUNOFF" }, [1], [2])).toContain("call for a second vote");
+  expect(why("approval", { ties: "RUNOFF" }, [1], [2])).toContain("call for a second round");
 });
 
 it("names the threshold that has left a budget unspent", () => {

@@ -1,16 +1,16 @@
 package com.rechain.dao.test.contract;
 
-import io.restassured.filter.Filter;
-import java.util.concurrent.atomic.AtomicLong;
-import java.util.List;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.rechain.dao.test.folder.DaoRoot;
 import io.quarkus.test.junit.callback.QuarkusTestBeforeEachCallback;
 import io.quarkus.test.junit.callback.QuarkusTestMethodContext;
 import io.restassured.RestAssured;
 import io.restassured.config.RestAssuredConfig;
+import io.restassured.filter.Filter;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicLong;
 import org.eclipse.microprofile.config.ConfigProvider;
 
 /**

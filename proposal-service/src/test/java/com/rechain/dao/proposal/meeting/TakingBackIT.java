@@ -84,11 +84,22 @@ class TakingBackIT {
     @Test
     void aCanceledRepeatLeavesTheSecondRoundDue() {
         UUID first = club.opened(ELECTION, "FIRST");
-        club.tell("/results", Map.of("proposalId", first, "outcome", "TIED", "result", Map.of("tied", List.of(1, 3))));
+        club.tell(
+                "/results",
+                Map.of(
+                        "proposalId",
+                        first,
+                        "outcome",
+                        "TIED",
+                        "result",
+                        Map.of("tied", List.of(1, 3))));
         UUID mistake = club.opened(ELECTION, "AGAIN");
-        club.tell("/cancellations", Map.of("proposalId", mistake, "by", club.chair, "reason", "Oops"));
+        club.tell(
+                "/cancellations",
+                Map.of("proposalId", mistake, "by", club.chair, "reason", "Oops"));
 
-        club.open(ELECTION, Map.of("kind", "SECOND_ROUND")).body("publication.choices", contains("X", "Z"));
+        club.open(ELECTION, Map.of("kind", "SECOND_ROUND"))
+                .body("publication.choices", contains("X", "Z"));
     }
 
     @Test

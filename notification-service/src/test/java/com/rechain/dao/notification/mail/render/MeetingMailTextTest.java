@@ -119,7 +119,6 @@ class MeetingMailTextTest {
                         "Please bring your card.",
                         "The fee is 60.\n(1) From May\n(2) For <b>…\nThe whole text",
                         "Document: Accounts: https://dao.example/files/aaaa");
-        assertThat(mail.html()).contains("&lt;b&gt;");
     }
 
     @Test

@@ -1,7 +1,5 @@
 package com.rechain.dao.proposal.meeting.vote;
 
-import com.rechain.dao.proposal.meeting.Participant;
-import java.util.stream.Stream;
 import com.rechain.dao.platform.domain.meeting.Meeting;
 import com.rechain.dao.platform.domain.meeting.MeetingAmendment;
 import com.rechain.dao.platform.domain.meeting.MeetingAmendment.AmendmentState;
@@ -19,6 +17,7 @@ import com.rechain.dao.proposal.ProposalProblem;
 import com.rechain.dao.proposal.meeting.MeetingChange;
 import com.rechain.dao.proposal.meeting.MeetingLimits;
 import com.rechain.dao.proposal.meeting.Motions;
+import com.rechain.dao.proposal.meeting.Participant;
 import com.rechain.dao.proposal.meeting.Refusals;
 import com.rechain.dao.proposal.meeting.StepOrder;
 import com.rechain.dao.proposal.meeting.amendment.Amendments;
@@ -36,6 +35,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The rules of order for votes: what can be put to the vote, and what follows from an outcome. */
