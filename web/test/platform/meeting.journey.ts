@@ -69,7 +69,7 @@ async function convene() {
     .locator(".meeting-letter", { hasText: "Finn" })
     .locator(".letter-code")
     .textContent();
-  expect(tapsOf(secretary), "4, and 8 for five changed fields").toBe(12);
+  expect(tapsOf(secretary), "4, 8 for five changed fields, and 1 for a third candidate").toBe(13);
 
   const [byMail, byLetter, signedIn, chair, wall] = await Promise.all([
     phoneAt("about:blank"),
