@@ -118,7 +118,7 @@ final class Chooser {
             offer(30, Act.COPY);
         } else if (meeting.state == Meeting.State.ENDED) {
             offer(10, Act.RESUME);
-            offer(6, Act.FINISH);
+            offer(12, Act.FINISH);
             offer(4, Act.WRITE_NOTES);
         } else {
             offerDesk(model, meeting.desk);
@@ -141,7 +141,7 @@ final class Chooser {
         offerAbout(1, Act.GIVE_PROXY, desk.proxies.values(), members);
         offerAbout(2, Act.ENTER_PROXY, Act.ENTER_PROXY.allowed(), members);
         offerAbout(4, Act.CONFIRM_PROXY, Act.CONFIRM_PROXY.allowed(), desk.waiting.keySet());
-        offerAbout(2, Act.UNDO, Act.UNDO.allowed(), desk.earlier.keySet());
+        offerAbout(4, Act.UNDO, Act.UNDO.allowed(), desk.earlier.keySet());
         offerAbout(1, Act.UNDO_BY_TWO, List.of(Name.SAM, Name.TESS), desk.earlier.keySet());
         offerAbout(1, Act.TAKE_IN, Act.TAKE_IN.allowed(), model.invited.keySet());
         offer(1, Act.END_OWN_PROXY, desk.proxies.keySet());
@@ -162,12 +162,12 @@ final class Chooser {
                     opening == Act.SECOND_ROUND ? 25 : 5,
                     Step.of(Name.OLGA, opening, excluded, number));
             offer(
-                    item.lastWord().isEmpty() ? 1 : 0,
+                    item.lastWord().isEmpty() ? 3 : 0,
                     Step.of(any(model.members.keySet()), Act.AMEND, Name.OLGA, number));
         }
         for (Amendment amendment : meeting.amendments()) {
             int number = meeting.amendments().indexOf(amendment);
-            int often = amendment.waits ? 3 : 0;
+            int often = amendment.waits ? 4 : 0;
             Stream.of(Act.ADMIT, Act.ADOPT, Act.OPEN_AMENDMENT, Act.OPEN_AMENDMENT)
                     .forEach(act -> offer(often, Step.of(Name.OLGA, act, Name.OLGA, number)));
             offer(often, Act.REWORD, List.of(Name.OLGA, Name.SAM));
@@ -177,7 +177,7 @@ final class Chooser {
         offer(hasVoted ? 0 : 1, Act.POSTPONE);
         offer(hasVoted ? 0 : 1, Act.REHEARSE);
         offer(hasVoted ? 0 : 1, Act.CALL_OFF);
-        offer(hasVoted ? 3 : 1, Act.END);
+        offer(hasVoted ? 6 : 1, Act.END);
     }
 
     private void offer(int often, Act act) {

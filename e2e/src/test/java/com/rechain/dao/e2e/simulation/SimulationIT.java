@@ -6,13 +6,17 @@ import com.rechain.dao.e2e.simulation.act.Act;
 import com.rechain.dao.e2e.simulation.act.Deed;
 import com.rechain.dao.e2e.simulation.act.Patience;
 import com.rechain.dao.e2e.simulation.act.Step;
+import com.rechain.dao.e2e.simulation.model.Breach;
+import com.rechain.dao.e2e.simulation.model.Rule;
 import com.rechain.dao.e2e.simulation.model.Setting;
+import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
@@ -33,10 +37,7 @@ class SimulationIT {
     private static final Duration SHRINKING =
             Duration.ofSeconds(Long.getLong("dao.simulation.shrink", 180));
 
-    /**
-     * Each trial that fails waits this long. One that fails for want of time is too unlike to
-     * count.
-     */
+    /** Each trial that fails waits this long. It counts only if it shows the same breach. */
     private static final Duration TRIAL_PATIENCE = Duration.ofSeconds(12);
 
     private record Run(long seed, List<Deed> deeds, Optional<Simulation.Failure> failure) {}
@@ -62,20 +63,43 @@ class SimulationIT {
     }
 
     private static Run run(long seed) {
-        Simulation simulation = new Simulation(Setting.of(seed), Patience.USUAL);
-        Optional<Simulation.Failure> failure =
-                REPLAY.isEmpty()
-                        ? simulation.run(new Chooser(seed, STEPS)::next)
-                        : simulation.replay(Step.listOf(REPLAY));
-        return new Run(seed, simulation.deeds(), failure);
+        Run run =
+                run(
+                        seed,
+                        Patience.USUAL,
+                        simulation ->
+                                REPLAY.isEmpty()
+                                        ? simulation.run(new Chooser(seed, STEPS)::next)
+                                        : simulation.replay(Step.listOf(REPLAY)));
+        String verdict =
+                run.failure()
+                        .map(one -> one.breach().getMessage() + "\n" + Step.textOf(one.steps()))
+                        .orElse("all rules hold");
+        System.out.printf("Seed %d, %d steps: %s%n", seed, run.deeds().size(), verdict);
+        return run;
+    }
+
+    /** A seed that cannot be set up fails, and leaves the others running. */
+    private static Run run(
+            long seed, Duration patience, Function<Simulation, Optional<Simulation.Failure>> play) {
+        try {
+            Simulation simulation = new Simulation(Setting.of(seed), patience);
+            Optional<Simulation.Failure> failure = play.apply(simulation);
+            return new Run(seed, simulation.deeds(), failure);
+        } catch (IllegalStateException | UncheckedIOException e) {
+            Breach breach =
+                    new Breach(
+                            Rule.AGREEMENT, "a request that prepares a step fails", e.toString());
+            return new Run(seed, List.of(), Optional.of(new Simulation.Failure(breach, List.of())));
+        }
     }
 
     private static void fail(long seed, Simulation.Failure failure, Instant deadline) {
         Shrinker<Step> shrinker =
                 new Shrinker<>(
                         steps ->
-                                new Simulation(Setting.of(seed), TRIAL_PATIENCE)
-                                        .replay(steps)
+                                run(seed, TRIAL_PATIENCE, simulation -> simulation.replay(steps))
+                                        .failure()
                                         .filter(again -> again.breach().isLike(failure.breach()))
                                         .map(Simulation.Failure::steps),
                         AT_ONCE);

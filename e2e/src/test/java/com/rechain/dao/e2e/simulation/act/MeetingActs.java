@@ -61,7 +61,10 @@ public final class MeetingActs {
             Meeting meeting = new Meeting(sent.path("id").asText(), model);
             setting.questions()
                     .forEach(question ->
-                            meeting.items.add(new Item(nextItemId(sent, meeting), question)));
+                            meeting.items.add(
+                                    new Item(
+                                            nextItem(sent, meeting).path("id").asText(),
+                                            question)));
             meeting.items.get(1).excluded = Set.of(Name.CEM);
             model.meetings.add(meeting);
         };
@@ -125,8 +128,13 @@ public final class MeetingActs {
                     Meeting copy = new Meeting(sent.text("id"), model);
                     source.items.stream()
                             .filter(item -> !isSecond || !item.isDecided())
-                            .forEach(item ->
-                                    copy.items.add(item.copy(nextItemId(sent.json(), copy))));
+                            .forEach(item -> {
+                                JsonNode shown = nextItem(sent.json(), copy);
+                                copy.items.add(
+                                        item.copy(
+                                                shown.path("id").asText(),
+                                                Wire.text(shown.path("text")).choices()));
+                            });
                     if (keepsProxies) {
                         source.proxies()
                                 .forEach((giver, holder) ->
@@ -162,8 +170,8 @@ public final class MeetingActs {
         return club.owner().post(Club.meetingPath(draft.text("id")) + "/notice", Map.of());
     }
 
-    private static String nextItemId(JsonNode sent, Meeting meeting) {
-        return sent.path("items").path(meeting.items.size()).path("id").asText();
+    private static JsonNode nextItem(JsonNode sent, Meeting meeting) {
+        return sent.path("items").path(meeting.items.size());
     }
 
     /** Finished minutes stay finished. */

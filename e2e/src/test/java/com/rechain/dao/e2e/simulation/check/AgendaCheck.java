@@ -46,7 +46,6 @@ record AgendaCheck(Pages pages, Meeting meeting) {
                                                 poll.outcome()))));
     }
 
-    /** A copy may drop a withdrawn candidate, or keep them as withdrawn. */
     private static void item(JsonNode shown, Item item) {
         Text text = Wire.text(shown.path("text"));
         Set<String> withdrawn = Pages.lines(shown.path("withdrawn"), JsonNode::asText);

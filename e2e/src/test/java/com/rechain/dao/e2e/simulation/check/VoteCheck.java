@@ -23,6 +23,12 @@ record VoteCheck(Pages pages, Model model, Poll poll) {
             Reply result = pages.reply(Name.OLGA, Club.votePath(poll.id) + "/result");
             Rule.AGREEMENT.require(
                     !result.succeeded(), "a canceled vote has a result", result.body());
+            if (poll.meeting == null) {
+                Rule.AGREEMENT.requireSame(
+                        "the state of a canceled vote's tally",
+                        get("/tally").path("state").asText(),
+                        "CANCELED");
+            }
             return;
         }
         electorate(get("/electorate/voters").path("items"));

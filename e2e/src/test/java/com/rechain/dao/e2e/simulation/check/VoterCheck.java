@@ -47,8 +47,19 @@ record VoterCheck(Pages pages, Poll poll, Name name) {
                 Pages.values(
                         name,
                         poll.weights.getOrDefault(name, 0),
-                        poll.weightInHand(name),
+                        weight(),
                         Pages.lines(Stream.ofNullable(poll.holders.get(name)))));
+    }
+
+    /** A meeting hides until the end which givers have voted. */
+    private int weight() {
+        return poll.meeting != null && poll.isOpen()
+                ? poll.weightOf(
+                        poll.weights.keySet().stream()
+                                .filter(member ->
+                                        member == name || poll.holders.get(member) == name)
+                                .toList())
+                : poll.weightInHand(name);
     }
 
     private void startPage(JsonNode shown) {

@@ -63,9 +63,17 @@ public final class Item {
         amendment.waits = false;
     }
 
-    /** The same item in another meeting. */
-    public Item copy(String newId) {
-        Item copy = new Item(newId, question());
+    /**
+     * The same item in another meeting.
+     *
+     * @param listed its choices there, which may lack those who have withdrawn
+     */
+    public Item copy(String newId, List<String> listed) {
+        List<String> choices =
+                text.choices().stream()
+                        .filter(one -> !withdrawn.contains(one) || listed.contains(one))
+                        .toList();
+        Item copy = new Item(newId, new Question(text.among(choices), terms));
         copy.excluded = excluded;
         copy.withdrawn.addAll(withdrawn);
         return copy;
