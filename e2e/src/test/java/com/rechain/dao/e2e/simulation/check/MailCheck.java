@@ -25,11 +25,12 @@ record MailCheck(Pages pages, Model model) {
                             poll.meeting == null
                                     && poll.state == Poll.State.COUNTED
                                     && !poll.ballots.isEmpty())
-                    .forEach(poll -> requireOutcome(mail(name, "See the result", poll.id), poll));
+                    .forEach(poll ->
+                            requireOutcome(mail(name, "See the result:\\s+\\S+" + poll.id), poll));
             model.meetings.stream()
                     .filter(meeting -> meeting.state == Meeting.State.FINISHED)
-                    .forEach(
-                            meeting -> results(mail(name, "Results: ", meeting.id), meeting, name));
+                    .forEach(meeting ->
+                            results(mail(name, "(?s)Results: .*" + meeting.id), meeting, name));
         }
     }
 
@@ -79,16 +80,17 @@ record MailCheck(Pages pages, Model model) {
                                         .orElseThrow());
     }
 
-    private String mail(Name name, String words, String id) {
+    /** One mail can tell of several votes. */
+    private String mail(Name name, String pattern) {
         return pages.club.mailsTo(name).stream()
                 .map(letter -> letter.subject() + "\n" + letter.text())
-                .filter(text -> text.contains(words) && text.contains(id))
+                .filter(Pattern.compile(pattern).asPredicate())
                 .findFirst()
                 .orElseThrow(() ->
                         new Breach(
                                 Rule.AGREEMENT,
                                 "the mail with the result is missing",
-                                name + " " + id));
+                                name + " " + pattern));
     }
 
     private static long times(String text, String words) {
