@@ -86,7 +86,7 @@ class SimulationIT {
             Simulation simulation = new Simulation(Setting.of(seed), patience);
             Optional<Simulation.Failure> failure = play.apply(simulation);
             return new Run(seed, simulation.deeds(), failure);
-        } catch (IllegalStateException | UncheckedIOException e) {
+        } catch (Breach | IllegalStateException | UncheckedIOException e) {
             Breach breach =
                     new Breach(
                             Rule.AGREEMENT, "a request that prepares a step fails", e.toString());

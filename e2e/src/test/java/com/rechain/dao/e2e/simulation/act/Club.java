@@ -4,7 +4,6 @@ import com.rechain.dao.devstack.client.ApiClient;
 import com.rechain.dao.devstack.client.Reply;
 import com.rechain.dao.devstack.client.SignedIn;
 import com.rechain.dao.e2e.people.mail.Letter;
-import com.rechain.dao.e2e.people.mail.Letterbox;
 import com.rechain.dao.e2e.simulation.model.Model;
 import com.rechain.dao.e2e.simulation.model.Name;
 import com.rechain.dao.e2e.simulation.model.Setting;
@@ -27,7 +26,7 @@ public final class Club {
     /** The simulation does not test overload, so it waits where the platform asks for that. */
     private static final ApiClient ANYONE = Platform.anyone().withAttempts(Platform.ATTEMPTS);
 
-    private static final Letterbox LETTERS = new Letterbox();
+    private static final ApiClient MAILS = ApiClient.of(Platform.mailUrl());
     private static final String INVITATION = "See the invitation";
 
     private final String slug = Community.freshHandle();
@@ -93,8 +92,22 @@ public final class Club {
                 .orElse(id);
     }
 
+    /**
+     * The oldest first. It asks by address, since a long run leaves too many mails for one page.
+     */
     public List<Letter> mailsTo(Name name) {
-        return LETTERS.to(address(name));
+        return MAILS.get("/mails.json?to=" + address(name))
+                .orFail()
+                .json()
+                .path("mails")
+                .valueStream()
+                .map(mail ->
+                        new Letter(
+                                List.of(address(name)),
+                                mail.path("subject").asText(),
+                                mail.path("text").asText()))
+                .toList()
+                .reversed();
     }
 
     /** Follows the link in the invitation, which makes an account and signs in. */
@@ -157,7 +170,15 @@ public final class Club {
     }
 
     private String token(Name name, String words) {
-        String link = LETTERS.await(address(name), words).links().getFirst();
+        Optional<Letter> letter =
+                Patience.until(
+                        () ->
+                                mailsTo(name).stream()
+                                        .filter(one -> one.text().contains(words))
+                                        .findFirst(),
+                        Optional::isPresent,
+                        "a mail with a link is missing");
+        String link = letter.orElseThrow().links().getFirst();
         return link.substring(link.lastIndexOf('/') + 1);
     }
 
