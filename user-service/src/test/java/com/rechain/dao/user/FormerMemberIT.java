@@ -50,6 +50,8 @@ class FormerMemberIT {
                                 space,
                                 "userId",
                                 owner.id(),
+                                "personId",
+                                owner.id(),
                                 "delegateId",
                                 owner.id(),
                                 "meetingId",
@@ -101,6 +103,9 @@ class FormerMemberIT {
                         "{\"invitationId\":\"{invitationId}\"}", "POST " + MEETING + "/admissions")
                 .hidesWith("{\"name\":\"Finn\"}", "POST " + ADDRESSLESS)
                 .hidesWith("{\"name\":\"Finn\"}", "PUT " + ADDRESSLESS + "/{userId}")
+                .hidesWith("{\"email\":\"finn@example.org\"}", "PUT " + ADDRESSLESS + "/{userId}/address")
+                .hides("GET " + SPACE + "/register/{personId}")
+                .hidesWith("{\"number\":\"42\"}", "PATCH " + SPACE + "/register/{personId}")
                 .hidesWith(settings, "PUT " + SPACE + "/settings")
                 .hidesWith("{\"role\":\"MEMBER\"}", "PUT " + SPACE + "/members/{userId}")
                 .hidesWith(

@@ -88,6 +88,8 @@ class FormerMemberIT {
                         "POST " + MEETING + "/notice",
                         "DELETE " + AMENDMENT)
                 .hidesWith("{}", "PUT " + MEETING)
+                .hidesWith("{}", "POST " + MEETING + "/corrections")
+                .hidesWith("{\"kind\":\"SECOND_MEETING\"}", "POST " + MEETING + "/copies")
                 .hidesWith("{}", "PUT " + MEETING + "/officers")
                 .hidesWith("{}", "POST " + MEETING + "/items")
                 .hidesWith("{}", "PATCH " + MEETING + "/notes")

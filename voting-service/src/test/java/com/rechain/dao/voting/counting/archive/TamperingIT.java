@@ -80,7 +80,7 @@ class TamperingIT {
             textBlock =
                     """
                     dropped ballot | DELETE FROM ballot WHERE $BOB | a ballot was dropped
-                    added ballot | INSERT INTO ballot SELECT proposal_id, $ABSENT, 1, choice, 7, NULL, ballot_hash, cast_at FROM ballot WHERE $BOB | has no receipt
+                    added ballot | INSERT INTO ballot SELECT proposal_id, $ABSENT, 1, choice, 7, NULL, ballot_hash, cast_at, NULL FROM ballot WHERE $BOB | has no receipt
                     earlier ballot put back | UPDATE ballot SET revision = 1, choice = '3' WHERE $ADA | put back to an earlier one
                     replayed receipt | UPDATE ballot_revision SET voter_id = $ABSENT WHERE $BOB; UPDATE ballot SET voter_id = $ABSENT WHERE $BOB | it was replayed
                     changed weight | UPDATE ballot SET weight = 5 WHERE $ADA | has the weight 5; the electorate gives it 1250

@@ -134,7 +134,8 @@ class HallVoteIT {
     void aProxyIsNeitherHandedOnNorLeftWithAFormerMember() {
         VoterClient former = hall.member(0);
         hall.proxy(hall.member(10), ben).statusCode(200);
-        hall.proxy(ben, ada).statusCode(200);
+        hall.proxy(ben, ada).statusCode(409).body("code", equalTo("proxy-chain"));
+        hall.proxy(hall.member(4), ada).statusCode(200);
         hall.proxy(hall.member(20), former).statusCode(200);
         hall.checkIn(ada, former);
         hall.space.remove(former.userId());
