@@ -103,7 +103,9 @@ class FormerMemberIT {
                         "{\"invitationId\":\"{invitationId}\"}", "POST " + MEETING + "/admissions")
                 .hidesWith("{\"name\":\"Finn\"}", "POST " + ADDRESSLESS)
                 .hidesWith("{\"name\":\"Finn\"}", "PUT " + ADDRESSLESS + "/{userId}")
-                .hidesWith("{\"email\":\"finn@example.org\"}", "PUT " + ADDRESSLESS + "/{userId}/address")
+                .hidesWith(
+                        "{\"email\":\"finn@example.org\"}",
+                        "PUT " + ADDRESSLESS + "/{userId}/address")
                 .hides("GET " + SPACE + "/register/{personId}")
                 .hidesWith("{\"number\":\"42\"}", "PATCH " + SPACE + "/register/{personId}")
                 .hidesWith(settings, "PUT " + SPACE + "/settings")

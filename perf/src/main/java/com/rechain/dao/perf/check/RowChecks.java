@@ -16,7 +16,7 @@ final class RowChecks {
                         """
                         SELECT a.handle FROM account a LEFT JOIN credential c ON c.account_id = a.id
                         WHERE c.id IS NULL AND a.status <> 'DELETED' AND a.home_space_id IS NULL
-                            AND a.wallet_address IS NULL\
+                            AND a.wallet_address IS NULL AND a.email_verified_at IS NULL\
                         """),
                 check(
                         users,
@@ -54,7 +54,8 @@ final class RowChecks {
                         "proposal_number",
                         """
                         SELECT HEX(n.space_id) FROM proposal_number n
-                        JOIN (SELECT space_id, MAX(number) AS last_number, COUNT(*) AS many FROM proposal GROUP BY space_id) p
+                        JOIN (SELECT space_id, MAX(number) AS last_number, COUNT(*) AS many FROM proposal
+                                WHERE author_id <> UNHEX(REPEAT('0', 32)) GROUP BY space_id) p
                             ON p.space_id = n.space_id
                         WHERE n.last_number <> p.last_number OR p.many > p.last_number\
                         """),

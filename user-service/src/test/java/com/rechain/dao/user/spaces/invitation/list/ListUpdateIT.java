@@ -82,6 +82,16 @@ class ListUpdateIT {
     }
 
     @Test
+    void anInviteeWithoutANameGetsOne() {
+        sends(owner, "Email\n%s\n".formatted(anna), SEND);
+
+        sends(owner, "Name;Email\nAnna Weber;%s\n".formatted(anna), SEND)
+                .body("updated", equalTo(1));
+
+        reads("/invitations").body("items.name", contains("Anna Weber"));
+    }
+
+    @Test
     void aLaterListTakesNothingAway() {
         sends(
                 owner,
