@@ -9,6 +9,7 @@ import com.rechain.dao.e2e.simulation.act.Step;
 import com.rechain.dao.e2e.simulation.model.Breach;
 import com.rechain.dao.e2e.simulation.model.Rule;
 import com.rechain.dao.e2e.simulation.model.Setting;
+import com.rechain.dao.e2e.support.Platform;
 import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.time.Instant;
@@ -49,6 +50,8 @@ class SimulationIT {
                         .boxed()
                         .toList();
 
+        // Virtual threads that wait for a class to start the platform would block all carriers.
+        Platform.anyone();
         List<Run> runs = SideBySide.map(seeds, AT_ONCE, SimulationIT::run);
 
         System.out.println(summary(runs));
