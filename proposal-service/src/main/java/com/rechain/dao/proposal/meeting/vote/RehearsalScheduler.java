@@ -25,7 +25,7 @@ public class RehearsalScheduler {
     private static final List<String> DELETE_VOTE =
             List.of(
                     "DELETE FROM closed_discussion WHERE proposal_id = ?",
-                    "DELETE FROM proposal WHERE id = ?");
+                    "DELETE FROM proposal WHERE id = ? AND meeting IS NOT NULL");
 
     private final MeetingRows rows;
     private final MeetingVoteService votes;
