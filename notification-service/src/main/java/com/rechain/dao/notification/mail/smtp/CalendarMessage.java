@@ -22,7 +22,7 @@ record CalendarMessage(String method, String text) {
      */
     static CalendarMessage of(String entry, MailAddress from, MailAddress to) {
         String method = entry.contains("\r\nSTATUS:CANCELLED\r\n") ? "CANCEL" : "REQUEST";
-        // Nobody reads the replies, so none is asked for.
+        // The platform reads no replies, so it asks for none.
         String people =
                 line("ORGANIZER:mailto:" + from.text())
                         + line("ATTENDEE;RSVP=FALSE:mailto:" + to.text());
