@@ -905,8 +905,6 @@ components:
       - proxyLimit
       - paper
       - quorum
-      - convener
-      - message
       properties:
         title:
           type: string
@@ -940,14 +938,10 @@ components:
           - $ref: "#/components/schemas/QuorumRule"
           - type: "null"
         convener:
-          type:
-          - string
-          - "null"
+          type: string
           description: "Who calls the meeting, such as the board."
         message:
-          type:
-          - string
-          - "null"
+          type: string
           description: The covering text of the notice.
     MeetingForm:
       type: string
@@ -1382,8 +1376,6 @@ components:
       - by
       - subjectId
       - officers
-      - text
-      - correction
       properties:
         kind:
           $ref: "#/components/schemas/StepKind"
@@ -1408,14 +1400,10 @@ components:
             type: object
           - type: "null"
         text:
-          type:
-          - string
-          - "null"
+          type: string
           description: "The text of an addendum, or the reason for a correction."
         correction:
-          anyOf:
-          - $ref: "#/components/schemas/MeetingCorrection"
-          - type: "null"
+          $ref: "#/components/schemas/MeetingCorrection"
     MeetingSummary:
       type: object
       required:

@@ -80,8 +80,6 @@ export function exampleMeeting() {
       proxyLimit: 2,
       paper: true,
       quorum: null,
-      convener: null,
-      message: null,
     },
     officers,
     items: [
@@ -94,7 +92,7 @@ export function exampleMeeting() {
         votingOf("approval", { method: { seats: "2" } }),
       ),
     ],
-    steps: [{ kind: "NOTICE", at: START, by: ADA, subjectId: null, officers, text: null, correction: null }],
+    steps: [{ kind: "NOTICE", at: START, by: ADA, subjectId: null, officers }],
     notes: "",
     cancelReason: null,
     noticedEndsAt: END,

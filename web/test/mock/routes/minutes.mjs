@@ -20,7 +20,7 @@ export default (data) => {
   const step = (kind, state, answer) => (asked) => {
     const by = signedIn(asked).id;
     const text = asked.body?.text ?? null;
-    data.meeting.steps.push({ kind, at: data.at(0), by, subjectId: null, officers: null, text, correction: null });
+    data.meeting.steps.push({ kind, at: data.at(0), by, subjectId: null, officers: null, ...(text && { text }) });
     changed(state);
     return answer();
   };

@@ -39,7 +39,7 @@ const meeting = (items, details = {}, more = {}) => ({
   weightDecimals: 2,
   officers: { chairId: "ada", secretaryId: "cem", tellerIds: [] },
   details: {
-    ...{ title: "AGM", form: "HALL", place: "Hall\nHigh Street 1", joining: "By phone", convener: null, message: null },
+    ...{ title: "AGM", form: "HALL", place: "Hall\nHigh Street 1", joining: "By phone" },
     // The second 02:30 of the night in which clocks go back.
     ...{ startsAt: "2027-10-31T01:30:17Z", endsAt: "2027-10-31T04:30:17Z" },
     ...{ proxyLimit: 2, paper: true, quorum: QUORUM, ...details },

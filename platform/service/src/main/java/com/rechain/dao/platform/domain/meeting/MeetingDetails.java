@@ -1,6 +1,7 @@
 package com.rechain.dao.platform.domain.meeting;
 
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
+import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.time.Instant;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
@@ -23,8 +24,11 @@ public record MeetingDetails(
         @Schema(ref = QUORUM_SCHEMA, description = "The quorum of items that name none.")
                 @Nullable ObjectNode quorum,
         @Schema(description = "Who calls the meeting, such as the board.")
+                @JsonInclude(JsonInclude.Include.NON_NULL)
                 @Nullable String convener,
-        @Schema(description = "The covering text of the notice.") @Nullable String message) {
+        @Schema(description = "The covering text of the notice.")
+                @JsonInclude(JsonInclude.Include.NON_NULL)
+                @Nullable String message) {
 
     public static final String QUORUM_SCHEMA = "#/components/schemas/QuorumRule";
 

@@ -1,6 +1,7 @@
 package com.rechain.dao.platform.domain.meeting;
 
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
+import com.fasterxml.jackson.annotation.JsonInclude;
 import java.time.Instant;
 import java.util.UUID;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
@@ -17,8 +18,9 @@ public record MeetingStep(
         @Schema(description = "The officers from this step on, if it names them.")
                 @Nullable MeetingOfficers officers,
         @Schema(description = "The text of an addendum, or the reason for a correction.")
+                @JsonInclude(JsonInclude.Include.NON_NULL)
                 @Nullable String text,
-        @Nullable MeetingCorrection correction) {
+        @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable MeetingCorrection correction) {
 
     public MeetingStep(
             StepKind kind,
