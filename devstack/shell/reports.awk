@@ -7,13 +7,13 @@
 function attribute(name,    value) {
     if (!match($0, " " name "=\"[^\"]*\"")) return ""
     value = substr($0, RSTART + length(name) + 3, RLENGTH - length(name) - 4)
-    gsub(/&#10;/, " ", value); gsub(/&quot;/, "\"", value); gsub(/&apos;/, "'", value)
+    gsub(/&#10;|&#9;|\t/, " ", value); gsub(/&quot;/, "\"", value); gsub(/&apos;/, "'", value)
     gsub(/&lt;/, "<", value); gsub(/&gt;/, ">", value); gsub(/&amp;/, "\\&", value)
     return value
 }
 
 function end_test() {
-    if (outcome != "") printf "test-%s\t%s\t%s\n", outcome, part, substr(text, 1, 300)
+    if (outcome != "") printf "test-%s\t%s\t%s\n", outcome, part, substr(text, 1, 900)
     outcome = ""
 }
 

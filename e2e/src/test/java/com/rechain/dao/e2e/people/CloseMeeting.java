@@ -304,7 +304,9 @@ final class CloseMeeting {
                                         "form",
                                         "POSTAL",
                                         "endsAt",
-                                        Instant.now().plus(Community.SHORT).toString())
+                                        Instant.now()
+                                                .plus(Community.SHORT.multipliedBy(3))
+                                                .toString())
                                 : Map.of(
                                         "form",
                                         "HALL",

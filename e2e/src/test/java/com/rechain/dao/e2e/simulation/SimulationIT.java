@@ -21,14 +21,11 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.parallel.Execution;
-import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /**
  * Runs seeds side by side, each in a space of its own. docs/contributing/testing.md has the
- * options.
+ * options. It fills the processors, so it must not run beside tests whose votes end by the clock.
  */
-@Execution(ExecutionMode.CONCURRENT)
 class SimulationIT {
     private static final long FIRST_SEED = Long.getLong("dao.simulation.seed", 1);
     private static final int SEEDS = Integer.getInteger("dao.simulation.seeds", 6);

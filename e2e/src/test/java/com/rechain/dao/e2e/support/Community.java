@@ -14,6 +14,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.ThreadLocalRandom;
 
 /** A new space with an owner and members. Every test creates its own. */
@@ -26,6 +27,9 @@ public record Community(UUID spaceId, SignedIn owner, List<SignedIn> members) {
      */
     public static final Duration SHORT =
             Duration.ofSeconds("cluster".equals(System.getProperty("dao.platform")) ? 45 : 20);
+
+    /** Shared by tests that run side by side: the platform refuses a long queue of passwords. */
+    private static final Semaphore REGISTERING = new Semaphore(2, true);
 
     /** Rules under which a vote ends as soon as it is decided. */
     public static final Map<String, Object> UNTIL_DECIDED =
@@ -43,7 +47,7 @@ public record Community(UUID spaceId, SignedIn owner, List<SignedIn> members) {
     /** Registers an owner and {@code size} members, who all join. */
     public static Community of(int size) {
         ApiClient anyone = Platform.anyone();
-        SignedIn owner = SignedIn.register(anyone, freshHandle(), PASSWORD);
+        SignedIn owner = register(anyone);
         Reply space =
                 owner.api()
                         .post(
@@ -128,8 +132,17 @@ public record Community(UUID spaceId, SignedIn owner, List<SignedIn> members) {
         }
     }
 
+    private static SignedIn register(ApiClient anyone) {
+        REGISTERING.acquireUninterruptibly();
+        try {
+            return SignedIn.register(anyone, freshHandle(), PASSWORD);
+        } finally {
+            REGISTERING.release();
+        }
+    }
+
     private static SignedIn join(ApiClient anyone, UUID spaceId) {
-        SignedIn member = SignedIn.register(anyone, freshHandle(), PASSWORD);
+        SignedIn member = register(anyone);
         member.api().post("/api/v1/spaces/" + spaceId + "/join", Map.of()).orFail();
         return member;
     }

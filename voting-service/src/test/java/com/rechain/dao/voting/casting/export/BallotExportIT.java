@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.hamcrest.Matchers.equalTo;
 import static org.hamcrest.Matchers.startsWith;
 
+import com.rechain.dao.platform.storage.replica.freshness.FreshnessToken;
 import com.rechain.dao.test.fake.FakeSpace;
 import com.rechain.dao.test.fake.FakeUserService;
 import com.rechain.dao.voting.support.Ledger;
@@ -14,6 +15,7 @@ import com.rechain.dao.voting.support.VoterClient;
 import com.rechain.dao.voting.support.Votes;
 import io.quarkus.test.common.http.TestHTTPResource;
 import io.quarkus.test.junit.QuarkusTest;
+import io.restassured.specification.RequestSpecification;
 import jakarta.inject.Inject;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -22,6 +24,8 @@ import java.net.HttpURLConnection;
 import java.net.URI;
 import java.security.GeneralSecurityException;
 import java.security.MessageDigest;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.Base64;
 import java.util.HexFormat;
 import java.util.zip.ZipInputStream;
@@ -85,15 +89,14 @@ class BallotExportIT {
         Proposal proposal = votes.open(Proposal.running(space.id()));
         stays.cast(proposal, 1).then().statusCode(201);
         closes.cast(proposal, 1).then().statusCode(201);
-        Votes.await(() -> given().get(EXPORT, proposal.id()).asString().lines().count() == 3);
 
         space.remove(closes.userId());
 
-        assertThat(given().get(EXPORT, proposal.id()).asString()).contains(",ballotHash\r\n");
-        assertThat(given().get(EXPORT + "?names=true", proposal.id()).asString())
+        assertThat(fresh().get(EXPORT, proposal.id()).asString()).contains(",ballotHash\r\n");
+        assertThat(fresh().get(EXPORT + "?names=true", proposal.id()).asString())
                 .contains(",ballotHash,voterName\r\n", ",Member " + stays.userId() + "\r\n")
                 .doesNotContain("Member " + closes.userId());
-        byte[] file = given().get(EXPORT + "?format=xlsx", proposal.id()).asByteArray();
+        byte[] file = fresh().get(EXPORT + "?format=xlsx", proposal.id()).asByteArray();
         try (ZipInputStream zip = new ZipInputStream(new ByteArrayInputStream(file))) {
             zip.getNextEntry();
             assertThat(new String(zip.readAllBytes(), UTF_8)).contains("Member " + stays.userId());
@@ -104,15 +107,14 @@ class BallotExportIT {
     void moreBallotsThanAPageAreAllThere() {
         Proposal proposal = aVoteWithManyBallots();
 
-        Votes.await(() -> given().get(EXPORT, proposal.id()).asString().lines().count() == 3_002);
+        assertThat(fresh().get(EXPORT, proposal.id()).asString().lines()).hasSize(3_002);
     }
 
     @Test
     void aSpreadsheetHasAllRowsToo() throws IOException {
         Proposal proposal = aVoteWithManyBallots();
-        Votes.await(() -> given().get(EXPORT, proposal.id()).asString().lines().count() == 3_002);
 
-        byte[] file = given().get(EXPORT + "?format=xlsx", proposal.id()).asByteArray();
+        byte[] file = fresh().get(EXPORT + "?format=xlsx", proposal.id()).asByteArray();
 
         try (ZipInputStream zip = new ZipInputStream(new ByteArrayInputStream(file))) {
             assertThat(zip.getNextEntry().getName()).isEqualTo("xl/worksheets/sheet1.xml");
@@ -127,7 +129,6 @@ class BallotExportIT {
         VoterClient voter = VoterClient.of(space.aMember(5));
         Proposal proposal = votes.open(Proposal.running(space.id()));
         voter.cast(proposal, 1).then().statusCode(201);
-        Votes.await(() -> given().get(EXPORT, proposal.id()).asString().lines().count() == 2);
 
         // It adds the trailers to the headers once the body is read.
         HttpURLConnection connection =
@@ -137,6 +138,7 @@ class BallotExportIT {
                                                 .formatted(proposal.id()))
                                 .toURL()
                                 .openConnection();
+        connection.setRequestProperty(FreshnessToken.HEADER, tokenOfNow());
         byte[] file;
         try (InputStream body = connection.getInputStream()) {
             file = body.readAllBytes();
@@ -145,7 +147,7 @@ class BallotExportIT {
         byte[] digest = MessageDigest.getInstance("SHA-256").digest(file);
         assertThat(connection.getHeaderField("Repr-Digest"))
                 .isEqualTo("sha-256=:" + Base64.getEncoder().encodeToString(digest) + ":");
-        assertThat(given().get(EXPORT + "/checksum", proposal.id()).asString())
+        assertThat(fresh().get(EXPORT + "/checksum", proposal.id()).asString())
                 .isEqualTo(
                         "SHA256 (ballots-%s.csv) = %s\n"
                                 .formatted(proposal.id(), HexFormat.of().formatHex(digest)));
@@ -156,11 +158,11 @@ class BallotExportIT {
         FakeSpace space = users.aSpace();
         Proposal proposal = votes.open(Proposal.running(space.id()).hidden());
 
-        given().get(EXPORT, proposal.id())
+        fresh().get(EXPORT, proposal.id())
                 .then()
                 .statusCode(423)
                 .body("code", equalTo("result-sealed"));
-        given().get(EXPORT + "/checksum", proposal.id()).then().statusCode(423);
+        fresh().get(EXPORT + "/checksum", proposal.id()).then().statusCode(423);
     }
 
     @Test
@@ -168,10 +170,23 @@ class BallotExportIT {
         FakeSpace space = users.aSpace();
         Proposal proposal = votes.open(Proposal.running(space.id()));
 
-        given().get(EXPORT + "?format=pdf", proposal.id())
+        fresh().get(EXPORT + "?format=pdf", proposal.id())
                 .then()
                 .statusCode(400)
                 .body("errors[0].field", equalTo("format"));
+    }
+
+    /**
+     * A read that includes all commits so far. Waiting for them is not enough: one read can go to
+     * the primary, and the next to the replica.
+     */
+    private static RequestSpecification fresh() {
+        return given().header(FreshnessToken.HEADER, tokenOfNow());
+    }
+
+    private static String tokenOfNow() {
+        return FreshnessToken.of(
+                "voting-service", ChronoUnit.MICROS.between(Instant.EPOCH, Instant.now()));
     }
 
     private Proposal aVoteWithManyBallots() {
