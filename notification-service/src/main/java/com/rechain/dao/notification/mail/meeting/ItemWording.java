@@ -30,7 +30,7 @@ import org.commonmark.parser.Parser;
  * The Markdown of an item as the plain text of a notice.
  *
  * @param isCut whether the text goes on after these lines
- * @param documents each attached file with its name and address, also beyond the cut
+ * @param documents the name of each attached file, also beyond the cut
  */
 public record ItemWording(List<String> lines, boolean isCut, List<String> documents) {
     private static final Parser MARKDOWN = Parser.builder().build();
@@ -40,18 +40,17 @@ public record ItemWording(List<String> lines, boolean isCut, List<String> docume
 
     private static final int MAX_DOCUMENTS = 20;
 
-    static Map<UUID, ItemWording> ofAll(List<MeetingItem> items, String publicUrl) {
+    static Map<UUID, ItemWording> ofAll(List<MeetingItem> items) {
         long withText = items.stream().filter(item -> !item.firstText().body().isEmpty()).count();
         int room = MAX_CHARACTERS / (int) Math.max(1, withText);
         return items.stream()
                 .collect(
                         Collectors.toMap(
-                                MeetingItem::id,
-                                item -> of(item.firstText().body(), room, publicUrl)));
+                                MeetingItem::id, item -> of(item.firstText().body(), room)));
     }
 
     /** It has no recursion, because quotes can be nested thousands deep. */
-    public static ItemWording of(String markdown, int room, String publicUrl) {
+    public static ItemWording of(String markdown, int room) {
         StringBuilder text = new StringBuilder();
         List<String> documents = new ArrayList<>();
         Deque<Node> left = new ArrayDeque<>(List.of(MARKDOWN.parse(markdown)));
@@ -59,9 +58,8 @@ public record ItemWording(List<String> lines, boolean isCut, List<String> docume
             Node node = left.pop();
             text.append(textOf(node));
             if (node instanceof Link link && isUploaded(link.getDestination())) {
-                String name =
-                        link.getFirstChild() instanceof Text first ? first.getLiteral() + ": " : "";
-                documents.add(name + publicUrl + link.getDestination());
+                documents.add(
+                        link.getFirstChild() instanceof Text first ? first.getLiteral() : "…");
             } else if (!(node instanceof Image)) {
                 for (Node child = node.getLastChild(); child != null; child = child.getPrevious()) {
                     left.push(child);

@@ -22,7 +22,6 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.eclipse.microprofile.config.inject.ConfigProperty;
 import org.eclipse.microprofile.rest.client.inject.RestClient;
 import org.jspecify.annotations.Nullable;
 
@@ -35,7 +34,6 @@ public class MeetingFactsReader {
     private final Contacts contacts;
     private final Spaces spaces;
     private final SpaceTimeZones clocks;
-    private final String publicUrl;
 
     MeetingFactsReader(
             @RestClient MeetingsApi meetings,
@@ -43,9 +41,7 @@ public class MeetingFactsReader {
             VoteResults results,
             Contacts contacts,
             Spaces spaces,
-            SpaceTimeZones clocks,
-            @ConfigProperty(name = "dao.public-url") String publicUrl) {
-        this.publicUrl = publicUrl.replaceAll("/+$", "");
+            SpaceTimeZones clocks) {
         this.meetings = meetings;
         this.ballots = ballots;
         this.results = results;
@@ -82,7 +78,7 @@ public class MeetingFactsReader {
                                         cast.stream()
                                                 .flatMap(one -> Stream.ofNullable(one.holderId())))
                                 .toList()),
-                kind.hasAgenda() ? ItemWording.ofAll(meeting.items(), publicUrl) : Map.of());
+                kind.hasAgenda() ? ItemWording.ofAll(meeting.items()) : Map.of());
     }
 
     private @Nullable String timeZone(Meeting meeting) {

@@ -10,8 +10,11 @@ import java.util.List;
 /**
  * Words the agenda of a notice: all titles, and then the wording, candidates and documents of each
  * item.
+ *
+ * @param path the reader's link to the meeting. It leads to the documents too, because the address
+ *     of a private file needs a signature that expires
  */
-record MeetingAgendaText(MeetingMailText mail) {
+record MeetingAgendaText(MeetingMailText mail, String path) {
     private static final List<String> SIDES = List.of("For", "Against", "Abstain");
 
     /** The items as they were in the notice, also if the mail is late. */
@@ -27,7 +30,13 @@ record MeetingAgendaText(MeetingMailText mail) {
                         List.of()));
         for (MeetingItem item : noticed) {
             List<String> lines = lines(item);
-            if (!lines.isEmpty()) {
+            ItemWording wording = mail.facts().wordings().get(item.id());
+            if (wording != null && !wording.documents().isEmpty()) {
+                MailContent.Link button =
+                        mail.buttons().to(path, mail.language(), "button.documents");
+                sections.add(
+                        new Item("", title(item), lines, button, List.of(), List.of(), List.of()));
+            } else if (!lines.isEmpty()) {
                 sections.add(Item.section(title(item), List.of(), lines, List.of()));
             }
         }

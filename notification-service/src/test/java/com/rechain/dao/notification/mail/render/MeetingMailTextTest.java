@@ -118,7 +118,10 @@ class MeetingMailTextTest {
                         "Called by: The board",
                         "Please bring your card.",
                         "The fee is 60.\n(1) From May\n(2) For <b>…\nThe whole text",
-                        "Document: Accounts: https://dao.example/files/aaaa");
+                        "Document: Accounts",
+                        "Find the documents",
+                        "https://dao.example/m/")
+                .doesNotContain("/files/");
     }
 
     @Test
@@ -242,9 +245,7 @@ class MeetingMailTextTest {
                                 results,
                                 Map.of(ADA, ballots),
                                 Map.of(BEN, new Contact(BEN, null, null, null, "Ben", null)),
-                                Map.of(
-                                        items.get(1).id(),
-                                        ItemWording.of(WORDING, 40, "https://dao.example"))));
+                                Map.of(items.get(1).id(), ItemWording.of(WORDING, 40))));
     }
 
     /** An accepted vote, in which Ada's weight was cast in this way, if any. */
