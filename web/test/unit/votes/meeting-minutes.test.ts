@@ -219,6 +219,22 @@ it("says so if votes were held before the time in the notice", () => {
   );
 });
 
+it("proposes that the meeting was duly called, if the notice in force had the usual period", () => {
+  const isDeclared = (changes) =>
+    minutes(withMeeting({ notes: "", ...changes })).includes("The chair declares that the meeting was duly called.");
+  const { details, steps } = RECORDS.meeting;
+  const correctedLate = (part) => ({
+    steps: [...steps, { kind: "CORRECTED", at: at("08:00"), correction: { parts: [part], before: details } }],
+  });
+
+  expect(isDeclared({})).toBe(true);
+  expect(isDeclared(correctedLate("TITLE"))).toBe(true);
+  expect(isDeclared(correctedLate("AGENDA"))).toBe(false);
+  expect(isDeclared({ notes: "Eva objected to the notice." })).toBe(false);
+  expect(isDeclared({ details: { ...details, startsAt: "2027-02-20T18:00:00Z" } })).toBe(false);
+  expect(isDeclared({ details: { ...details, startsAt: "2027-04-01T18:00:00Z" } })).toBe(false);
+});
+
 it("has no hash before the annex, and no seconds or brackets anywhere", () => {
   expect(beforeAnnex({})).not.toContain(HASH);
   expect(minutes().join()).not.toMatch(/\d:\d\d:\d\d|\[/);

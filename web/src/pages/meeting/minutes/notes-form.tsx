@@ -9,6 +9,7 @@ import { formatWeight } from "../../../i18n/weights";
 import { countsForNothing } from "../core/subjects";
 import type { LiveMeeting } from "../core/use-meeting";
 import { proposedDeclaration } from "./declaration";
+import { proposedNotes } from "./notice-periods";
 import type { Notes } from "./use-notes";
 import { labelledVotes, titleOf } from "./vote-labels";
 
@@ -19,7 +20,7 @@ export function NotesForm({ live, notes }: { live: LiveMeeting; notes: Notes }) 
   const save = async () => (await notes.save()) && toast(text("saved"));
   return (
     <Form action={text("save")} onSubmit={save}>
-      <NoteField name="notes" label={text("notes")} rows={4} notes={notes} />
+      <NoteField name="notes" label={text("notes")} rows={4} proposed={proposedNotes(meeting)} notes={notes} />
       <MissedQuorum live={live} notes={notes} />
       {meeting.items.map((item) => (
         <fieldset key={item.id} class="stack tight item-notes">
@@ -108,7 +109,7 @@ function MissedQuorum({ live: { meeting, floor }, notes }: { live: LiveMeeting; 
     weight: formatWeight(there.weight, there),
     all: formatWeight(there.totalWeight, there),
   });
-  const add = () => notes.edit("notes", { typed: `${typed}\n${sentence}`.trim(), read });
+  const add = () => notes.edit("notes", { typed: `${typed || proposedNotes(meeting)}\n${sentence}`.trim(), read });
   return typed.includes(sentence) ? null : (
     <p>
       <button type="button" class="button small" onClick={add}>

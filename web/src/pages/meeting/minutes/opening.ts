@@ -1,10 +1,10 @@
 // Words how a meeting was called and opened, and whether it had its quorum. It claims only what the records show.
-import type { Schemas } from "../../../api/types";
 import { formatDate } from "../../../i18n/dates";
 import { messages } from "../../../i18n/messages";
 import { formatList } from "../../../i18n/numbers";
 import { type Block, fitted, paragraphs } from "../../minutes/blocks";
 import type { Meeting } from "../core/types";
+import { proposedNotes, sentNotices, USUAL_DAYS } from "./notice-periods";
 import {
   clockOf,
   countedVotes,
@@ -19,12 +19,6 @@ import {
 const text = messages<typeof import("../../../i18n/meeting-minutes.en.json")>("meeting-minutes");
 const shared = messages<typeof import("../../../i18n/minutes.en.json")>("minutes");
 
-const DAY = 86_400_000;
-/** The form of the notice warns below the same number. */
-const USUAL_DAYS = 21;
-
-type Step = Schemas["MeetingStep"];
-
 export function opening(records: MeetingRecords): Block[] {
   const { meeting, context } = records;
   const { officers, changes } = officersOf(records);
@@ -35,6 +29,7 @@ export function opening(records: MeetingRecords): Block[] {
     [shared("sign.secretary"), records.nameOf(officers.secretaryId)],
     [text("tellers"), formatList(officers.tellerIds.map(records.nameOf))],
   ];
+  const notes = meeting.notes || proposedNotes(meeting);
   const time = formatMoment(openingOf(records), context.zone);
   const opened = sentences(
     text(meeting.details.form === "POSTAL" ? "opened.postal" : "opened", { time }),
@@ -45,8 +40,8 @@ export function opening(records: MeetingRecords): Block[] {
     ...paragraphs(meeting.origin?.kind === "REHEARSAL" ? text("rehearsal") : ""),
     { type: "FACTS", rows: fitted(rows.filter((row): row is string[] => Boolean(row[1]))) },
     { type: "SECTION", text: text("opening") },
-    ...[opened, ...notices(records), secondMeeting(records), quorum(records), ...changes, meeting.notes].flatMap(
-      (line) => paragraphs(line),
+    ...[opened, ...notices(records), secondMeeting(records), quorum(records), ...changes, notes].flatMap((line) =>
+      paragraphs(line),
     ),
   ];
 }
@@ -74,22 +69,16 @@ function officersOf(records: MeetingRecords): { officers: Meeting["officers"]; c
   };
 }
 
-/** A line for the notice, and one for each correction. A new date has a period of its own. */
+/** A line for the notice, and one for each correction. */
 function notices({ meeting, context: { zone } }: MeetingRecords): string[] {
-  const { details, steps, noticedEndsAt, origin } = meeting;
-  const sent = steps.filter(({ kind }) => kind === "NOTICE" || kind === "CORRECTED");
+  const { details } = meeting;
+  const sent = sentNotices(meeting);
   const isPostal = details.form === "POSTAL";
-  const dueAfter = (i: number) => {
-    const notice = sent[i + 1]?.correction?.before ?? { ...details, endsAt: noticedEndsAt ?? details.endsAt };
-    return isPostal ? notice.endsAt : notice.startsAt;
-  };
-  const setsDate = (_: Step, i: number) => i === 0 || Date.parse(dueAfter(i)) !== Date.parse(dueAfter(i - 1));
-  const lastDate = sent.findLastIndex(setsDate);
-  return (origin?.kind === "REHEARSAL" ? [] : sent).map((step, i) => {
-    const days = Math.max(0, Math.floor((Date.parse(dueAfter(i)) - Date.parse(step.at)) / DAY));
+  const lastDate = sent.findLastIndex(({ setsDate }) => setsDate);
+  return sent.map(({ step, due, days, setsDate }, i) => {
     const values = {
       date: formatDate(new Date(step.at), zone),
-      time: formatMoment(dueAfter(i), zone),
+      time: formatMoment(due, zone),
       period: text("period", { count: days }),
     };
     const parts = formatList((step.correction?.parts ?? []).map((part) => text(`part.${part}`)));
@@ -97,8 +86,8 @@ function notices({ meeting, context: { zone } }: MeetingRecords): string[] {
     return sentences(
       i === 0 && text(isPostal ? "called.postal" : "called", values),
       i === 0 && details.convener && text("called.by", { name: details.convener.replace(/\.$/, "") }),
-      i > 0 && setsDate(step, i) && text("postponed", values),
-      i > 0 && !(isOnlyDate && setsDate(step, i)) && text("corrected", { ...values, parts }),
+      i > 0 && setsDate && text("postponed", values),
+      i > 0 && !(isOnlyDate && setsDate) && text("corrected", { ...values, parts }),
       i === lastDate && days < USUAL_DAYS && text("called.short", { days: USUAL_DAYS }),
       step.text && text("reason", { reason: step.text.replace(/\s+/g, " ") }),
     );

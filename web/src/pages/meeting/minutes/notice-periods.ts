@@ -1,0 +1,39 @@
+// The periods of a meeting's notices, and the declaration that it was duly called.
+import { messages } from "../../../i18n/messages";
+import { countsForNothing } from "../core/subjects";
+import type { Meeting } from "../core/types";
+
+const text = messages<typeof import("../../../i18n/meeting-minutes.en.json")>("meeting-minutes");
+
+const DAY = 86_400_000;
+/** The form of the notice warns below the same number. */
+export const USUAL_DAYS = 21;
+
+/** The notice and its corrections, each with the date for which it calls. A new date has a period of its own. */
+export function sentNotices({ details, steps, noticedEndsAt, origin }: Meeting) {
+  const sent = steps.filter(({ kind }) => kind === "NOTICE" || kind === "CORRECTED");
+  const dueAfter = (i: number) => {
+    const notice = sent[i + 1]?.correction?.before ?? { ...details, endsAt: noticedEndsAt ?? details.endsAt };
+    return details.form === "POSTAL" ? notice.endsAt : notice.startsAt;
+  };
+  return (origin?.kind === "REHEARSAL" ? [] : sent).map((step, i) => ({
+    step,
+    due: dueAfter(i),
+    days: Math.max(0, Math.floor((Date.parse(dueAfter(i)) - Date.parse(step.at)) / DAY)),
+    setsDate: i === 0 || Date.parse(dueAfter(i)) !== Date.parse(dueAfter(i - 1)),
+  }));
+}
+
+/** Stands in the minutes unless the secretary writes other notes. It needs the usual period for date, place and agenda. */
+export function proposedNotes(meeting: Meeting): string {
+  const last = sentNotices(meeting).findLast(
+    ({ step, setsDate }) => setsDate || step.correction?.parts.some((part) => part !== "TITLE" && part !== "MESSAGE"),
+  );
+  const start = Date.parse(meeting.details.startsAt);
+  const isEarly =
+    meeting.details.form !== "POSTAL" &&
+    meeting.items.some(({ votes }) =>
+      votes.some((vote) => !countsForNothing(vote) && Date.parse(vote.openedAt) < start),
+    );
+  return last && last.days >= USUAL_DAYS && !isEarly ? text("called.duly") : "";
+}
