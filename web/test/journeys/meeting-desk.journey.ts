@@ -36,3 +36,28 @@ it("asks once before a check-in weeks early, and undoes it on the row", async ()
   const line = (kind: string) => ({ kind, memberId: MEI });
   expect(sent).toEqual([line("OUT"), line("IN"), { undoes: 102, mayWait: true }, line("IN")]);
 });
+
+it("asks before a check-in or a letter accepts an invitation, which cannot be undone", async () => {
+  Object.assign(mock().data, { invitedId: idOf("oscar") });
+  mock().data.meeting.details.startsAt = "2020-02-12T18:00:00Z";
+  const page = await open(`/m/${MEETING_ID}/desk`, { as: "ada" });
+  const admissions: string[] = [];
+  await page.route("**/admissions", (route) => {
+    admissions.push(route.request().url());
+    return route.abort();
+  });
+  const decline = async (button: RegExp) => {
+    await page.getByRole("button", { name: button }).click();
+    await page
+      .getByRole("dialog")
+      .getByText(/accepts the(ir)? open invitation/)
+      .waitFor();
+    await page.getByRole("dialog").getByRole("button", { name: "Cancel" }).click();
+  };
+
+  await decline(/^In: \W?Oscar/);
+  await page.goto(page.url().replace("/desk", "/letters"));
+  await decline(/^Print letters/);
+
+  expect(admissions).toEqual([]);
+});

@@ -100,3 +100,19 @@ it("names the meeting at its votes, and shows no defeat that a repeat has replac
   await cards.last().getByText("Replaced by a repeat").waitFor();
   expect(await cards.locator(".badge").allTextContents()).toEqual(["Accepted", "Replaced by a repeat"]);
 });
+
+it("warns if a new date leaves a short notice", async () => {
+  for (const item of mock().data.meeting.items) {
+    Object.assign(item, { votes: [], amendments: [] });
+  }
+  const page = await open(`/m/${MEETING_ID}/edit`, { as: "ada" });
+  await page.getByRole("button", { name: "Postpone" }).click();
+  const start = page.getByRole("dialog").locator("[name=startsAt]");
+  const warning = page.getByRole("dialog").getByText("This is less than 21 days’ notice.");
+
+  await start.fill("2020-02-12T18:00");
+  await warning.waitFor();
+  await start.fill("2099-02-12T18:00");
+
+  await expect.poll(() => warning.count()).toBe(0);
+});

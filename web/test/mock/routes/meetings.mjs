@@ -76,7 +76,7 @@ export default (data) => {
         name: displayName,
         handle,
         weight: String(weight),
-        invited: false,
+        invited: data.invitedId === id,
         signsIn: true,
         byMail: id !== OSCAR,
         locale: null,

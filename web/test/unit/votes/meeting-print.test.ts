@@ -136,7 +136,7 @@ it("puts neither name nor whole weight on secret postal ballots", () => {
   expect(proxy).toBeUndefined();
 });
 
-it("chooses those whom no mail has reached, but never replaces a code unasked", () => {
+it("chooses those whom no mail has reached, and a second time only after a correction", () => {
   const people = [
     person("Ada"),
     person("Ben"),
@@ -148,10 +148,14 @@ it("chooses those whom no mail has reached, but never replaces a code unasked", 
     { id: "Ben", state: "REFUSED" },
     { id: "Cem", state: "WAITING" },
   ];
-  const chosen = (delivery, withWaiting) =>
-    people.filter((one) => needsLetter(one, reasonsOf(people, delivery).get(one.id), withWaiting)).map(({ id }) => id);
+  const chosen = (delivery, withWaiting, steps = []) =>
+    people
+      .filter((one) => needsLetter(one, reasonsOf(people, delivery).get(one.id), withWaiting, steps))
+      .map(({ id }) => id);
 
   expect(chosen(null, false)).toEqual(["Finn"]);
+  expect(chosen(null, false, [{ kind: "CORRECTED", at: "2019" }])).toEqual(["Finn"]);
+  expect(chosen(null, false, [{ kind: "CORRECTED", at: "2021" }])).toEqual(["Finn", "Gus"]);
   expect(chosen({ unreached }, false)).toEqual(["Ben", "Finn"]);
   expect(chosen({ unreached }, true)).toEqual(["Ben", "Cem", "Finn"]);
 });

@@ -12,6 +12,7 @@ import type { RegisterEntry } from "../register/use-register";
 import type { OfficerProps } from "../register/with-register";
 import { lacksName, memberIdOf } from "./admit";
 import { isRehearsal } from "./desk-times";
+import { mayAdmit } from "./questions";
 import { refusalOf } from "./refusals";
 import type { Standing } from "./standings";
 
@@ -43,6 +44,9 @@ export function MemberButtons(props: MemberProps) {
       return;
     }
     const holder = register.byId.get(holderId ?? "");
+    if (!(await mayAdmit([{ ...person, name: name ?? person.name }, ...(holder ? [holder] : [])]))) {
+      return;
+    }
     const memberId = await memberIdOf(meeting, person, name);
     await props.enter({ kind, memberId, ...(holder && { holderId: await memberIdOf(meeting, holder) }) });
     if (person.invited || holder?.invited) {

@@ -12,7 +12,8 @@ export function Corrections({ meeting: { steps, details } }: { meeting: Meeting 
   const corrections = steps.flatMap(({ at, text: reason, correction }) =>
     correction ? { at, reason, ...correction } : [],
   );
-  const noticedStart = corrections[0]?.before.startsAt;
+  const noticedStart = (corrections.findLast(({ parts }) => parts.includes("START")) ?? corrections[0])?.before
+    .startsAt;
   if (noticedStart === undefined) {
     return null;
   }
@@ -20,11 +21,7 @@ export function Corrections({ meeting: { steps, details } }: { meeting: Meeting 
   return (
     <Notice>
       {shift !== 0 && (
-        <p>
-          <strong>
-            {text.with(shift > 0 ? "postponed" : "brought-forward", { time: <Time at={noticedStart} /> })}
-          </strong>
-        </p>
+        <p>{text.with(shift > 0 ? "postponed" : "brought-forward", { time: <Time at={noticedStart} /> })}</p>
       )}
       {corrections.reverse().map(({ at, reason, parts }) => (
         <p key={at}>

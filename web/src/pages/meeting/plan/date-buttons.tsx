@@ -1,5 +1,6 @@
 // The buttons that move a meeting in time, or call it off.
 
+import { useState } from "preact/hooks";
 import { api } from "../../../api/client";
 import { Field, TextArea } from "../../../components/form/field";
 import type { FormValues } from "../../../components/form/form";
@@ -35,6 +36,7 @@ export function PostponeButton({ live }: Props) {
   const register = useRegister(live).data ?? undefined;
   const { zone, hint } = useSpaceZone(live);
   const start = toZonedInput(new Date(meeting.details.startsAt), zone);
+  const [newStart, setNewStart] = useState<string | null>(null);
   const oldPlace = meeting.details.place?.replace(/\s*\n\s*/g, ", ") ?? "";
   const postpone = async ({ startsAt = "", place = oldPlace, reason = "" }: FormValues) => {
     const at = requireTime("startsAt", startsAt, zone);
@@ -54,12 +56,19 @@ export function PostponeButton({ live }: Props) {
       onSubmit={postpone}
       errorText={explainRefusal(meeting)}
     >
-      <Field name="startsAt" label={text("postpone.start")} hint={hint} defaultValue={start} {...TIME} />
+      <Field
+        name="startsAt"
+        label={text("postpone.start")}
+        hint={hint}
+        defaultValue={start}
+        onInput={({ currentTarget }) => setNewStart(currentTarget.value)}
+        {...TIME}
+      />
       {hasPlace(meeting.details.form) && (
         <Field name="place" label={text("place")} defaultValue={oldPlace} maxLength={500} required />
       )}
       <TextArea name="reason" label={text("reason")} rows={2} maxLength={5000} />
-      <Consequences meeting={meeting} register={register} />
+      <Consequences meeting={meeting} register={register} newStart={newStart} />
     </FormButton>
   );
 }

@@ -81,7 +81,13 @@ function LoadedForm({ spaceId, live, register, onDone }: Props & { register?: Re
       <>
         {isOutdated && <p role="alert">{text("changes.meanwhile")}</p>}
         <ChangeList {...{ before: sent ? before : withIdsOf(values.stored, before), after, facts, scale, register }} />
-        {sent && changesNotice(changesOf(before, after)) && <Consequences meeting={sent} register={register} />}
+        {sent && changesNotice(changesOf(before, after)) && (
+          <Consequences
+            meeting={sent}
+            register={register}
+            newStart={after.startsAt === before.startsAt ? null : after.startsAt}
+          />
+        )}
       </>
     );
     return (

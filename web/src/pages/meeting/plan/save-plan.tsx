@@ -7,7 +7,7 @@ import { navigate } from "../../../shell/router";
 import type { Meeting } from "../core/types";
 import type { LiveMeeting } from "../core/use-meeting";
 import type { Register } from "../register/use-register";
-import { isRehearsal } from "./plan-facts";
+import { daysOfNotice, isRehearsal, NOTICE_DAYS } from "./plan-facts";
 import type { Plan } from "./stored-plan";
 
 const text = messages<typeof import("../../../i18n/meeting-plan.en.json")>("meeting-plan");
@@ -45,13 +45,15 @@ interface Props {
 const lettersOf = ({ meeting, register }: Props) =>
   isRehearsal(meeting) ? 0 : (register?.people.filter(({ byMail }) => !byMail).length ?? 0);
 
-/** Says before a correction who gets a mail, and how many need a new letter. */
-export function Consequences(props: Props) {
+/** Says before a correction who gets a mail, how many need a new letter, and whether a new start is too soon. */
+export function Consequences({ newStart, ...props }: Props & { newStart: string | null | undefined }) {
+  const isShort = newStart && daysOfNotice({ ...props.meeting.details, startsAt: newStart }) < NOTICE_DAYS;
   const letters = lettersOf(props);
   return (
     <p>
       <strong>{text(isRehearsal(props.meeting) ? "rehearsal.hint" : "correct.mail")}</strong>{" "}
-      {letters > 0 && text("correct.letters", { number: letters })}
+      {letters > 0 && text("correct.letters", { number: letters })}{" "}
+      {isShort && text("short-notice", { days: NOTICE_DAYS })}
     </p>
   );
 }

@@ -15,7 +15,7 @@ export interface Addressee {
   code: string | undefined;
 }
 
-/** Null if the officer would rather keep the old codes. */
+/** Null if the officer would rather keep the old codes, or leave the invitations open. */
 export async function withCodes(meeting: Meeting, people: readonly Person[]): Promise<Addressee[] | null> {
   if (isRehearsal(meeting)) {
     return people.map((person) => ({ person, code: undefined }));
@@ -31,13 +31,21 @@ export async function withCodes(meeting: Meeting, people: readonly Person[]): Pr
   if (reprint && !(await confirm(question))) {
     return null;
   }
+  const invitees = people.filter((one) => one.invited && !isNameless(one));
+  const admission = {
+    title: text("print.letters"),
+    body: text("admit", { names: formatList(invitees.map(({ name }) => name)) }),
+    action: text("print.letters"),
+  };
+  if (invitees.length > 0 && !(await confirm(admission))) {
+    return null;
+  }
   const path = { idOrSlug: meeting.spaceId, meetingId: meeting.id };
   const members: Person[] = [];
   for (const person of people) {
     // An invitee gets the same letter as a member, and loses nothing by that.
     const admitted =
-      person.invited &&
-      !isNameless(person) &&
+      invitees.includes(person) &&
       (await api.post(`${MEETING}/admissions`, { path, body: { invitationId: person.id } }));
     members.push(admitted ? { ...person, id: admitted.data.userId, invited: false } : person);
   }

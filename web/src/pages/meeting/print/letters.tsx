@@ -22,7 +22,7 @@ import type { LiveMeeting } from "../core/use-meeting";
 import { type Register, useRegister } from "../register/use-register";
 import { useSpaceZone } from "../register/use-space-zone";
 import { withCodes } from "./letter-codes";
-import { MAX_LETTERS, needsLetter, type Person, reasonsOf } from "./recipients";
+import { isOutdated, MAX_LETTERS, needsLetter, type Person, reasonsOf } from "./recipients";
 
 const text = messages<typeof import("../../../i18n/meeting-print.en.json")>("meeting-print");
 
@@ -98,14 +98,14 @@ interface ChoiceProps {
 }
 
 function RecipientChoice({ live, register: { people, search: find }, onEdited, onPrint }: ChoiceProps) {
-  const { id, spaceId } = live.meeting;
+  const { id, spaceId, steps } = live.meeting;
   const { data: delivery, problem, reload } = useGet("/api/v1/meetings/{id}/notice-delivery", { path: { id } });
   usePolling(reload, !delivery?.complete || delivery.waiting > 0);
   const [search, setSearch] = useState("");
   const [withWaiting, setWithWaiting] = useState(false);
   const [ticks, setTicks] = useState<Record<string, boolean>>({});
   const reasons = reasonsOf(people, delivery);
-  const isChosen = (one: Person) => ticks[one.id] ?? needsLetter(one, reasons.get(one.id), withWaiting);
+  const isChosen = (one: Person) => ticks[one.id] ?? needsLetter(one, reasons.get(one.id), withWaiting, steps);
   const chosen = people.filter(isChosen);
   const unaddressed = chosen.filter(({ postalAddress }) => !postalAddress).length;
   const shown = search
@@ -147,7 +147,9 @@ function RecipientChoice({ live, register: { people, search: find }, onEdited, o
               />
               <span>
                 <bdi>{one.name}</bdi>
-                <span class="hint">{hintOf(one, reasons.get(one.id))}</span>
+                <span class="hint">
+                  {isOutdated(one, steps) ? text("code.outdated") : hintOf(one, reasons.get(one.id))}
+                </span>
                 <bdi class="hint">{one.postalAddress?.replaceAll("\n", ", ") ?? text("postal.none")}</bdi>
               </span>
             </label>

@@ -2,6 +2,7 @@
 import type { Schemas } from "../../../api/types";
 
 export type Person = Schemas["RegisterEntry"];
+type Steps = Schemas["Meeting"]["steps"];
 type Reason = Exclude<Schemas["NoticeState"], "SENT">;
 
 /** A browser lays out so many letters in a few seconds. */
@@ -16,9 +17,21 @@ export function reasonsOf(people: readonly Person[], delivery: Schemas["NoticeDe
   return reasons;
 }
 
-/** A second letter would end the code of the first, so it is never chosen unasked. */
-export function needsLetter({ codeIssuedAt }: Person, reason: Reason | undefined, withWaiting: boolean): boolean {
-  return codeIssuedAt === null && reason !== undefined && (withWaiting || reason !== "WAITING");
+/** Whether the notice was corrected after this person's letter was printed. */
+export function isOutdated({ codeIssuedAt }: Person, steps: Steps): boolean {
+  return (
+    codeIssuedAt !== null &&
+    steps.some(({ kind, at }) => kind === "CORRECTED" && Date.parse(at) > Date.parse(codeIssuedAt))
+  );
+}
+
+/** A second letter ends the code of the first, so it is chosen only if the first is outdated. */
+export function needsLetter(person: Person, reason: Reason | undefined, withWaiting: boolean, steps: Steps): boolean {
+  return (
+    (person.codeIssuedAt === null || isOutdated(person, steps)) &&
+    reason !== undefined &&
+    (withWaiting || reason !== "WAITING")
+  );
 }
 
 /** A rehearsal changes nothing outside itself, so its letters have no codes. */

@@ -1,12 +1,21 @@
+// The questions that the desk asks before an entry.
 import { confirm } from "../../../components/overlay/dialog";
 import { formatTime } from "../../../i18n/dates";
 import { messages } from "../../../i18n/messages";
+import { formatList } from "../../../i18n/numbers";
 import { tabStorage } from "../../../storage";
 import { serverNow } from "../core/clock";
 import type { LiveMeeting } from "../core/use-meeting";
+import type { RegisterEntry } from "../register/use-register";
 import { isLongBefore } from "./desk-times";
 
 const text = messages<typeof import("../../../i18n/meeting-desk.en.json")>("meeting-desk");
+
+/** An entry accepts the invitations of the people in it. Undo cannot take that back, so it asks first. */
+export async function mayAdmit(people: RegisterEntry[]): Promise<boolean> {
+  const names = people.filter(({ invited }) => invited).map(({ name }) => name);
+  return names.length === 0 || confirm({ title: formatList(names), body: text("admit.hint"), action: text("admit") });
+}
 
 /** Asks before the first check-in long before the start. After a postponement it asks again. */
 export async function mayCheckIn({ meeting, offices }: LiveMeeting, zone: string): Promise<boolean> {
