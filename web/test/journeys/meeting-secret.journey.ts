@@ -56,3 +56,20 @@ it("keeps the envelopes of a postal item shut, and repeats it on paper", async (
 
   expect(request.postDataJSON()).toMatchObject({ kind: "AGAIN", heldAt: data.meeting.details.endsAt });
 });
+
+it("withdraws a candidate on the chair's page", async () => {
+  electionIs("ACTIVE", { withdrawn: [2] });
+  const { data } = mock();
+  const { text, voting } = data.meeting.items.at(-1);
+  const { system, rules } = voting;
+  data.proposals.push({ ...data.proposals[0], id: data.floor.vote.proposalId, choices: text.choices, system, rules });
+  const page = await open(`/m/${MEETING_ID}/chair`, { as: "ada" });
+
+  await page.getByRole("button", { name: "Withdraw a candidate" }).click();
+  const dialog = page.getByRole("dialog");
+  await dialog.getByRole("combobox").selectOption("Chen");
+  expect(await dialog.locator("option").allTextContents()).toEqual(["", "Amara", "Chen"]);
+  await dialog.locator("[type=submit]").click();
+
+  await expect.poll(() => data.proposals.at(-1).withdrawn).toEqual([3]);
+});

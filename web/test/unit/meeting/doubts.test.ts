@@ -105,6 +105,14 @@ it.each([
   expect(closingDoubts(vote, { system }, paper)).toEqual(doubts);
 });
 
+it.each([
+  [{ base: "PRESENT_OR_REPRESENTED", numerator: "1", denominator: "4" }, ["missing", "turnout"]],
+  [{ base: "PRESENT", numerator: "1", denominator: "4" }, ["missing"]],
+  [{ base: "CAST", amount: "0" }, ["missing"]],
+])("closing early under the quorum %j asks about %j", (quorum, doubts) => {
+  expect(closingDoubts({ voted: 1, of: 6 }, { system: "basic", quorum }, false)).toEqual(doubts);
+});
+
 describe("a sheet", () => {
   const voter = (voterId, weight, holderId = null) => ({ voterId, weight, ownWeight: weight, holderId });
   const missing = [voter("ada", "7"), voter("ben", "3"), voter("gus", "2", "ada")];

@@ -235,6 +235,17 @@ it("proposes that the meeting was duly called, if the notice in force had the us
   expect(isDeclared({ details: { ...details, startsAt: "2027-04-01T18:00:00Z" } })).toBe(false);
 });
 
+it("points to an addendum before the text that it may correct", () => {
+  const pointer = "See also the addenda after the signatures.";
+
+  expect(minutes()).not.toContain(pointer);
+  expectInOrder(minutes(withSteps({ kind: "ADDENDUM", at: at("22:00"), by: "Ben", text: "It was Ida." })), [
+    pointer,
+    "Eva spoke.",
+    "It was Ida.",
+  ]);
+});
+
 it("has no hash before the annex, and no seconds or brackets anywhere", () => {
   expect(beforeAnnex({})).not.toContain(HASH);
   expect(minutes().join()).not.toMatch(/\d:\d\d:\d\d|\[/);
@@ -298,7 +309,8 @@ it.each([
   ],
   ["stands if its repeat has no ballot", [REJECTED, EMPTY], "The motion is rejected.", /no longer counts/],
   ["shows that the quorum was missed", [FEW], "The meeting did not have its quorum.", /had its quorum|is accepted/],
-  ["shows that it was missed once", [FEW, motion], "lacked its quorum in a vote on item 1,", /had its quorum/],
+  ["had its quorum if its repeat had it", [FEW, motion], "had its quorum at every vote that counts", /lacked its/],
+  ["shows that it was missed once", [motion, FEW], "lacked its quorum in a vote on item 1,", /had its quorum/],
   [
     "tells nothing of the quorum if it was a mistake",
     [motionOf({}, [], "0"), motion],

@@ -42,7 +42,7 @@ export function WeightWarning({ proposal, seat, totals }: Props) {
   return rules?.secret && isWeighted(proposal, seat, totals ?? frozen) ? (
     <li>
       <Icon name="alert" />
-      <strong>{text("secret.weighted")}</strong>
+      <strong>{text(rules.oneMemberOneVote ? "secret.proxies" : "secret.weighted")}</strong>
     </li>
   ) : null;
 }

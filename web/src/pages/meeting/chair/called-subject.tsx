@@ -1,6 +1,7 @@
 import { lazy } from "../../../components/loading/lazy";
 import { Disclosure } from "../../../components/page/disclosure";
 import { Notice } from "../../../components/page/notice";
+import { fillsSeats } from "../../../count/model";
 import { messages } from "../../../i18n/messages";
 import { AmendmentButton } from "../core/amendment-button";
 import { CancelVoteButton } from "../core/cancel-vote-button";
@@ -22,6 +23,7 @@ const text = messages<typeof import("../../../i18n/meeting-officers.en.json")>("
 const meetingText = messages<typeof import("../../../i18n/meeting.en.json")>("meeting");
 
 const ItemRules = lazy(() => import("../member/item-rules"), ["rules"], null, "at-once");
+const WithdrawCandidate = lazy(() => import("./withdrawal"), ["proposal"], null, "at-once");
 
 interface Props extends OfficerProps {
   floor: Floor;
@@ -49,6 +51,9 @@ export function CalledSubject({ live, register, floor, subject, call }: Props) {
       {reason && <blockquote dir="auto">{reason}</blockquote>}
       <LeftOut floor={floor} />
       {vote?.phase === "ACTIVE" && <RunningVote key={vote.proposalId} {...{ live, register, vote, rules }} />}
+      {vote?.phase === "ACTIVE" && offices.isAdmin && fillsSeats(rules) && (
+        <WithdrawCandidate vote={vote} onWithdrawn={live.reload} />
+      )}
       {vote?.phase === "ACTIVE" && vote.tooFewOnline && (
         <Notice>{text("few-online", { least: Number(rules.leastBallots) })}</Notice>
       )}
@@ -63,6 +68,7 @@ export function CalledSubject({ live, register, floor, subject, call }: Props) {
       {voting && !vote && !offices.isChair && <p class="quiet">{text("chair.only")}</p>}
       <HallSubject {...{ meeting, subject, vote }} />
       {vote?.phase === "CLOSED" && opening}
+      {kinds.includes("AGAIN") && fillsSeats(rules) && <p class="quiet small">{text("again.withdraw")}</p>}
       {mayAmend && (
         <>
           <AmendmentList {...{ live, register, item, call }} />

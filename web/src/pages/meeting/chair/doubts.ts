@@ -34,16 +34,21 @@ export const isSecondRoundAnew = (last: FloorVote | null) => last?.kind === "SEC
 export const suggestsRehearsal = (doubts: readonly OpeningDoubt[], { origin }: Pick<Meeting, "origin">) =>
   origin?.kind !== "REHEARSAL" && doubts.some((one) => one === "early" || one === "nobody" || one === "no-quorum");
 
-export type ClosingDoubt = "no-ballots" | "missing" | "few-online";
+export type ClosingDoubt = "no-ballots" | "missing" | "turnout" | "few-online";
 
 /** Those who have not voted are no doubt if the tellers come next. Silence is how an optimistic vote passes. */
 export function closingDoubts(
   { voted, of, tooFewOnline }: Pick<FloorVote, "voted" | "of" | "tooFewOnline">,
-  { system }: Rules,
+  { system, quorum }: Rules,
   paperFollows: boolean,
 ): ClosingDoubt[] {
   const isEmpty = voted === 0 && system !== "optimistic";
-  const turnout: ClosingDoubt[] = paperFollows ? [] : isEmpty ? ["no-ballots"] : voted < of ? ["missing"] : [];
+  const needsBallots =
+    quorum &&
+    !["PRESENT", "PRESENT_WEIGHT", "AGAINST"].includes(quorum.base ?? "") &&
+    (quorum.amount ?? quorum.numerator) !== "0";
+  const missing: ClosingDoubt[] = needsBallots ? ["missing", "turnout"] : ["missing"];
+  const turnout: ClosingDoubt[] = paperFollows ? [] : isEmpty ? ["no-ballots"] : voted < of ? missing : [];
   return tooFewOnline ? [...turnout, "few-online"] : turnout;
 }
 

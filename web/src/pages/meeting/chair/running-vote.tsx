@@ -77,6 +77,7 @@ function ClosingQuestion({ live, vote, rules, paper, close, onClose }: QuestionP
   const sentences = {
     "no-ballots": text("doubt.no-ballots"),
     missing: text("doubt.missing", { count: vote.of - vote.voted }),
+    turnout: text("doubt.turnout"),
     "few-online": text("few-online", { least: Number(rules.leastBallots) }),
   };
   return (

@@ -38,6 +38,7 @@ export function opening(records: MeetingRecords): Block[] {
   return [
     { type: "EMPHASIS", text: context.spaceName },
     ...paragraphs(meeting.origin?.kind === "REHEARSAL" ? text("rehearsal") : ""),
+    ...paragraphs(meeting.steps.some(({ kind }) => kind === "ADDENDUM") ? text("addenda.see") : ""),
     { type: "FACTS", rows: fitted(rows.filter((row): row is string[] => Boolean(row[1]))) },
     { type: "SECTION", text: text("opening") },
     ...[opened, ...notices(records), secondMeeting(records), quorum(records), ...changes, notes].flatMap((line) =>
@@ -105,7 +106,8 @@ function secondMeeting({ meeting: { origin }, firstMeetingAt, journal, context: 
 
 /** Each vote has measured its own quorum. One without a ballot tells only of presence, and may be a mistake. */
 function quorum(records: MeetingRecords): string {
-  const all = countedVotes(records).map(({ number, decided }) => ({
+  const all = countedVotes(records).map(({ number, decided, isRepeated }) => ({
+    isRepeated,
     number,
     decided,
     bar: decided.result.result.quorum,
@@ -116,6 +118,9 @@ function quorum(records: MeetingRecords): string {
   const missed = asked.filter(({ bar }) => !bar.holds);
   if (asked.length === 0) {
     return text(telling.length === 0 ? "quorum.unknown" : "quorum.none");
+  }
+  if (missed.length > 0 && missed.every(({ isRepeated }) => isRepeated)) {
+    return text("quorum.repeated");
   }
   if (missed.length > 0 && missed.length < telling.length) {
     return text("quorum.partly", { numbers: formatList([...new Set(missed.map(({ number }) => number))]) });

@@ -1,0 +1,15 @@
+import { useGet } from "../../../api/queries";
+import WithdrawCandidate from "../../proposal/withdraw-candidate";
+import type { FloorVote } from "../core/types";
+
+/** Withdraws a candidate from the open vote. It loads that vote, because a second round has fewer than its item. */
+export default function Withdrawal({ vote, onWithdrawn }: { vote: FloorVote; onWithdrawn(): void }) {
+  const { data } = useGet("/api/v1/proposals/{id}", { path: { id: vote.proposalId } });
+  return (
+    data && (
+      <div class="row">
+        <WithdrawCandidate proposal={{ ...data, withdrawn: vote.withdrawn }} onWithdrawn={onWithdrawn} />
+      </div>
+    )
+  );
+}
