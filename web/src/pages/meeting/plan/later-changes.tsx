@@ -62,7 +62,7 @@ function Actions({ live, onEdit }: Props) {
         </Action>
       )}
       {canChange ? (
-        <Action hint={text("correct.hint")}>
+        <Action hint={text(isPostal ? "correct.postal" : "correct.hint")}>
           <button type="button" class="button" onClick={onEdit}>
             {text("correct")}
           </button>

@@ -2,6 +2,7 @@ package com.rechain.dao.proposal.meeting.plan;
 
 import com.rechain.dao.platform.domain.meeting.Meeting;
 import com.rechain.dao.platform.domain.meeting.MeetingDetails;
+import com.rechain.dao.platform.domain.meeting.MeetingForm;
 import com.rechain.dao.platform.domain.meeting.MeetingItem;
 import com.rechain.dao.platform.domain.meeting.MeetingOrigin;
 import com.rechain.dao.platform.domain.meeting.MeetingOrigin.CopyKind;
@@ -44,7 +45,7 @@ record Copies(Meeting source, Instant now) {
                 MeetingState.DRAFT,
                 kind == CopyKind.REHEARSAL
                         ? source.details().during(now, now.plus(REHEARSAL))
-                        : rescheduled(),
+                        : rescheduled(source.details(), now),
                 source.officers(),
                 items.stream().map(this::copy).toList(),
                 List.of(),
@@ -85,8 +86,18 @@ record Copies(Meeting source, Instant now) {
                 .isPresent();
     }
 
-    private MeetingDetails rescheduled() {
-        MeetingDetails details = source.details();
+    /**
+     * A postal vote needs no period before its start. It keeps its times as far as they are ahead,
+     * or else its length.
+     */
+    static MeetingDetails rescheduled(MeetingDetails details, Instant now) {
+        if (details.form() == MeetingForm.POSTAL) {
+            Instant start = details.startsAt();
+            Instant end = details.endsAt();
+            return details.during(
+                    start.isAfter(now) ? start : now,
+                    end.isAfter(now) ? end : now.plus(Duration.between(start, end)));
+        }
         long days = Duration.between(details.startsAt(), now.plus(NOTICE_PERIOD)).toDays();
         Duration shift = Duration.ofDays(days < 0 ? 0 : 7 * (days / 7 + 1));
         return details.during(details.startsAt().plus(shift), details.endsAt().plus(shift));

@@ -23,6 +23,8 @@ import java.util.List;
 import java.util.UUID;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /**
  * A repeat, a runoff and a copy inherit from the vote before them. A new field fails here until it
@@ -178,6 +180,27 @@ class InheritanceTest {
                         "number",
                         "excluded",
                         "withdrawn");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"-5, 0, 60", "5, 5, 60", "100, 100, 160"})
+    void aCopyOfAPostalVoteStartsAsSoonAsItCan(int copied, int start, int end) {
+        MeetingDetails postal =
+                new MeetingDetails(
+                        "Spring",
+                        MeetingForm.POSTAL,
+                        NOW,
+                        NOW.plusSeconds(60),
+                        null,
+                        null,
+                        null,
+                        false,
+                        null,
+                        null,
+                        null);
+
+        assertThat(Copies.rescheduled(postal, NOW.plusSeconds(copied)))
+                .isEqualTo(postal.during(NOW.plusSeconds(start), NOW.plusSeconds(end)));
     }
 
     private static List<String> words(String text) {
