@@ -50,7 +50,8 @@ public class SignIns {
     }
 
     /**
-     * Starts a session, unless the account was closed or suspended meanwhile.
+     * Starts a session, unless the account was closed or suspended meanwhile. Joins the current
+     * transaction, if there is one.
      *
      * @param useProof uses up what the person has shown, and returns false if it was used before.
      *     It runs in the transaction that starts the session, so that one proof starts one session
@@ -58,7 +59,7 @@ public class SignIns {
     public Optional<OpenedSession> complete(
             UUID accountId, Client client, BooleanSupplier useProof) {
         Optional<OpenedSession> session =
-                QuarkusTransaction.requiringNew()
+                QuarkusTransaction.joiningExisting()
                         .call(() ->
                                 accounts.lockIfActive(accountId) && useProof.getAsBoolean()
                                         ? Optional.of(sessions.start(accountId, client))

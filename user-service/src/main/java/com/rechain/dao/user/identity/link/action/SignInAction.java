@@ -5,24 +5,30 @@ import com.rechain.dao.user.identity.link.MailLink;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.function.Function;
 
 /** The action of a link that can also sign in the person who uses it. */
 public interface SignInAction extends LinkAction {
     /** The result of using the link to sign in. */
-    sealed interface Proof {
-        /** The link is used up, and its reader holds this account. */
-        record Holder(UUID accountId) implements Proof {}
+    sealed interface Proof<T> {
+        /** The link is used up, and the sign-in has given this result. */
+        record Used<T>(T result) implements Proof<T> {}
 
         /** Nothing has changed, and the link can still be used. */
-        record Refused(Problem problem) implements Proof {}
+        record Refused<T>(Problem problem) implements Proof<T> {}
 
         /** The link cannot be used any more. */
-        record Spent() implements Proof {}
+        record Spent<T>() implements Proof<T> {}
     }
 
     /** What the person has to fill in to be signed in; empty if this link signs no one in. */
     Optional<List<LinkField>> signInFields(MailLink link);
 
-    /** Does what the link is for, as {@link #perform} does, and names the account to sign in to. */
-    Proof prove(MailLink link, LinkAnswers answers);
+    /**
+     * Does what the link is for, as {@link #perform} does, and signs its reader in.
+     *
+     * @param signIn gets the reader's account in the transaction that uses the link. If it throws,
+     *     the link can still be used
+     */
+    <T> Proof<T> prove(MailLink link, LinkAnswers answers, Function<UUID, T> signIn);
 }

@@ -3,7 +3,6 @@ package com.rechain.dao.user.identity.login.mail;
 import com.rechain.dao.platform.problem.PlatformProblem;
 import com.rechain.dao.platform.problem.Problem;
 import com.rechain.dao.user.identity.account.AccountService;
-import com.rechain.dao.user.identity.account.ProvedAddresses;
 import com.rechain.dao.user.identity.account.lookup.AccountView;
 import com.rechain.dao.user.identity.link.MailLinks;
 import com.rechain.dao.user.identity.link.action.LinkActions;
@@ -43,7 +42,6 @@ class MailSignIns {
     private final LoginThrottle throttle;
     private final SecurityLog log;
     private final MeterRegistry metrics;
-    private final ProvedAddresses proved;
 
     MailSignIns(
             LinkActions actions,
@@ -54,9 +52,7 @@ class MailSignIns {
             SignIns signIns,
             LoginThrottle throttle,
             SecurityLog log,
-            MeterRegistry metrics,
-            ProvedAddresses proved) {
-        this.proved = proved;
+            MeterRegistry metrics) {
         this.actions = actions;
         this.signInLinks = signInLinks;
         this.links = links;
@@ -79,9 +75,9 @@ class MailSignIns {
                     UserProblem.FULL_SIGN_IN_REQUIRED.with(
                             "This link signs no one in. Sign in another way."));
         }
-        return switch (action.prove(open.link(), answers)) {
-            case Proof.Holder(UUID id) ->
-                    complete(id, client).orElseGet(() -> new Refused(actions.closed(token)));
+        return switch (action.prove(open.link(), answers, id -> complete(id, client))) {
+            case Proof.Used(var outcome) ->
+                    outcome.orElseGet(() -> new Refused(actions.closed(token)));
             case Proof.Refused(Problem problem) -> new Refused(problem);
             case Proof.Spent() -> new Refused(actions.closed(token));
         };
@@ -100,20 +96,21 @@ class MailSignIns {
                             .retryAfter(delay.get()));
         }
         UUID id = signInLinks.holder(who).map(AccountView::id).orElse(NO_ACCOUNT);
-        Optional<Proof> proof =
-                links.openByCode(id, code).map(link -> signInLinks.prove(link, NO_ANSWERS));
-        if (proof.filter(Proof.Holder.class::isInstance).isEmpty()) {
+        Proof<Optional<MailSignInOutcome>> proof =
+                links.openByCode(id, code)
+                        .map(link -> signInLinks.prove(link, NO_ANSWERS, _ -> complete(id, client)))
+                        .orElseGet(Proof.Spent::new);
+        if (!(proof instanceof Proof.Used(var outcome))) {
             log.signInFailed(who, "wrong-code", client.address());
             count("wrong-credentials");
             return wrongCode();
         }
         throttle.succeeded(attempt);
-        return complete(id, client).orElseGet(MailSignIns::wrongCode);
+        return outcome.orElseGet(MailSignIns::wrongCode);
     }
 
     /** Empty if the account was closed or suspended meanwhile. */
-    private Optional<MailSignInOutcome> complete(UUID holderId, Client client) {
-        UUID accountId = proved.takeOverMemberships(holderId);
+    private Optional<MailSignInOutcome> complete(UUID accountId, Client client) {
         return accounts.findActive(accountId)
                 .flatMap(account -> {
                     Optional<Problem> next = secondStep.after(account);

@@ -25,6 +25,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
+import java.util.function.Function;
 
 /** Mails the links that sign in, and uses them. */
 @ApplicationScoped
@@ -103,7 +104,7 @@ class SignInLinkAction implements SignInAction {
 
     @Override
     @Transactional
-    public Proof prove(MailLink link, LinkAnswers answers) {
+    public <T> Proof<T> prove(MailLink link, LinkAnswers answers, Function<UUID, T> signIn) {
         UUID id = Objects.requireNonNull(link.accountId());
         boolean isOwn =
                 accounts.lockAloneIfActive(id)
@@ -111,10 +112,10 @@ class SignInLinkAction implements SignInAction {
                                 .filter(account -> account.email().equals(link.address()))
                                 .isPresent();
         if (!isOwn || !links.use(link)) {
-            return new Proof.Spent();
+            return new Proof.Spent<>();
         }
         // People who have asked twice have a second mail.
         links.revoke(id, Set.of(LinkKind.SIGN_IN));
-        return new Proof.Holder(id);
+        return new Proof.Used<>(signIn.apply(id));
     }
 }

@@ -37,6 +37,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
@@ -120,28 +121,35 @@ public class AcceptInvitationAction implements SignInAction {
         if (holder.isEmpty() && MailedInvitations.isForAccount(invitation)) {
             return new Spent();
         }
-        return switch (holder.isPresent()
-                ? accept(link, invitation, holder::get)
-                : register(link, invitation, answers, true)) {
-            case Proof.Holder _ -> new Done();
+        Proof<UUID> proof =
+                holder.isPresent()
+                        ? accept(link, invitation, holder::get, id -> id)
+                        : register(link, invitation, answers, true, id -> id);
+        return switch (proof) {
+            case Proof.Used(_) -> new Done();
             case Proof.Refused(Problem problem) -> new Refused(problem);
             case Proof.Spent() -> new Spent();
         };
     }
 
     @Override
-    public Proof prove(MailLink link, LinkAnswers answers) {
+    public <T> Proof<T> prove(MailLink link, LinkAnswers answers, Function<UUID, T> signIn) {
         return mailed.ofNewcomer(link)
-                .map(invitation -> registerWithFreeHandle(link, invitation, answers))
+                .map(invitation -> registerWithFreeHandle(link, invitation, answers, signIn))
                 .orElseGet(Proof.Spent::new);
     }
 
     /** A namesake who accepts at the same time can take the handle, which no one has chosen. */
-    private Proof registerWithFreeHandle(
-            MailLink link, Invitation invitation, LinkAnswers answers) {
+    private <T> Proof<T> registerWithFreeHandle(
+            MailLink link, Invitation invitation, LinkAnswers answers, Function<UUID, T> signIn) {
         for (int attempt = 1; ; attempt++) {
-            Proof proof =
-                    register(link, invitation, completed(answers, invitation), !login.byMail());
+            Proof<T> proof =
+                    register(
+                            link,
+                            invitation,
+                            completed(answers, invitation),
+                            !login.byMail(),
+                            signIn);
             if (attempt == HANDLE_ATTEMPTS
                     || !(proof instanceof Proof.Refused(Problem problem))
                     || !problem.code().equals(UserProblem.HANDLE_TAKEN.code())) {
@@ -165,24 +173,32 @@ public class AcceptInvitationAction implements SignInAction {
                 answers.newAccount());
     }
 
-    private Proof register(
-            MailLink link, Invitation invitation, LinkAnswers answers, boolean needsPassword) {
+    private <T> Proof<T> register(
+            MailLink link,
+            Invitation invitation,
+            LinkAnswers answers,
+            boolean needsPassword,
+            Function<UUID, T> signIn) {
         EmailAddress address = EmailAddress.parse(link.address()).orElse(null);
         if (address == null) {
-            return new Proof.Spent();
+            return new Proof.Spent<>();
         }
         return switch (InvitedNewcomer.read(answers, address, needsPassword)) {
-            case Reading.Mistaken(Problem problem) -> new Proof.Refused(problem);
+            case Reading.Mistaken(Problem problem) -> new Proof.Refused<>(problem);
             case Reading.Complete(InvitedNewcomer newcomer) ->
                     newcomers
                             .flaw(newcomer)
                             .or(() -> unconfirmed.refusal(link, answers))
-                            .<Proof>map(Proof.Refused::new)
-                            .orElseGet(() -> register(link, invitation, newcomer));
+                            .<Proof<T>>map(Proof.Refused::new)
+                            .orElseGet(() -> register(link, invitation, newcomer, signIn));
         };
     }
 
-    private Proof register(MailLink link, Invitation invitation, InvitedNewcomer newcomer) {
+    private <T> Proof<T> register(
+            MailLink link,
+            Invitation invitation,
+            InvitedNewcomer newcomer,
+            Function<UUID, T> signIn) {
         PasswordHash hash = newcomers.hash(newcomer);
         return accept(
                 link,
@@ -194,30 +210,36 @@ public class AcceptInvitationAction implements SignInAction {
                     return invitation.state() == InvitationState.PENDING
                             ? takeovers.takeOverMemberships(account)
                             : account;
-                });
+                },
+                signIn);
     }
 
-    /** Uses the link and accepts the invitation, both or neither. */
-    private Proof accept(MailLink link, Invitation invitation, Supplier<UUID> account) {
+    /** Uses the link, accepts the invitation and signs in, all or nothing. */
+    private <T> Proof<T> accept(
+            MailLink link,
+            Invitation invitation,
+            Supplier<UUID> account,
+            Function<UUID, T> signIn) {
         try {
             return QuarkusTransaction.requiringNew()
                     .call(() ->
                             answering
                                     .acceptMailed(link, invitation, account)
-                                    .map(AcceptInvitationAction::outcome)
+                                    .map(AcceptInvitationAction::memberId)
+                                    .<Proof<T>>map(id -> new Proof.Used<>(signIn.apply(id)))
                                     .orElseGet(Proof.Spent::new));
         } catch (AnswerRefusedException refused) {
-            return new Proof.Refused(refused.problem());
+            return new Proof.Refused<>(refused.problem());
         } catch (ProblemException refused) {
             // The space is closed or full.
-            return new Proof.Refused(refused.problem());
+            return new Proof.Refused<>(refused.problem());
         }
     }
 
-    private static Proof outcome(AnswerOutcome outcome) {
+    private static UUID memberId(AnswerOutcome outcome) {
         return switch (outcome) {
-            case Joined(MemberView member) -> new Proof.Holder(member.userId());
-            case AlreadyMember(MemberView member) -> new Proof.Holder(member.userId());
+            case Joined(MemberView member) -> member.userId();
+            case AlreadyMember(MemberView member) -> member.userId();
             case Banned _ -> throw new AnswerRefusedException(AnswerResponses.banned());
             case Closed _, Declined _, NeedsOwnInvitation _, UnknownInvitation _ ->
                     throw new AnswerRefusedException(AnswerResponses.closed());

@@ -2,6 +2,7 @@ package com.rechain.dao.user.identity.login.mail;
 
 import static io.restassured.RestAssured.given;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.hamcrest.Matchers.equalTo;
 import static org.hamcrest.Matchers.hasSize;
 import static org.hamcrest.Matchers.startsWith;
@@ -10,6 +11,9 @@ import com.rechain.dao.platform.id.Ids;
 import com.rechain.dao.platform.storage.sql.Primary;
 import com.rechain.dao.platform.storage.sql.Sql;
 import com.rechain.dao.user.identity.link.LinkKind;
+import com.rechain.dao.user.identity.link.action.LinkAnswers;
+import com.rechain.dao.user.shared.text.email.EmailAddress;
+import com.rechain.dao.user.shared.web.Client;
 import com.rechain.dao.user.support.Mailbox;
 import com.rechain.dao.user.support.Parallel;
 import com.rechain.dao.user.support.Person;
@@ -33,6 +37,7 @@ import org.junit.jupiter.api.Test;
 class MailSignInIT {
     @Inject Primary primary;
     @Inject Mailbox mailbox;
+    @Inject MailSignIns signIns;
 
     private Person ada;
 
@@ -72,6 +77,27 @@ class MailSignInIT {
         signedIn.then().body("user.id", equalTo(ada.id().toString()));
         ada.refreshes(signedIn.cookie(Person.COOKIE)).then().statusCode(200);
         byCode(ada.email(), mail.code()).then().statusCode(401);
+    }
+
+    @Test
+    void aSignInWhoseSessionCannotBeStoredUsesNothingUp() {
+        Client unstorable = new Client(ada.address(), "x".repeat(1_000));
+        Mail mail = mail();
+        EmailAddress who = EmailAddress.parse(ada.email()).orElseThrow();
+        String invited =
+                invitation(
+                        ada.founds("PRIVATE"),
+                        Map.of("email", Person.newHandle() + "@example.org"));
+        LinkAnswers answers = new LinkAnswers(null, null, "Ida Berg", null);
+
+        assertThatThrownBy(() -> signIns.byCode(who, mail.code(), unstorable))
+                .hasStackTraceContaining("too long");
+        for (String token : List.of(mail.token(), invited)) {
+            assertThatThrownBy(() -> signIns.byLink(token, answers, unstorable))
+                    .hasStackTraceContaining("too long");
+
+            post("link", Map.of("token", token, "displayName", "Ida Berg")).then().statusCode(200);
+        }
     }
 
     @Test
