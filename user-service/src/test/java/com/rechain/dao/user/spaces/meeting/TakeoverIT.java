@@ -3,16 +3,20 @@ package com.rechain.dao.user.spaces.meeting;
 import static com.rechain.dao.user.support.FreshReads.fresh;
 import static io.restassured.RestAssured.given;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.hamcrest.Matchers.contains;
 import static org.hamcrest.Matchers.empty;
 import static org.hamcrest.Matchers.equalTo;
 import static org.hamcrest.Matchers.hasSize;
 import static org.hamcrest.Matchers.nullValue;
 
+import com.rechain.dao.platform.problem.ProblemException;
 import com.rechain.dao.platform.storage.sql.Primary;
 import com.rechain.dao.platform.storage.sql.Sql;
 import com.rechain.dao.test.fake.FakeProposalService;
+import com.rechain.dao.user.identity.account.ProvedAddresses;
 import com.rechain.dao.user.identity.link.LinkKind;
+import com.rechain.dao.user.spaces.invitation.answer.InvitationAnswers;
 import com.rechain.dao.user.support.InternalApi;
 import com.rechain.dao.user.support.Mailbox;
 import com.rechain.dao.user.support.Person;
@@ -38,6 +42,8 @@ class TakeoverIT {
     FakeProposalService proposals;
     @Inject Mailbox mailbox;
     @Inject Primary primary;
+    @Inject ProvedAddresses proved;
+    @Inject InvitationAnswers answers;
 
     private final InternalApi internal = new InternalApi();
     private TestMeeting meeting;
@@ -278,6 +284,53 @@ class TakeoverIT {
                 .get(meeting.ofSpace("/addressless-members/" + finn))
                 .then()
                 .body("sharedAddress", nullValue());
+    }
+
+    @Test
+    void signingInAcceptsNothingForAnAccountThatHadTheAddressBefore() {
+        Person stranger = mailbox.aConfirmedPerson();
+        invites(owner.adds(meeting.space(), Map.of("name", "Finn")), stranger.email())
+                .statusCode(204);
+        asksForSignInMail(stranger.email());
+        String token =
+                mailbox.path(stranger.email(), LinkKind.SIGN_IN).substring("/links/".length());
+
+        Response byMail = post("/auth/login/link", Map.of("token", token));
+        UUID byProvider = proved.takeOverMemberships(stranger.id());
+
+        byMail.then().body("user.id", equalTo(stranger.id().toString()));
+        assertThat(byProvider).isEqualTo(stranger.id());
+        assertThat(steps()).containsExactly("INVITED", "ADDED");
+    }
+
+    @Test
+    void anAccountWhoseOwnMembershipIsKeptCannotTakeThatOfAPartner() {
+        Person eva = mailbox.aConfirmedPerson();
+        String his = newAddress();
+        String dieter = admitted(his, "MEMBER");
+        String hers = admitted(eva.email(), "MEMBER");
+
+        Response opened = eva.asks().post("/api/v1/invitation-links/{token}", token(his));
+
+        opened.then().body("code", equalTo("already-member"));
+        accept(eva).body("userId", equalTo(hers));
+        signInByLink(his).then().body("user.id", equalTo(dieter));
+    }
+
+    @Test
+    void anAccountThatAnotherRequestHasJustMergedTakesNothing() {
+        Person person = Person.create();
+        admitted(person.email(), "MEMBER");
+        String address = newAddress();
+        admitted(address, "MEMBER");
+        mailbox.confirms(person);
+
+        // This request has passed the check of its access token before the merge.
+        assertThatThrownBy(() -> answers.join(token(address), person.id()))
+                .isInstanceOfSatisfying(
+                        ProblemException.class,
+                        refused -> assertThat(refused.problem().status()).isEqualTo(503));
+        assertThat(mailbox.hasOpenLink(address, LinkKind.ACCEPT_INVITATION)).isTrue();
     }
 
     @Test

@@ -1,12 +1,15 @@
 package com.rechain.dao.user.spaces.invitation.takeover;
 
 import com.rechain.dao.platform.domain.space.SpaceRole;
+import com.rechain.dao.platform.problem.PlatformProblem;
 import com.rechain.dao.platform.problem.Problem;
 import com.rechain.dao.platform.problem.ProblemException;
 import com.rechain.dao.platform.storage.sql.Primary;
 import com.rechain.dao.platform.storage.sql.Sql;
 import com.rechain.dao.user.identity.account.AccountMerges;
+import com.rechain.dao.user.identity.account.AccountService;
 import com.rechain.dao.user.identity.account.ProvedAddresses;
+import com.rechain.dao.user.identity.account.lookup.AccountView;
 import com.rechain.dao.user.identity.link.MailLinks;
 import com.rechain.dao.user.shared.text.email.EmailAddress;
 import com.rechain.dao.user.shared.web.UserProblem;
@@ -27,6 +30,7 @@ import com.rechain.dao.user.spaces.weight.WeightSource;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.transaction.Transactional;
 import jakarta.transaction.Transactional.TxType;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -63,6 +67,7 @@ public class Takeovers implements ProvedAddresses {
             """;
 
     private final KeptMemberships kept;
+    private final AccountService accounts;
     private final AccountMerges merges;
     private final MembershipMoves moves;
     private final WaitingTakeovers waiting;
@@ -76,6 +81,7 @@ public class Takeovers implements ProvedAddresses {
 
     Takeovers(
             KeptMemberships kept,
+            AccountService accounts,
             AccountMerges merges,
             MembershipMoves moves,
             WaitingTakeovers waiting,
@@ -87,6 +93,7 @@ public class Takeovers implements ProvedAddresses {
             WeightLedger ledger,
             Primary primary) {
         this.kept = kept;
+        this.accounts = accounts;
         this.merges = merges;
         this.moves = moves;
         this.waiting = waiting;
@@ -106,12 +113,15 @@ public class Takeovers implements ProvedAddresses {
         record Refused(Problem problem) implements Attempt {}
     }
 
-    /** One that is refused stays among the person's invitations. */
+    /** A membership that is refused or skipped stays among the person's invitations. */
     @Override
     @Transactional
     public UUID takeOverMemberships(UUID accountId) {
         UUID person = accountId;
         for (KeptMembership found : kept.forAccount(accountId)) {
+            if (hadAddressBefore(person, invitation(found))) {
+                continue;
+            }
             Instant now = ledger.lockExisting(found.spaceId());
             if (kept.byInvitation(found.invitationId()).isPresent()
                     && attempt(found, person, now) instanceof Attempt.Taken(UUID memberId)) {
@@ -119,6 +129,14 @@ public class Takeovers implements ProvedAddresses {
             }
         }
         return person;
+    }
+
+    /** Any admin can enter any address, so an account that had it already must accept first. */
+    private boolean hadAddressBefore(UUID accountId, Invitation invitation) {
+        return accounts.find(accountId)
+                .map(AccountView::emailVerifiedAt)
+                .filter(invitation.createdAt()::isAfter)
+                .isPresent();
     }
 
     /**
@@ -176,8 +194,17 @@ public class Takeovers implements ProvedAddresses {
 
     private Attempt attempt(KeptMembership found, UUID accountId, Instant now) {
         UUID spaceId = found.spaceId();
-        Invitation invitation =
-                primary.call(c -> InvitationRows.find(c, found.invitationId())).orElseThrow();
+        Invitation invitation = invitation(found);
+        // The lock comes first: a concurrent request may merge the account, or begin to use it.
+        if (!accounts.lockAloneIfActive(accountId)) {
+            return new Attempt.Refused(
+                    PlatformProblem.UNAVAILABLE
+                            .with("The account has just changed. Try again in a second.")
+                            .retryAfter(Duration.ofSeconds(1)));
+        }
+        if (kept.forAccount(spaceId, accountId).filter(own -> !own.equals(found)).isPresent()) {
+            return new Attempt.Refused(forAnotherMember());
+        }
         boolean isUnused =
                 !primary.call(Sql.of(UNUSED).with(accountId, spaceId, spaceId)::ids).isEmpty();
         Optional<Problem> obstacle =
@@ -210,6 +237,15 @@ public class Takeovers implements ProvedAddresses {
         return new Attempt.Taken(memberId);
     }
 
+    private Invitation invitation(KeptMembership found) {
+        return primary.call(c -> InvitationRows.find(c, found.invitationId())).orElseThrow();
+    }
+
+    private static Problem forAnotherMember() {
+        return UserProblem.ALREADY_MEMBER.with(
+                "This invitation is for another member of the space. They open it while you are signed out.");
+    }
+
     private Optional<Problem> obstacle(
             KeptMembership found, Invitation invitation, UUID accountId) {
         Membership own = roster.find(invitation.spaceId(), accountId).orElse(null);
@@ -217,9 +253,7 @@ public class Takeovers implements ProvedAddresses {
             return Optional.of(UserProblem.USER_BANNED.with("You are banned from this space."));
         }
         if (own != null && own.isActive() && !isDouble(own, invitation)) {
-            return Optional.of(
-                    UserProblem.ALREADY_MEMBER.with(
-                            "This invitation is for another member of the space. They open it while you are signed out."));
+            return Optional.of(forAnotherMember());
         }
         if (own != null
                 && own.state() == MembershipState.REMOVED
