@@ -45,7 +45,6 @@ public final class LineErrors {
     public Problem problem(String consequence) {
         FieldError first = errors.getFirst();
         String unit = first.field().substring(0, first.field().indexOf(' '));
-
         String lines = badLines + " " + unit + (badLines == 1 ? "" : "s");
         String detail =
                 "%s: %s cannot be used. The first: %s %s."

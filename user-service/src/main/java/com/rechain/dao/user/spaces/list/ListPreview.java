@@ -96,9 +96,9 @@ public record ListPreview(
         ListFile file = list.file();
         Map<String, Long> roles = new TreeMap<>();
         rows.stream()
-                .map(RowView::role)
-                .filter(Objects::nonNull)
+                .flatMap(row -> Stream.ofNullable(row.role()))
                 .forEach(role -> roles.merge(role.name(), 1L, Long::sum));
+        BigInteger sum = weights.map(Weight::value).reduce(BigInteger::add).orElse(null);
         return new ListPreview(
                 file.format(),
                 file.sheetsWithPeople().stream().findFirst().orElse(null),
@@ -110,10 +110,7 @@ public record ListPreview(
                 roles,
                 list.leftOut(),
                 decimals,
-                weights.map(Weight::value)
-                        .reduce(BigInteger::add)
-                        .map(String::valueOf)
-                        .orElse(null),
+                Objects.toString(sum, null),
                 change,
                 unchanged == null ? null : unchanged.stream().limit(Math.max(0, limit)).toList());
     }

@@ -121,11 +121,10 @@ public class ListQuery {
     public ListOptions options(@Nullable MediaType type, @Nullable List<ListCell> corrections) {
         String declared =
                 type == null ? null : type.getParameters().get(MediaType.CHARSET_PARAMETER);
+        String named = encoding == null ? declared : encoding;
         return new ListOptions(
                 sheet,
-                encoding == null
-                        ? charset("Content-Type", declared)
-                        : charset("encoding", encoding),
+                charset(encoding == null ? "Content-Type" : "encoding", named),
                 all(column).stream().map(ListQuery::choice).toList(),
                 oneOf("decimalMark", decimalMark, DecimalMark.values()),
                 isTrue("confirmRoles", confirmRoles),

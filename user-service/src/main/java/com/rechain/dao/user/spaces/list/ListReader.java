@@ -95,7 +95,6 @@ public final class ListReader {
 
     /** Each question is asked only when those are answered that it depends on. */
     private PeopleList read(List<Question> asked, LocalDate today) {
-
         ColumnMeanings meanings = meanings(options.columns());
         if (file.isEncodingGuessed()) {
             encodingQuestion(meanings).ifPresent(asked::add);

@@ -66,14 +66,10 @@ public final class PeopleList {
         for (Column of : columns) {
             String header = Cells.shorten(of.header());
             Meaning meaning = meanings.of(of.index());
+            int number = of.index() + 1;
             this.columns.add(
                     new ColumnView(
-                            of.index() + 1,
-                            header,
-                            meaning,
-                            of.example(),
-                            of.caption(),
-                            of.isHidden()));
+                            number, header, meaning, of.example(), of.caption(), of.isHidden()));
         }
     }
 
@@ -102,9 +98,8 @@ public final class PeopleList {
      */
     public boolean isOtherPerson(ListLine line, String other, boolean isLikely) {
         String id = "person-%d-%x".formatted(line.row().index(), other.hashCode());
-        RowGroup group =
-                new RowGroup(
-                        id, line.row().summary() + " ≠ " + other, List.of(line.row()), isLikely);
+        String label = line.row().summary() + " ≠ " + other;
+        RowGroup group = new RowGroup(id, label, List.of(line.row()), isLikely);
         return mayAskMore() || options.groups().containsKey(id)
                 ? decide(group, false)
                 : isLikely && options.guess();
@@ -151,10 +146,8 @@ public final class PeopleList {
         int column = meanings.index(wrong.isPerson() ? meanings.person().orElse(wrong) : wrong);
         // A stray cell may be the rest of the weight, which must be typed again.
         String text = rule.equals("columns") ? "" : row.cell(column);
-        ListCell cell =
-                new ListCell(
-                        row.index(), column + 1, text.substring(0, Math.min(max, text.length())));
-        ListCell shown = column < 0 ? null : cell;
+        String start = text.substring(0, Math.min(max, text.length()));
+        ListCell shown = column < 0 ? null : new ListCell(row.index(), column + 1, start);
         add(new LeftOut(row.number(), row.summary(), rule, message, true, null, shown));
     }
 

@@ -61,7 +61,6 @@ public final class RepeatedPeople {
      * to one of them.
      */
     private static List<List<ListLine>> people(PeopleList list) {
-
         List<List<ListLine>> people = new ArrayList<>();
         Map<PersonReference, List<List<ListLine>>> byAddress = new HashMap<>();
         Map<String, List<List<ListLine>>> byName = new HashMap<>();
@@ -103,9 +102,8 @@ public final class RepeatedPeople {
         int years = 0;
         for (int i = 0; i < one.row().width(); i++) {
             int between = DateCell.yearsBetween(one.row().cell(i), other.row().cell(i));
-            years =
-                    Math.max(
-                            years, list.columns().get(i).meaning() == Meaning.WEIGHT ? 0 : between);
+            boolean isWeight = list.columns().get(i).meaning() == Meaning.WEIGHT;
+            years = Math.max(years, isWeight ? 0 : between);
         }
         boolean differ = Cells.differ(list.number(one), list.number(other));
         if (differ || years >= GENERATION_IN_YEARS || !one.words().equals(other.words())) {

@@ -21,7 +21,6 @@ final class RowReader {
     private static final TextRule NAME = TextRule.line(0, 100);
 
     private final PeopleList list;
-
     private final ColumnMeanings columns;
     private final WeightCells weights;
     private final int width;
@@ -29,9 +28,7 @@ final class RowReader {
 
     /** A cell beyond {@code width} is a mistake, such as the 250 of 1,250 where commas separate. */
     RowReader(PeopleList list, ColumnMeanings columns, WeightCells weights, int width) {
-
         this.list = list;
-
         this.columns = columns;
         this.weights = weights;
         this.width = width;
@@ -74,10 +71,8 @@ final class RowReader {
                             && NumberCell.isOne(row.cell(column));
             if (!row.cell(column).isEmpty() && (column >= width || continuesWeight)) {
                 String message = "must not have %s in column %d, which has no name";
-                refuse(
-                        row,
-                        "columns",
-                        message.formatted(Cells.quote(row.cell(column)), column + 1));
+                String quoted = Cells.quote(row.cell(column));
+                refuse(row, "columns", message.formatted(quoted, column + 1));
                 return true;
             }
         }
@@ -111,10 +106,8 @@ final class RowReader {
     private @Nullable String message(Row row) {
         String message = WrittenText.clean(cell(row, Meaning.MESSAGE));
         if (MESSAGE.check("message", message).isPresent()) {
-            refuse(
-                    row,
-                    "message",
-                    "must have a message of at most 1000 characters, without control characters");
+            String limit = "at most 1000 characters, without control characters";
+            refuse(row, "message", "must have a message of " + limit);
         }
         return message.isEmpty() ? null : message;
     }

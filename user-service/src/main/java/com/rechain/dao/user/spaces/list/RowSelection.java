@@ -21,7 +21,6 @@ import java.util.stream.Stream;
 
 /** Asks about each group of rows that may not be meant, and notes which rows are left out. */
 final class RowSelection {
-
     private static final int MAX_KEYS = 20;
 
     private final PeopleList list;

@@ -14,7 +14,6 @@ import java.util.stream.Stream;
  * @param name the name beside an address, as in {@code Ada <ada@example.org>}; may be empty
  */
 public record PersonCell(PersonReference person, String text, String name) {
-
     private static final int MAX_LENGTH = 600;
     private static final String ADDRESS = "(?i:mailto:)?(?<address>[^\\s<>()\\[\\]\",;:]+?)";
 

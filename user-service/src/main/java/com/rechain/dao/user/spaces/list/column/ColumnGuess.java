@@ -68,10 +68,8 @@ public final class ColumnGuess {
                 column -> column.name().meaning() == Meaning.ROLE || !hasHeader;
         Predicate<Column> isDocumented = named(Meaning.ROLE, Match.API).and(this::isOfApi);
         decide(Meaning.ROLE, isDocumented, mayHaveRoles.and(ColumnGuess::hasOnlyRoles));
-        decide(
-                Meaning.MESSAGE,
-                named(Meaning.MESSAGE, Match.API),
-                named(Meaning.MESSAGE, Match.NAME));
+        Predicate<Column> isMessageOfApi = named(Meaning.MESSAGE, Match.API);
+        decide(Meaning.MESSAGE, isMessageOfApi, named(Meaning.MESSAGE, Match.NAME));
         names(guessesNames);
         return found;
     }
@@ -84,9 +82,8 @@ public final class ColumnGuess {
         if (withAddress) {
             first(Meaning.HOUSE_NUMBER, one -> one.isPostal(Hint.HOUSE_NUMBER) && one.isShort());
             first(Meaning.TOWN, one -> one.isPostal(Hint.TOWN) && !one.mostly(Cells::hasDigit));
-            first(
-                    Meaning.COUNTRY,
-                    one -> Hint.COUNTRY.isIn(one.header()) && !one.any(Cells::hasDigit));
+            Predicate<Column> isCountry = one -> Hint.COUNTRY.isIn(one.header());
+            first(Meaning.COUNTRY, isCountry.and(one -> !one.any(Cells::hasDigit)));
             first(Meaning.STREET, one -> one.isPostal(Hint.STREET));
             first(Meaning.POSTCODE, one -> one.isPostal(Hint.POSTCODE));
             Predicate<Column> followsStreet = one -> found.of(one.index() - 1) == Meaning.STREET;
@@ -115,21 +112,18 @@ public final class ColumnGuess {
         Predicate<Column> handles = column -> column.mostly(PersonCell::isTypedHandle);
         Predicate<Column> isEmail = column -> column.name().meaning() == Meaning.EMAIL;
         Predicate<Column> nearly = column -> column.any(PersonCell::resemblesAddress);
+        Predicate<Column> idsOfApi =
+                named(Meaning.USER_ID, Match.API).and(ids.or(this::isOnlyPerson));
         boolean decided =
-                decide(
-                                Meaning.USER_ID,
-                                named(Meaning.USER_ID, Match.API).and(ids.or(this::isOnlyPerson)))
+                decide(Meaning.USER_ID, idsOfApi)
                         || decide(Meaning.EMAIL, named(Meaning.EMAIL, Match.API))
                         || decide(Meaning.HANDLE, named(Meaning.HANDLE, Match.API))
                         || decide(Meaning.EMAIL, named(Meaning.EMAIL, Match.NAME).and(nearly))
-                        || decide(
-                                Meaning.EMAIL,
-                                isEmail.and(Column::hasAddresses),
-                                Column::hasAddresses)
+                        || decide(Meaning.EMAIL, isEmail.and(Column::hasAddresses))
+                        || decide(Meaning.EMAIL, Column::hasAddresses)
                         || decide(Meaning.HANDLE, named(Meaning.HANDLE, Match.NAME))
                         || decide(Meaning.USER_ID, ids)
-                        || decide(
-                                Meaning.EMAIL, column -> column.any(cell -> cell.indexOf('@') > 0))
+                        || decide(Meaning.EMAIL, one -> one.any(cell -> cell.indexOf('@') > 0))
                         || decide(Meaning.HANDLE, handles.and(column -> column.header().isEmpty()));
         // Under another header, ada may be a name as well as a handle.
         if (!decided && !free(handles).isEmpty()) {
@@ -139,16 +133,14 @@ public final class ColumnGuess {
 
     private boolean isOnlyPerson(Column column) {
         return columns.stream()
-                .noneMatch(other ->
-                        other.index() != column.index() && other.name().meaning().isPerson());
+                .noneMatch(one -> one.index() != column.index() && one.name().meaning().isPerson());
     }
 
     private boolean weightByHeader() {
         // In a choir, "Stimme" has cells such as "Sopran 1".
-        Predicate<String> isAmount =
-                cell ->
-                        Cells.hasDigit(cell)
-                                && (!Character.isLetter(cell.charAt(0)) || NumberCell.isOne(cell));
+        Predicate<String> isWord =
+                cell -> Character.isLetter(cell.charAt(0)) && !NumberCell.isOne(cell);
+        Predicate<String> isAmount = cell -> Cells.hasDigit(cell) && !isWord.test(cell);
         Predicate<Column> byName =
                 named(Meaning.WEIGHT, Match.NAME).or(this::isUnit).and(one -> one.any(isAmount));
         return decide(Meaning.WEIGHT, named(Meaning.WEIGHT, Match.API), byName);

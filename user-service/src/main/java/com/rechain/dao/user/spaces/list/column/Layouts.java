@@ -53,12 +53,8 @@ public final class Layouts {
             }
             String text =
                     row.filled().filter(cell -> !NumberCell.isOne(cell)).findFirst().orElse("");
-            handles +=
-                    text.isEmpty()
-                                    || PersonCell.isTypedHandle(text)
-                                    || PersonCell.resemblesAddress(text)
-                            ? 1
-                            : -1;
+            boolean isHandle = PersonCell.isTypedHandle(text) || PersonCell.resemblesAddress(text);
+            handles += text.isEmpty() || isHandle ? 1 : -1;
         }
         boolean hasNames = hasChosenNames || (guesses && handles < 0);
         for (ColumnName name : header.filled().map(ColumnName::of).toList()) {

@@ -115,11 +115,8 @@ record NumberColumn(Column column, List<String> cells, List<Row> body) {
 
     private boolean hasUnknownUnit() {
         String unit = NumberCell.commonUnit(cells);
-        return !unit.isEmpty()
-                && !unit.startsWith("/")
-                && cells.stream()
-                        .anyMatch(cell ->
-                                NumberCell.unit(cell).equals(unit) && !NumberCell.isOne(cell));
+        Stream<String> withUnit = cells.stream().filter(cell -> NumberCell.unit(cell).equals(unit));
+        return !unit.isEmpty() && !unit.startsWith("/") && !withUnit.allMatch(NumberCell::isOne);
     }
 
     /** Whether header and numbers also fit the weights of bodies. */
@@ -152,10 +149,8 @@ record NumberColumn(Column column, List<String> cells, List<Row> body) {
                 Hint.SHARES.isIn(caption)
                         || NumberCell.commonUnit(cells).startsWith("/")
                         || !Fractions.numerators(cells).isEmpty();
-        int byName =
-                Hint.VOTES.isIn(caption) && !Hint.RATE.isIn(caption)
-                        ? 12
-                        : isShare ? 7 : isSize ? 2 : 0;
+        boolean isVotes = Hint.VOTES.isIn(caption) && !Hint.RATE.isIn(caption);
+        int byName = isVotes ? 12 : isShare ? 7 : isSize ? 2 : 0;
         boolean isSummed = addsUpToAWhole() || (byName == 0 && isSummedInTable());
         return byName
                 + (year() == 0 && isSummed ? 1 : 0)
@@ -197,7 +192,6 @@ record NumberColumn(Column column, List<String> cells, List<Row> body) {
 
     /** Years, or whole numbers that mostly differ and come first or have one length. */
     private boolean looksLikeNumbering() {
-
         boolean areWhole = cells.stream().allMatch(cell -> cell.matches("\\d+"));
         boolean differ = 3 * Set.copyOf(cells).size() >= 2 * cells.size();
         boolean areCodes = haveOneLength(4) && !cells.stream().allMatch(cell -> cell.endsWith("0"));
@@ -212,15 +206,11 @@ record NumberColumn(Column column, List<String> cells, List<Row> body) {
 
     /** The year in its caption, or 0. */
     int year() {
-        return YEAR.matcher(column.caption())
-                .results()
-                .mapToInt(year -> Integer.parseInt(year.group()))
-                .max()
-                .orElse(0);
+        var years = YEAR.matcher(column.caption()).results();
+        return years.mapToInt(year -> Integer.parseInt(year.group())).max().orElse(0);
     }
 
     private boolean addsUpToAWhole() {
-
         return cells.size() > 1 && isWhole(values().reduce(BigDecimal.ZERO, BigDecimal::add));
     }
 

@@ -103,10 +103,8 @@ public record Row(
 
     /** This row with another text in one cell. */
     public Row with(int column, String text) {
-        return with(
-                column,
-                new Row(index, number, List.of(text), new BitSet(), hidden, List.of(style(column))),
-                0);
+        List<CellStyle> own = List.of(style(column));
+        return with(column, new Row(index, number, List.of(text), new BitSet(), hidden, own), 0);
     }
 
     /** This row with a cell of another row, and that cell's style. */

@@ -54,11 +54,8 @@ public final class MarkedRows {
         for (Row key : keys) {
             boolean hasStar = group.label().contains("*") && key.cell(0).contains("*");
             boolean isColoured = group.kind().equals("coloured");
-            Predicate<Row> fits =
-                    row ->
-                            hasStar
-                                    || (isColoured
-                                            && !Collections.disjoint(colours(row), colours(key)));
+            Predicate<Row> isAlike = row -> !Collections.disjoint(colours(row), colours(key));
+            Predicate<Row> fits = row -> hasStar || (isColoured && isAlike.test(row));
             List<Row> marked = group.rows().stream().filter(fits).toList();
             if (!marked.isEmpty()) {
                 String label = Cells.shorten(key.filled().collect(Collectors.joining(" ")));

@@ -126,12 +126,8 @@ public final class Sections {
                     !isGone && !lacksWeights(rows) && (section.header() == null || !repeats);
             if (!earlier.isEmpty() || isGone) {
                 String label = section.heading().replaceFirst(":$", "");
-                groups.add(
-                        new RowGroup(
-                                "table-" + rows.getFirst().index(),
-                                label,
-                                section.rows(),
-                                isMeant));
+                String id = "table-" + rows.getFirst().index();
+                groups.add(new RowGroup(id, label, section.rows(), isMeant));
             }
             rows.forEach(row -> earlier.add(row.cell(person)));
         }

@@ -16,7 +16,6 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
 /**
  * Finds the rows that one column sets apart. The shape of its cells counts under any header: ticks,
@@ -44,9 +43,8 @@ public final class StatusColumn {
         people = rows.size();
         Map<String, String> spellings = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
         for (Row row : rows) {
-            String value =
-                    spellings.computeIfAbsent(
-                            withoutAddress(row.cell(column.index())), first -> first);
+            String written = withoutAddress(row.cell(column.index()));
+            String value = spellings.computeIfAbsent(written, first -> first);
             boolean isBlank = BLANK.matcher(value).matches();
             (isBlank ? blank : byValue.computeIfAbsent(value, _ -> new ArrayList<>())).add(row);
         }
@@ -91,8 +89,7 @@ public final class StatusColumn {
         return ANNOTATED.matcher(name).find()
                 || saysGone(name)
                 || Hint.TOTAL.is(name)
-                || (meaning == Meaning.EMAIL
-                        && (Hint.FORMER.isIn(name) || name.chars().anyMatch(Character::isDigit)));
+                || (meaning == Meaning.EMAIL && (Hint.FORMER.isIn(name) || Cells.hasDigit(name)));
     }
 
     private List<RowGroup> byTick(boolean isEnd) {
@@ -142,9 +139,7 @@ public final class StatusColumn {
     private List<RowGroup> byWords(boolean isEnd) {
         Predicate<String> isFormer = value -> saysGone(value) || Hint.FORMER.isIn(value);
         if (mostly(NumberCell::isOne) && (byValue.size() == people || !Hint.STATUS.isIn(caption))) {
-            return byValue(
-                    value -> !NumberCell.isOne(value) && isFormer.test(value),
-                    StatusColumn::saysGone);
+            return byValue(isFormer.and(value -> !NumberCell.isOne(value)), StatusColumn::saysGone);
         }
         if (isStatus()) {
             boolean isUniform = byValue.size() == 1 && blank.isEmpty();
@@ -178,9 +173,7 @@ public final class StatusColumn {
     }
 
     private boolean isStatus() {
-        boolean areCodes =
-                byValue.size() == people
-                        && mostly(value -> value.chars().anyMatch(Character::isDigit));
+        boolean areCodes = byValue.size() == people && mostly(Cells::hasDigit);
         return !areCodes
                 && !Hint.VOICE.is(caption)
                 && (Hint.anyIn(caption, Hint.STATUS, Hint.VOTES)
@@ -196,15 +189,13 @@ public final class StatusColumn {
     }
 
     private List<RowGroup> byValue(Predicate<String> standsOut, Predicate<String> isGone) {
-        Stream<String> odd = byValue.keySet().stream().filter(standsOut);
-        return RowGroup.fewer(
-                odd.map(one ->
-                                group(
-                                        one,
-                                        one,
-                                        byValue.getOrDefault(one, List.of()),
-                                        !isGone.test(one)))
-                        .toList());
+        List<RowGroup> groups = new ArrayList<>();
+        byValue.forEach((value, rows) -> {
+            if (standsOut.test(value)) {
+                groups.add(group(value, value, rows, !isGone.test(value)));
+            }
+        });
+        return RowGroup.fewer(groups);
     }
 
     private RowGroup group(String key, String value, List<Row> rows, boolean isLikelyMeant) {

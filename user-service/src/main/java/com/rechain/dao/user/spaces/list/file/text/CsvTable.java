@@ -41,7 +41,7 @@ final class CsvTable {
             while (lines.hasNextValue()) {
                 String[] texts = lines.nextValue();
                 rows.add(line, Arrays.asList(texts));
-                line += 1 + breaks(texts);
+                line += 1 + (int) LINE_BREAK.matcher(String.join(" ", texts)).results().count();
             }
         } catch (JsonProcessingException _) {
             throw FileRefusals.unreadable(
@@ -51,12 +51,5 @@ final class CsvTable {
                             .formatted(line));
         }
         return rows.rows();
-    }
-
-    /** The line breaks within the cells of a row. */
-    private static int breaks(String[] texts) {
-        return Arrays.stream(texts)
-                .mapToInt(text -> (int) LINE_BREAK.matcher(text).results().count())
-                .sum();
     }
 }

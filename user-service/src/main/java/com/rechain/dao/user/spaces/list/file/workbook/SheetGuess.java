@@ -63,10 +63,8 @@ final class SheetGuess {
 
     /** A sheet without a year in its name counts as the newest. */
     private static String year(Sheet sheet) {
-        return Cells.words(sheet.name()).stream()
-                .filter(word -> word.matches("20\\d\\d"))
-                .findFirst()
-                .orElse("9999");
+        Stream<String> words = Cells.words(sheet.name()).stream();
+        return words.filter(word -> word.matches("20\\d\\d")).findFirst().orElse("9999");
     }
 
     private static List<String> header(Sheet sheet) {

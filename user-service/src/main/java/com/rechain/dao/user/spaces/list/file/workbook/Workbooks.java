@@ -70,17 +70,12 @@ public final class Workbooks {
                 takesAll
                         ? joined(book, SheetGuess.withoutCover(likely))
                         : whole(book, meant.stream().findFirst().orElse(""));
+        List<Sheet> offered = sheets.stream().filter(one -> meant.contains(one.name())).toList();
+        String best = SheetGuess.of(offered);
+        BitSet hidden = taken.hiddenColumns();
+        ListFile.Register register = register(book, sheets, taken);
         return new ListFile(
-                format,
-                taken.rows(),
-                '\0',
-                names,
-                meant,
-                false,
-                taken.hiddenColumns(),
-                SheetGuess.of(
-                        sheets.stream().filter(sheet -> meant.contains(sheet.name())).toList()),
-                register(book, sheets, taken));
+                format, taken.rows(), '\0', names, meant, false, hidden, best, register);
     }
 
     private static ListFile.@Nullable Register register(

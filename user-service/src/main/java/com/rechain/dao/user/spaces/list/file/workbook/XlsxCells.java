@@ -44,12 +44,10 @@ final class XlsxCells {
         Text text = content(xml, type, formula -> sheet.notes().link(row, column, formula));
         String value = text.value();
         boolean isNumber = (type.isEmpty() || type.equals("n")) && SheetNumbers.isOne(value);
-        if (isNumber) {
-            value =
-                    format.isDate()
-                            ? date(Double.parseDouble(value))
-                            : SheetNumbers.text(
-                                    new BigDecimal(value), format.style().isPercentage());
+        if (isNumber && format.isDate()) {
+            value = date(Double.parseDouble(value));
+        } else if (isNumber) {
+            value = SheetNumbers.text(new BigDecimal(value), format.style().isPercentage());
         }
         CellStyle style = text.isStruck() ? format.style().struck() : format.style();
         sheet.cell(column, value, isNumber && !format.isDate(), style);
@@ -58,9 +56,8 @@ final class XlsxCells {
     /** Less than a day is a time. As a date, it would count as a day of leaving long ago. */
     private String date(double days) {
         if (days >= 0 && days < 1) {
-            return LocalTime.MIDNIGHT
-                    .plusSeconds(Math.round(days * Duration.ofDays(1).toSeconds()))
-                    .toString();
+            long seconds = Math.round(days * Duration.ofDays(1).toSeconds());
+            return LocalTime.MIDNIGHT.plusSeconds(seconds).toString();
         }
         LocalDate date = dayZero.plusDays((int) days);
         return date.getYear() > 9999 ? "#VALUE!" : date.toString();
