@@ -24,12 +24,10 @@ import org.jspecify.annotations.Nullable;
  * doubt, a row that would become a member is asked about, and any other is a mistake.
  */
 final class NonPersonRowCheck {
-
     // As in "Printed on 1 May" and "Source: register".
     private static final Pattern REMARK =
             Pattern.compile("\\d\\S{0,20} | \\d|: | = |( \\S{1,40}){4}");
     private static final int MAX_TOTAL_WORDS = 4;
-
     private static final int MAX_QUESTIONS = 30;
 
     private final BodyReader people;
@@ -75,9 +73,12 @@ final class NonPersonRowCheck {
         List<RowGroup> doubts = new ArrayList<>();
         List<Row> headings = new ArrayList<>();
         int previous = header == null ? 0 : header.number();
+        boolean isFooter = false;
         for (Row row : body) {
             boolean afterGap = row.number() > previous + 1;
             previous = row.number();
+            boolean isBelow = row.index() > named.getLast().index();
+            isFooter |= isBelow && (afterGap || isTotal(row) || sums.isLikelyTotal(row));
             if (!selection.isUsed(row)) {
                 continue;
             }
@@ -89,6 +90,9 @@ final class NonPersonRowCheck {
                 selection.leaveOut(row, "note");
             } else if (mayBeTotal(row)) {
                 doubts.add(doubt("total", row, isLikelyPerson(row)));
+            } else if (mayBeFigure(row, isFooter)) {
+                boolean isFigure = countsAll(row) || (isFooter && sums.isFigure(row));
+                doubts.add(doubt("total", row, fits(row) && !isFigure));
             } else if (isBare(row) && (afterGap || isLikelyHeading(row))) {
                 headings.add(row);
             } else if (people.isAddressless(row) && mayBeHeader(row)) {
@@ -144,6 +148,22 @@ final class NonPersonRowCheck {
         return people.isAddressless(row)
                 ? sums.has(row) || sums.outweighs(row) || saysTotal(row)
                 : sums.has(row) && people.readsAddressless();
+    }
+
+    /** A label with numbers, which counts or averages others or stands outside their total. */
+    private boolean mayBeFigure(Row row, boolean isFooter) {
+        boolean isLabel = people.isAddressless(row) && row.count() > 1 && !hasDetails(row);
+        boolean isOnTop = body.size() > 2 && row.equals(body.getFirst()) && mayBeTotal(body.get(1));
+        return isLabel && (isFooter || isOnTop || countsAll(row) || sums.isFigure(row));
+    }
+
+    /** Whether it is first or last, and counts the others. A running number does not. */
+    private boolean countsAll(Row row) {
+        int others = body.size() - 1;
+        return others > 2
+                && (row.equals(body.getFirst()) || row.equals(body.getLast()))
+                && row.columns(String.valueOf(others)::equals).stream()
+                        .anyMatch(i -> !body.get(others - 1).cell(i).equals("" + (others - 1)));
     }
 
     private boolean isLabelOfSum(Row row) {

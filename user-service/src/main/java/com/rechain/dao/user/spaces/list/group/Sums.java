@@ -2,6 +2,8 @@ package com.rechain.dao.user.spaces.list.group;
 
 import com.rechain.dao.user.spaces.list.file.Row;
 import java.math.BigDecimal;
+import java.math.RoundingMode;
+import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
 import java.util.Map;
@@ -11,7 +13,8 @@ import java.util.stream.Stream;
 
 /**
  * Finds the rows whose weight is the sum of others: of the whole list, of a group since the last
- * heading or sum, or of all pages so far. They may also stand above their rows.
+ * heading or sum, or of all pages so far. They may also stand above their rows. Finds counts and
+ * averages too.
  */
 public final class Sums {
     private static final BigDecimal NEARLY = new BigDecimal("0.9");
@@ -19,6 +22,7 @@ public final class Sums {
     private final Map<Row, BigDecimal> amounts;
     private final Predicate<Row> mayBeSum;
     private final BitSet found = new BitSet();
+    private final BitSet figures = new BitSet();
     private final List<Row> weighted;
     private final List<BigDecimal> parts;
     private final BigDecimal ofParts;
@@ -42,6 +46,42 @@ public final class Sums {
         ofParts = parts.stream().reduce(BigDecimal.ZERO, BigDecimal::add);
         ofAll = weighted.stream().map(this::amount).reduce(BigDecimal.ZERO, BigDecimal::add);
         largest = parts.stream().reduce(BigDecimal.ZERO, BigDecimal::max);
+        List.of(used, used.reversed()).forEach(this::scanFigures);
+    }
+
+    private void scanFigures(List<Row> rows) {
+        Map<BigDecimal, Integer> times = new TreeMap<>();
+        parts.forEach(part -> times.merge(part, 1, Integer::sum));
+        List<BigDecimal> totals = new ArrayList<>(List.of(BigDecimal.ZERO));
+        int start = 0;
+        for (Row row : rows) {
+            // Amid the list, a weight that others have too matches by chance.
+            boolean standsOut = times.getOrDefault(amount(row), 0) == 1;
+            if ((standsOut || totals.size() == parts.size())
+                    && mayBeSum.test(row)
+                    && (describes(row, totals, 0) || describes(row, totals, start))) {
+                figures.set(row.index());
+            } else if (amounts.containsKey(row) && !has(row)) {
+                totals.add(totals.getLast().add(amount(row)));
+                continue;
+            }
+            start = totals.size() - 1;
+        }
+    }
+
+    private boolean describes(Row row, List<BigDecimal> totals, int start) {
+        BigDecimal own = amount(row);
+        BigDecimal count = BigDecimal.valueOf(totals.size() - 1L - start);
+        BigDecimal sum = totals.getLast().subtract(totals.get(start));
+        int scale = Math.max(own.scale(), own.compareTo(BigDecimal.TEN) < 0 ? 1 : 0);
+        BigDecimal mean = sum.divide(count.max(BigDecimal.ONE), scale, RoundingMode.HALF_UP);
+        boolean isMean = own.compareTo(mean) == 0 && own.compareTo(largest) < 0;
+        return count.intValue() > 1 && (isMean || own.compareTo(count) == 0);
+    }
+
+    /** Whether its weight is the count or the average of a group, or of all rows on one side. */
+    public boolean isFigure(Row row) {
+        return figures.get(row.index());
     }
 
     /** Finds the sums of at least {@code fewest} rows. Returns whether the rows end with one. */

@@ -7,9 +7,11 @@ import com.rechain.dao.user.spaces.list.cell.PersonCell;
 import com.rechain.dao.user.spaces.list.file.Row;
 import com.rechain.dao.user.spaces.list.file.RowCollector;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -29,7 +31,11 @@ final class PastedAddresses {
     private static final Pattern BLANKS = Pattern.compile("\\s+");
 
     /** {@code end} is the separator after it; empty at the end of a line. */
-    private record Piece(int line, String text, String end) {}
+    private record Piece(int line, String text, String end) {
+        boolean isRecipient() {
+            return isNamed(text) || (text.contains("<") && text.contains("@"));
+        }
+    }
 
     private PastedAddresses() {}
 
@@ -39,18 +45,21 @@ final class PastedAddresses {
     static Optional<List<Row>> read(String text) {
         List<Piece> pieces = new ArrayList<>();
         int number = 0;
+        int addresses = 0;
         for (Iterator<String> lines = text.lines().iterator(); lines.hasNext(); ) {
             Matcher piece = PIECE.matcher(FIELD.matcher(lines.next()).replaceFirst(""));
             number++;
             while (piece.find()) {
                 String found = Cells.trim(piece.group(1));
-                if (isOfTable(found) || pieces.size() > RowCollector.MAX_ROWS) {
+                addresses += found.contains("@") ? 1 : 0;
+                if ((addresses < 2 && isOfTable(found)) || pieces.size() > RowCollector.MAX_ROWS) {
                     return Optional.empty();
                 }
                 add(new Piece(number, found, piece.group(2)), pieces);
             }
         }
-        if (!isList(pieces)) {
+        boolean hasCells = pieces.stream().anyMatch(piece -> isOfTable(piece.text()));
+        if (!hasRecipients(pieces) && (hasCells || !isList(pieces))) {
             return Optional.empty();
         }
         RowCollector rows = new RowCollector();
@@ -89,15 +98,34 @@ final class PastedAddresses {
                 && GIVEN_NAME.matcher(next.text()).lookingAt();
     }
 
+    /** Whether addresses stand side by side as in no table, whatever text is around them. */
+    private static boolean hasRecipients(List<Piece> pieces) {
+        List<Piece> people = pieces.stream().filter(Piece::isRecipient).toList();
+        BitSet lines = new BitSet();
+        people.forEach(person -> lines.set(person.line()));
+        if (lines.cardinality() == people.size()) {
+            return false;
+        }
+        Piece top = pieces.getFirst();
+        boolean isHeader = !lines.get(top.line()) && pieces.get(1).line() == top.line();
+        Predicate<Piece> isCell = piece -> isOfTable(piece.text());
+        Predicate<Piece> isBetween = piece -> piece.line() < people.getLast().line();
+        boolean withNames = people.getFirst().text().contains("<");
+        return (withNames || !isHeader)
+                && pieces.stream()
+                        .filter(piece -> lines.get(piece.line()) && !piece.isRecipient())
+                        .noneMatch(withNames ? isCell.and(isBetween) : isCell.or(isBetween));
+    }
+
     private static boolean isList(List<Piece> pieces) {
         List<Piece> people = pieces.stream().filter(piece -> isNamed(piece.text())).toList();
         if (people.isEmpty()) {
+            Predicate<String> isName = PersonCell::isName;
             return pieces.size() > 1
                     && pieces.getFirst().line() == pieces.getLast().line()
                     && pieces.stream()
-                            .allMatch(piece ->
-                                    PersonCell.isTypedHandle(piece.text())
-                                            || PersonCell.isName(piece.text()));
+                            .map(Piece::text)
+                            .allMatch(isName.or(PersonCell::isTypedHandle));
         }
         boolean severalInLine = people.stream().map(Piece::line).distinct().count() < people.size();
         boolean withNames =
