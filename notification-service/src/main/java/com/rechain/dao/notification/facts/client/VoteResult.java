@@ -61,6 +61,10 @@ public record VoteResult(
     @JsonIgnoreProperties(ignoreUnknown = true)
     public record EmptySeats(String reason, int seats) {}
 
+    /** A rule that has kept options from winning. */
+    @JsonIgnoreProperties(ignoreUnknown = true)
+    public record Ground(String rule, List<Integer> options) {}
+
     /** The number and weight of the cast ballots. */
     @JsonIgnoreProperties(ignoreUnknown = true)
     public record Cast(String ballots, String weight) {}

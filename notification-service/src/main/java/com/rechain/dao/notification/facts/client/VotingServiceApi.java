@@ -92,5 +92,6 @@ public interface VotingServiceApi {
             VoteResult result,
             @Nullable WeightScale weights,
             @Nullable WeightScale scores,
-            @Nullable List<VoteResult.EmptySeats> emptySeats) {}
+            @Nullable List<VoteResult.EmptySeats> emptySeats,
+            @Nullable List<VoteResult.Ground> grounds) {}
 }

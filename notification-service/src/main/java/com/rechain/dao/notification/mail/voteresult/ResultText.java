@@ -29,6 +29,7 @@ public final class ResultText {
     private final VoteResult result;
     private final String decidedBy;
     private final List<VoteResult.EmptySeats> emptySeats;
+    private final List<VoteResult.Ground> grounds;
     private final ResultFigures figures;
     private final WeightScale scores;
     private final Phrases phrases;
@@ -46,6 +47,7 @@ public final class ResultText {
         this.result = response.result();
         this.decidedBy = response.decidedBy();
         this.emptySeats = Objects.requireNonNullElse(response.emptySeats(), List.of());
+        this.grounds = Objects.requireNonNullElse(response.grounds(), List.of());
         this.figures =
                 new ResultFigures(
                         result,
@@ -76,12 +78,27 @@ public final class ResultText {
             lines.add(text(key() + ".text", Map.of()));
         }
         String why = "result.why." + result.outcome() + "." + decidedBy;
-        if (phrases.has(why) && !hasNoBallots()) {
+        List<VoteResult.Ground> missed = missedThresholds();
+        if (missed.stream().anyMatch(ground -> !ground.rule().equals("MAJORITY"))) {
+            missed.forEach(
+                    ground -> addNames(lines, "result.missed." + ground.rule(), ground.options()));
+        } else if (phrases.has(why) && !hasNoBallots()) {
             lines.add(text(why, Map.of()));
         }
         VoteResult.Election election = result.election();
         addNames(lines, "result.second-round", election == null ? null : election.secondRound());
         return lines;
+    }
+
+    /**
+     * For an election or a budget, {@code decidedBy} is APPROVAL whichever threshold was missed.
+     */
+    private List<VoteResult.Ground> missedThresholds() {
+        return result.outcome().equals("DEFEATED") && decidedBy.equals("APPROVAL")
+                ? grounds.stream()
+                        .filter(ground -> phrases.has("result.missed." + ground.rule()))
+                        .toList()
+                : List.of();
     }
 
     /** Empty seats, ties, withdrawals, the majority, the turnout, and the caption of the scores. */
@@ -152,12 +169,12 @@ public final class ResultText {
                 .toList();
     }
 
-    /** Options win or are not chosen; only motions are accepted or rejected. */
     private boolean hasNoBallots() {
         return result.cast().ballots().equals("0")
                 && Set.of("DEFEATED", "TIED").contains(result.outcome());
     }
 
+    /** Options win or are not chosen; only motions are accepted or rejected. */
     private String key() {
         if (hasNoBallots()) {
             return "result.no-ballots";

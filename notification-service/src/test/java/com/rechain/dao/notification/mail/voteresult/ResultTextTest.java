@@ -15,6 +15,7 @@ import com.rechain.dao.tally.json.Parsed;
 import com.rechain.dao.tally.json.StrictJson;
 import com.rechain.dao.tally.outcome.DecidedBy;
 import com.rechain.dao.tally.outcome.Eligible;
+import com.rechain.dao.tally.outcome.Ground;
 import com.rechain.dao.tally.outcome.ResultJson;
 import com.rechain.dao.tally.rules.Rules;
 import com.rechain.dao.tally.rules.SystemName;
@@ -119,7 +120,7 @@ class ResultTextTest {
                         null,
                         null);
         return new ResultText(
-                new ResultResponse("APPROVAL", result, shares, shares, null),
+                new ResultResponse("APPROVAL", result, shares, shares, null, null),
                 new Phrases(),
                 Language.DE,
                 Map.of("proposal", "Dach", "space", "Hafen"));
@@ -207,6 +208,17 @@ class ResultTextTest {
                 .endsWith(new ScoreLine("and 20 more", "", false));
     }
 
+    @Test
+    void anElectionThatIsLostToAMinimumNamesIt() throws IOException {
+        String rules =
+                """
+                {"method":{"seats":"1"},"minimumApproval":{"comparison":"GE","amount":"9"}}
+                """;
+
+        assertThat(text(Language.EN, SystemName.APPROVAL, rules, NAMES, "[1]", "[1]").lead())
+                .containsExactly("No one was elected.", "Below the required minimum of votes: Ada");
+    }
+
     private static ResultText text(
             Language language,
             SystemName name,
@@ -236,7 +248,12 @@ class ResultTextTest {
                         new ObjectMapper().treeToValue(document, VoteResult.class),
                         null,
                         null,
-                        null);
+                        null,
+                        List.of(
+                                new ObjectMapper()
+                                        .convertValue(
+                                                Ground.of(rules, document),
+                                                VoteResult.Ground[].class)));
         return new ResultText(
                 result, new Phrases(), language, Map.of("proposal", "Roof", "space", "Harbour"));
     }

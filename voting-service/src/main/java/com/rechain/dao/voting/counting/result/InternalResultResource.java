@@ -4,6 +4,8 @@ import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import com.rechain.dao.platform.domain.weight.WeightScale;
 import com.rechain.dao.platform.http.internal.InternalOnly;
 import com.rechain.dao.platform.storage.replica.PrimaryFirstReads;
+import com.rechain.dao.tally.json.StrictJson;
+import com.rechain.dao.tally.outcome.Ground;
 import com.rechain.dao.voting.box.Box;
 import com.rechain.dao.voting.box.BoxRows;
 import com.rechain.dao.voting.box.access.CacheableResponses;
@@ -18,6 +20,7 @@ import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import org.eclipse.microprofile.openapi.annotations.Operation;
@@ -34,9 +37,12 @@ public class InternalResultResource {
         this.reads = reads;
     }
 
-    /** A result, and how its weights and its scores are read. */
+    /** A result, how its weights and its scores are read, and why options have not won. */
     public record ScaledResult(
-            @JsonUnwrapped ResultView view, WeightScale weights, WeightScale scores) {}
+            @JsonUnwrapped ResultView view,
+            WeightScale weights,
+            WeightScale scores,
+            List<Ground> grounds) {}
 
     @GET
     @Operation(hidden = true)
@@ -59,6 +65,7 @@ public class InternalResultResource {
                         ResultView.of(
                                 result, box.rules(), false, ConfirmedSheet.count(connection, box)),
                         weights,
-                        box.scoreScale(weights)));
+                        box.scoreScale(weights),
+                        Ground.of(box.rules(), StrictJson.parse(result.document()).orElseThrow())));
     }
 }

@@ -8,12 +8,14 @@ import static org.hamcrest.Matchers.containsString;
 import static org.hamcrest.Matchers.empty;
 import static org.hamcrest.Matchers.equalTo;
 
+import com.rechain.dao.platform.http.internal.InternalOnly;
 import com.rechain.dao.platform.storage.sql.Primary;
 import com.rechain.dao.tally.json.StrictJson;
 import com.rechain.dao.tally.meeting.MeetingRules;
 import com.rechain.dao.tally.record.VoteRecord;
 import com.rechain.dao.tally.rules.Rules;
 import com.rechain.dao.tally.rules.SystemName;
+import com.rechain.dao.test.backing.SharedBacking;
 import com.rechain.dao.test.fake.FakeProposalService;
 import com.rechain.dao.test.fake.FakeUserService;
 import com.rechain.dao.test.fake.MovableClock;
@@ -117,6 +119,10 @@ class TakingBackIT {
         hall.count(vote, clock, votes);
         assertThat(Tellers.verified(hall))
                 .contains("Y has withdrawn", "No ballot was cast, so it has decided nothing.");
+        given().header(InternalOnly.SECRET_HEADER, SharedBacking.get().secrets().value("internal"))
+                .get("/internal/v1/proposals/{id}/result", vote.id())
+                .then()
+                .body("grounds[0]", equalTo(Map.of("rule", "WITHDRAWAL", "options", List.of(2))));
     }
 
     @Test
