@@ -335,6 +335,29 @@ public final class Events {
                         .formatted(id, spaceId, by, reason, now()));
     }
 
+    /** The two events that a vote of a rehearsal has. */
+    public void rehearsed(UUID id, UUID spaceId, UUID chairId) {
+        published(
+                id,
+                spaceId,
+                chairId,
+                "An item",
+                inHours(2),
+                "",
+"""
+,"meeting":{"meetingId":"%1$s","itemId":"%1$s","amendmentId":null,"kind":"FIRST","form":"HALL","inNotice":true,"heldAt":null,"excluded":[],"rehearsal":true}\
+"""
+                        .formatted(UUID.randomUUID()));
+        send(
+                PROPOSALS,
+                "proposal.canceled.v1",
+                id,
+"""
+{"proposalId":"%s","spaceId":"%s","canceledBy":"%s","reason":"Over.","canceledAt":"%s","rehearsal":true}\
+"""
+                        .formatted(id, spaceId, chairId, now()));
+    }
+
     public UUID concluded(UUID id, UUID spaceId, String outcome) {
         return send(
                 PROPOSALS,

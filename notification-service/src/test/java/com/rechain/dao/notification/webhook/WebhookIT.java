@@ -196,6 +196,22 @@ class WebhookIT {
         refuse("https://example.org/hook", "proposal.imagined.v1", "events");
     }
 
+    @Test
+    void nothingOfARehearsalIsDelivered() {
+        List<String> silent = List.of(add("proposal.published.v1"), add("proposal.canceled.v1"));
+        String last = add("proposal.started.v1");
+
+        events.rehearsed(proposal, space.id(), UUID.randomUUID());
+        // Events of one proposal keep their order, so this one shows that all have arrived.
+        events.started(proposal, space.id(), Events.now());
+
+        Awaitility.await()
+                .atMost(LIMIT)
+                .untilAsserted(
+                        () -> deliveries(last).body("items.state", equalTo(List.of("DONE"))));
+        silent.forEach(webhook -> deliveries(webhook).body("items", hasSize(0)));
+    }
+
     private void refuse(String url, String event, String field) {
         admin.request()
                 .body(Map.of("url", url, "events", List.of(event)))

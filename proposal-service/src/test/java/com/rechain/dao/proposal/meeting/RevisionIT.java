@@ -152,6 +152,18 @@ class RevisionIT {
                         equalTo(club.stored().getString(ELECTION + ".voting.rulesHash")));
     }
 
+    @Test
+    void aNoticeTakesTenCorrections() {
+        Map<String, Object> notice = asStored();
+        for (int room = 1; room <= 10; room++) {
+            notice.put("place", "Room " + room);
+            correct(club.chair, notice).statusCode(200);
+        }
+
+        notice.put("place", "Room 11");
+        assertConflict(correct(club.chair, notice), "meeting-full");
+    }
+
     private ValidatableResponse correct(UUID by, Map<String, Object> notice) {
         return club.send(
                 by,

@@ -12,8 +12,11 @@ import static org.hamcrest.Matchers.contains;
 import static org.hamcrest.Matchers.containsString;
 import static org.hamcrest.Matchers.equalTo;
 
+import com.rechain.dao.test.backing.SharedBacking;
+import com.rechain.dao.test.event.KafkaProbe;
 import com.rechain.dao.test.fake.FakeUserService;
 import io.quarkus.test.junit.QuarkusTest;
+import io.restassured.path.json.JsonPath;
 import io.restassured.response.ValidatableResponse;
 import java.util.List;
 import java.util.Map;
@@ -224,6 +227,44 @@ class TakingBackIT {
 
         assertThat(other.stored().getList("items[0].votes[0].excluded"))
                 .containsExactly(other.member.toString());
+    }
+
+    @Test
+    void afterACanceledRepeatOnlyTheChairEntersAnother() {
+        String heldAt = club.stored().getString("steps[0].at");
+        Map<String, Object> bySecretary = Map.of("heldAt", heldAt, "by", club.secretary);
+        String first = club.open(FEE, bySecretary).extract().path("publication.proposalId");
+        club.decided(UUID.fromString(first), "DEFEATED");
+        club.tell(
+                "/cancellations",
+                Map.of(
+                        "proposalId",
+                        club.opened(FEE, "AGAIN"),
+                        "by",
+                        club.chair,
+                        "reason",
+                        "Oops"));
+
+        club.open(FEE, bySecretary).statusCode(403);
+        club.open(FEE, Map.of("heldAt", heldAt)).body("publication.meeting.kind", equalTo("AGAIN"));
+    }
+
+    @Test
+    void addendaAreAnnouncedAndLimitedToTen() {
+        club.tell("/finish", Map.of("by", club.chair));
+        for (int i = 1; i <= 10; i++) {
+            club.tell("/addenda", Map.of("by", club.chair, "text", "Addendum " + i))
+                    .statusCode(200);
+        }
+
+        assertConflict(
+                club.tell("/addenda", Map.of("by", club.chair, "text", "One more")),
+                "meeting-full");
+        String event =
+                new KafkaProbe(SharedBacking.get())
+                        .await("proposal-events", "meeting.changed.v1", club.id())
+                        .value();
+        assertThat(JsonPath.from(event).getString("step")).isEqualTo("ADDENDUM");
     }
 
     private ValidatableResponse endWithoutBallots(UUID vote, String outcome) {

@@ -295,6 +295,24 @@ class MeetingMailIT {
                 .until(() -> exists("mail WHERE account_id = ? AND state = 'DROPPED'", finn));
     }
 
+    @Test
+    void anAddendumIsMailedWithItsText() {
+        meeting.json()
+                .put("state", "FINISHED")
+                .withArray("steps")
+                .addObject()
+                .put("kind", "ADDENDUM")
+                .put("by", chair.toString())
+                .put("at", Events.now().toString())
+                .put("text", "Read Lind for Lint.");
+        meeting.changed();
+
+        events.stepOfMeeting("ADDENDUM", meeting);
+
+        assertThat(mailTo(chair, "Addendum to the minutes").getText())
+                .contains("Read Lind for Lint.", "/m/" + meeting.id());
+    }
+
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void anItemTellsNoOne(boolean isCanceled) {
