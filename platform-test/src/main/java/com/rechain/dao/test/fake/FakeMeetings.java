@@ -56,6 +56,14 @@ public final class FakeMeetings {
         on("POST", "/finish", (meeting, act) -> meeting.entered("FINISHED", act));
     }
 
+    /** Forgets a meeting and the publications of its votes. */
+    public void delete(FakeMeeting meeting) {
+        meetings.remove(meeting.id());
+        meeting.json()
+                .findValuesAsText("proposalId")
+                .forEach(id -> service.unpublish(UUID.fromString(id)));
+    }
+
     /** A meeting without items that began a minute ago, a day after its notice. It allows paper. */
     public FakeMeeting notice(
             UUID spaceId, String form, UUID chair, UUID secretary, UUID... tellers) {

@@ -60,6 +60,15 @@ public final class FakeProposalService extends FakeService {
         publications.put(proposalId, payload);
     }
 
+    /** The payload with which a proposal was published. */
+    public String publication(UUID proposalId) {
+        return String.valueOf(publications.get(proposalId));
+    }
+
+    void unpublish(UUID proposalId) {
+        publications.remove(proposalId);
+    }
+
     /** Sets the wording of a proposal. Later changes of the object show in the answers. */
     public void wording(UUID proposalId, JsonNode wording) {
         wordings.put(proposalId, wording);

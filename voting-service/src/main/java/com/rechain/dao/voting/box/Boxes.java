@@ -59,10 +59,15 @@ public class Boxes {
                                 .holding("the frozen part of its box", BYTES)
                                 .living(Duration.ofHours(1))
                                 .upTo(MAX_BYTES)
-                                .taggedBy(id -> List.of(Tags.of("box", id)))
+                                .taggedBy(id -> List.of(tag(id)))
                                 .loadedBy((id, _) -> load(id))
                                 .warmed(WARMED)
                                 .build());
+    }
+
+    /** The tag to invalidate when a box is deleted. */
+    public static String tag(UUID proposalId) {
+        return Tags.of("box", proposalId);
     }
 
     public Optional<Box> find(UUID proposalId) {

@@ -42,6 +42,12 @@ public class MeetingLogOrder {
         this.invalidations = invalidations;
     }
 
+    /** Whether it is a vote of a deleted rehearsal, whose opening will never be found. */
+    public boolean isDeleted(ProposalPublished published) {
+        MeetingPart part = published.meeting();
+        return part != null && part.rehearsal() && floors.read(part.meetingId()).isEmpty();
+    }
+
     /** Does nothing for a vote outside a meeting. */
     public void beforePublishing(ProposalPublished published) {
         MeetingPart part = published.meeting();

@@ -61,12 +61,16 @@ public class ProposalEventHandler implements EventHandler {
 
     /**
      * Only prepares: the meeting of a vote must be fetched and logged outside the vote's
-     * transaction.
+     * transaction. A late event of a deleted rehearsal is dropped.
      */
     @Override
     public boolean handleAlone(Event event) {
         if (event.type().equals(PUBLISHED)) {
-            order.beforePublishing(payloads.read(event, ProposalPublished.class));
+            ProposalPublished published = payloads.read(event, ProposalPublished.class);
+            if (order.isDeleted(published)) {
+                return true;
+            }
+            order.beforePublishing(published);
         }
         return false;
     }

@@ -96,6 +96,14 @@ public class Floors {
                 .or(() -> copies.fetch(meetingId) ? stored(meetingId) : Optional.empty());
     }
 
+    /** The stored copy, without its journal. proposal-service is not asked. */
+    public Optional<Meeting> copy(UUID meetingId) {
+        return primary.call(connection ->
+                MeetingRows.head(connection, meetingId).isEmpty()
+                        ? Optional.empty()
+                        : Optional.of(copies.read(connection, meetingId)));
+    }
+
     /** A known meeting as proposal-service has it now, or its copy if that does not answer. */
     public FloorState refresh(UUID meetingId) {
         copies.tryFetch(meetingId);
