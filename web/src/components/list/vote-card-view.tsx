@@ -52,13 +52,19 @@ export function VoteCardView({ author, summary, ...vote }: Props) {
         </span>
       )}
       <div class="facts">
-        {!hidesState && <StateBadge state={state} system={system ?? summary?.system} />}
+        {!hidesState && <CardStateBadge {...vote} summary={summary} />}
         <Timing {...vote} />
         {children}
       </div>
       {(state === "ACTIVE" || hasWinners) && <VoteCardTally summary={summary} isOver={hasWinners} />}
     </div>
   );
+}
+
+/** A vote without a ballot is no rejection, and only its summary tells. Until then it reads "Closed". */
+export function CardStateBadge({ state, system, summary }: Props) {
+  const mayBeEmpty = state === "DEFEATED" && !summary?.standing?.ballots;
+  return <StateBadge state={state} system={mayBeEmpty ? null : (system ?? summary?.system)} />;
 }
 
 function Timing({ state, startsAt, endsAt }: VoteCardProps) {

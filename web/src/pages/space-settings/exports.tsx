@@ -3,9 +3,10 @@ import { useList } from "../../api/queries";
 import { saveFile } from "../../components/file/save-file";
 import { ActionButton } from "../../components/form/action-button";
 import { PagedList } from "../../components/list/paged-list";
+import { CardStateBadge, type VoteCardProps } from "../../components/list/vote-card-view";
 import { Section } from "../../components/page/page";
-import { StateBadge } from "../../components/text/badge";
 import { RelativeTime } from "../../components/text/time";
+import { useSummary } from "../../connected/vote-card";
 import { messages } from "../../i18n/messages";
 import { canManage } from "../../rules/roles";
 import type { PageProps } from "../../shell/router";
@@ -59,6 +60,10 @@ function DownloadButtons({ about, load }: { about: string; load(format: Format):
 
 const WITHOUT_RESULT = ["DRAFT", "SIGNING", "PENDING", "ACTIVE", "TALLYING", "HELD", "CANCELED"];
 
+function VoteState(vote: VoteCardProps) {
+  return <CardStateBadge {...vote} summary={useSummary(vote, vote.state === "DEFEATED")} />;
+}
+
 function VoteExports({ spaceId }: { spaceId: string }) {
   const all = useList("/api/v1/proposals", { query: { spaceId, sort: "newest", limit: 50 } });
   const votes = { ...all, data: all.data?.filter(({ state }) => !WITHOUT_RESULT.includes(state)) ?? null };
@@ -71,7 +76,7 @@ function VoteExports({ spaceId }: { spaceId: string }) {
               <a href={`/p/${id}`}>{title}</a>
             </h3>
             <div class="facts">
-              <StateBadge state={state} system={system} />
+              <VoteState {...{ id, title, state, system, endsAt }} />
               <RelativeTime at={endsAt} />
             </div>
             <div class="manage-exports">
