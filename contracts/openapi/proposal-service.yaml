@@ -2824,6 +2824,15 @@ components:
       scheme: bearer
       bearerFormat: JWT
   responses:
+    DiscussionClosed:
+      description: discussion-closed
+      content:
+        application/problem+json:
+          schema:
+            $ref: "#/components/schemas/Problem"
+          examples:
+            discussion-closed:
+              $ref: "#/components/examples/DiscussionClosed"
     Forbidden:
       description: forbidden
       content:
@@ -5339,6 +5348,9 @@ paths:
           description: "forbidden: not a moderator of the space"
         "404":
           $ref: "#/components/responses/NotFound"
+        "409":
+          $ref: "#/components/responses/DiscussionClosed"
+          description: "discussion-closed: it is a vote of a rehearsal"
         "413":
           $ref: "#/components/responses/PayloadTooLarge"
         "415":

@@ -51,13 +51,17 @@ public class ReferencedFiles {
     private static final String PUBLISHED =
             """
             SELECT p.id FROM file_reference r JOIN proposal p ON p.id = r.proposal_id
-            WHERE r.file_hash = ? AND r.subject_id = r.proposal_id AND p.space_id = ? AND p.status <> 'DRAFT'\
+            WHERE r.file_hash = ? AND r.subject_id = r.proposal_id AND p.space_id = ? AND p.status <> 'DRAFT'
+              AND p.author_id <> ?\
             """;
 
     private static final String ADD_TO_MEETING =
             "INSERT IGNORE INTO meeting_file (meeting_id, file_hash) VALUES ";
     private static final String IN_MEETINGS =
             "SELECT DISTINCT file_hash FROM meeting_file WHERE file_hash IN ";
+
+    /** The author of the votes of rehearsals, which the log of moderation must not name. */
+    private static final UUID REHEARSAL = new UUID(0, 0);
 
     private final Primary primary;
 
@@ -125,7 +129,7 @@ public class ReferencedFiles {
     public List<UUID> proposalsWith(UUID spaceId, FileKey file) {
         return primary.call(connection ->
                 Sql.of(PUBLISHED)
-                        .with(file.hash(), spaceId)
+                        .with(file.hash(), spaceId, REHEARSAL)
                         .list(connection, row -> Columns.id(row, 1)));
     }
 

@@ -110,6 +110,17 @@ public class MeetingLifecycle {
         invalidate(draft.meeting());
     }
 
+    /** The payload of {@code rehearsal.deleted.v1}. */
+    record RehearsalDeleted(UUID meetingId) {}
+
+    /** Deletes a rehearsal whose proposals are deleted, and tells voting-service. */
+    @Transactional
+    public void deleteRehearsal(Meeting rehearsal) {
+        rows.delete(rehearsal.id());
+        outbox.append("rehearsal.deleted.v1", rehearsal.id(), new RehearsalDeleted(rehearsal.id()));
+        invalidate(rehearsal);
+    }
+
     private MeetingChange lock(UUID id) {
         return new MeetingChange(
                 rows.lock(id).orElseThrow(() -> Refusals.noMeeting(id)), clock.instant());

@@ -12,8 +12,15 @@ import static org.hamcrest.Matchers.contains;
 import static org.hamcrest.Matchers.empty;
 import static org.hamcrest.Matchers.equalTo;
 
+import com.rechain.dao.platform.file.FileKey;
+import com.rechain.dao.platform.storage.sql.Primary;
+import com.rechain.dao.platform.storage.sql.Sql;
+import com.rechain.dao.proposal.FakeServiceEvents;
 import com.rechain.dao.proposal.Fixture;
+import com.rechain.dao.proposal.file.ReferencedFiles;
 import com.rechain.dao.proposal.meeting.vote.RehearsalScheduler;
+import com.rechain.dao.test.backing.SharedBacking;
+import com.rechain.dao.test.event.KafkaProbe;
 import com.rechain.dao.test.fake.FakeUserService;
 import com.rechain.dao.test.fake.MovableClock;
 import io.quarkus.test.junit.QuarkusTest;
@@ -36,6 +43,8 @@ class RehearsalIT {
 
     @Inject MovableClock clock;
     @Inject RehearsalScheduler scheduler;
+    @Inject Primary primary;
+    @Inject ReferencedFiles files;
 
     private Club club;
     private UUID real;
@@ -64,6 +73,12 @@ class RehearsalIT {
                                 .extract()
                                 .asString())
                 .doesNotContain(club.id().toString());
+        Club.assertConflict(
+                as(club.admin)
+                        .body(Map.of("reason", "Try it."))
+                        .post(PROPOSALS + "/" + vote + "/discussion/open")
+                        .then(),
+                "discussion-closed");
         as(club.member)
                 .body(Map.of("body", "Hello"))
                 .post(PROPOSALS + "/" + vote + "/comments")
@@ -95,6 +110,85 @@ class RehearsalIT {
         Club.internal().get("/internal/v1/meetings/" + club.id()).then().statusCode(404);
         Club.internal().get("/internal/v1/meetings/" + real).then().statusCode(200);
         read(club.member, vote, now()).statusCode(404);
+        assertSent("rehearsal.deleted.v1", club.id());
+    }
+
+    @Test
+    void theRemovalOfAFileIsNotLoggedForItsVotes() {
+        FileKey file = new FileKey("rehearse".repeat(4), null);
+        UUID published = Fixture.aPublished(club.space.id(), club.admin);
+        for (UUID id : List.of(vote, published)) {
+            primary.call(
+                    Sql.of("INSERT INTO file_reference VALUES (?, ?, ?)").with(id, id, file.hash())
+                            ::update);
+        }
+
+        assertThat(files.proposalsWith(club.space.id(), file)).containsExactly(published);
+    }
+
+    @Test
+    void anEndedOneIsGoneWithinHoursEvenIfAnOlderOneCannotBeDeleted() {
+        primary.call(
+                Sql.of(
+                                        "INSERT INTO comment (id, proposal_id, author_id, created_at) VALUES (?, ?, ?, ?)")
+                                .with(vote, vote, club.member, Instant.now())
+                        ::update);
+        Club younger = new Club(users.aSpace()).noticed().rehearsed();
+        as(club.secretary).delete(club.path()).then().statusCode(204);
+        as(younger.secretary).delete(younger.path()).then().statusCode(204);
+
+        try {
+            clock.stopAt(Instant.now().plus(Duration.ofHours(4)));
+            scheduler.tick();
+        } finally {
+            clock.run();
+            primary.call(Sql.of("DELETE FROM comment WHERE id = ?").with(vote)::update);
+        }
+
+        Club.internal().get("/internal/v1/meetings/" + younger.id()).then().statusCode(404);
+    }
+
+    @Test
+    void onlyRowsThatItsVotesCannotHaveKeepAProposalFromBeingDeleted() {
+        Sql restricting =
+                Sql.of(
+                        """
+                        SELECT LOWER(TABLE_NAME) FROM information_schema.REFERENTIAL_CONSTRAINTS
+                        WHERE CONSTRAINT_SCHEMA = DATABASE() AND REFERENCED_TABLE_NAME IN ('proposal', 'meeting')
+                            AND DELETE_RULE <> 'CASCADE'
+                        """);
+
+        List<String> tables =
+                primary.call(connection -> restricting.list(connection, row -> row.getString(1)));
+
+        assertThat(tables)
+                .as("a new table must cascade, or RehearsalScheduler must delete its rows")
+                .containsExactlyInAnyOrder("comment", "proposal_action", "proposal_signature");
+    }
+
+    @Test
+    void trusteesAreNotAskedAndTheEventsOfItsVoteAreMarked() {
+        FakeServiceEvents voting = new FakeServiceEvents();
+        voting.send(
+                "voting-events",
+                UUID.randomUUID(),
+                "trustees.needed.v1",
+                vote,
+                "{\"spaceId\":\"%s\",\"proposalId\":\"%s\",\"task\":\"OPEN\",\"userIds\":[\"%s\"]}"
+                        .formatted(club.space.id(), vote, club.member));
+        // Events of one vote keep their order, so the cancellation is the last.
+        voting.send(
+                "voting-events",
+                UUID.randomUUID(),
+                "vote.failed.v1",
+                vote,
+                "{\"proposalId\":\"%s\",\"reason\":\"NOT_OPENED\"}".formatted(vote));
+
+        assertThat(Fixture.eventsOf(SharedBacking.get(), vote, 2))
+                .allSatisfy(
+                        event -> assertThat(event.value()).containsPattern("\"rehearsal\": ?true"))
+                .extracting(KafkaProbe::type)
+                .containsExactly("proposal.published.v1", "proposal.canceled.v1");
     }
 
     private static ValidatableResponse get(RequestSpecification caller, String path) {

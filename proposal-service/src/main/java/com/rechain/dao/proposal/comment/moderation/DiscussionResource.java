@@ -1,15 +1,19 @@
 package com.rechain.dao.proposal.comment.moderation;
 
 import com.rechain.dao.platform.cache.Invalidations;
+import com.rechain.dao.platform.domain.meeting.MeetingPart;
 import com.rechain.dao.platform.http.Caching;
 import com.rechain.dao.platform.http.auth.CurrentCaller;
 import com.rechain.dao.platform.http.problem.ProblemResponses;
 import com.rechain.dao.platform.openapi.Problems;
 import com.rechain.dao.platform.problem.FieldError;
 import com.rechain.dao.platform.problem.PlatformProblem;
+import com.rechain.dao.platform.problem.ProblemException;
+import com.rechain.dao.proposal.ProposalProblem;
 import com.rechain.dao.proposal.comment.CommentReads;
 import com.rechain.dao.proposal.comment.discussion.DiscussionView;
 import com.rechain.dao.proposal.comment.discussion.Discussions;
+import com.rechain.dao.proposal.proposal.ProposalRow;
 import com.rechain.dao.proposal.proposal.access.AccessResponses;
 import com.rechain.dao.proposal.proposal.access.ProposalAccess;
 import io.quarkus.security.Authenticated;
@@ -90,7 +94,8 @@ public class DiscussionResource {
     @APIResponse(responseCode = "204", description = "The discussion is closed")
     @Problems("forbidden: not a moderator of the space")
     public Response close(@PathParam("id") UUID id, @Nullable ReasonRequest request) {
-        return moderate(id, request, discussions::close);
+        return moderate(
+                id, request, (row, by, reason) -> discussions.close(row.spaceId(), id, by, reason));
     }
 
     @POST
@@ -102,14 +107,28 @@ public class DiscussionResource {
             summary = "Opens a closed discussion again, with a public reason",
             description = "For moderators.")
     @APIResponse(responseCode = "204", description = "The discussion is open")
-    @Problems("forbidden: not a moderator of the space")
+    @Problems({
+        "forbidden: not a moderator of the space",
+        "discussion-closed: it is a vote of a rehearsal"
+    })
     public Response open(@PathParam("id") UUID id, @Nullable ReasonRequest request) {
-        return moderate(id, request, discussions::open);
+        return moderate(id, request, this::reopen);
+    }
+
+    /** Comments on a rehearsal would send mails, and their moderation would stay on record. */
+    private void reopen(ProposalRow row, UUID moderatorId, String reason) {
+        MeetingPart part = row.meeting();
+        if (part != null && part.rehearsal()) {
+            throw new ProblemException(
+                    ProposalProblem.DISCUSSION_CLOSED.with(
+                            "A vote of a rehearsal takes no comments."));
+        }
+        discussions.open(row.spaceId(), row.id(), moderatorId, reason);
     }
 
     /** Closes or opens a discussion. */
     private interface Action {
-        void apply(UUID spaceId, UUID proposalId, UUID moderatorId, String reason);
+        void apply(ProposalRow proposal, UUID moderatorId, String reason);
     }
 
     private Response moderate(UUID id, @Nullable ReasonRequest request, Action action) {
@@ -129,10 +148,7 @@ public class DiscussionResource {
                                                 PlatformProblem.malformed(error.get()));
                                     }
                                     action.apply(
-                                            row.spaceId(),
-                                            id,
-                                            userId,
-                                            Objects.requireNonNull(given.reason()));
+                                            row, userId, Objects.requireNonNull(given.reason()));
                                     invalidations.now(List.of(CommentReads.tag(id)));
                                     return Response.noContent().build();
                                 }));

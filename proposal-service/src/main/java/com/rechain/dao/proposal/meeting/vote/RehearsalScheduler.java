@@ -3,8 +3,10 @@ package com.rechain.dao.proposal.meeting.vote;
 import com.rechain.dao.platform.domain.meeting.Meeting;
 import com.rechain.dao.platform.domain.meeting.MeetingState;
 import com.rechain.dao.platform.domain.meeting.MeetingVote;
+import com.rechain.dao.platform.runtime.failure.RetryLog;
 import com.rechain.dao.platform.storage.sql.Primary;
 import com.rechain.dao.platform.storage.sql.Sql;
+import com.rechain.dao.proposal.meeting.MeetingLifecycle;
 import com.rechain.dao.proposal.meeting.MeetingRows;
 import com.rechain.dao.proposal.proposal.Proposal;
 import io.quarkus.scheduler.Scheduled;
@@ -13,10 +15,13 @@ import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.function.Consumer;
+import org.jboss.logging.Logger;
 
 /** Ends each rehearsal after a day, and deletes it once the events of its votes have arrived. */
 @ApplicationScoped
 public class RehearsalScheduler {
+    private static final Logger LOG = Logger.getLogger(RehearsalScheduler.class);
     private static final Duration KEPT = Duration.ofDays(1);
     private static final Duration FOR_LATE_EVENTS = Duration.ofHours(3);
 
@@ -28,12 +33,19 @@ public class RehearsalScheduler {
                     "DELETE FROM proposal WHERE id = ? AND meeting IS NOT NULL");
 
     private final MeetingRows rows;
+    private final MeetingLifecycle meetings;
     private final MeetingVoteService votes;
     private final Primary primary;
     private final Clock clock;
 
-    RehearsalScheduler(MeetingRows rows, MeetingVoteService votes, Primary primary, Clock clock) {
+    RehearsalScheduler(
+            MeetingRows rows,
+            MeetingLifecycle meetings,
+            MeetingVoteService votes,
+            Primary primary,
+            Clock clock) {
         this.rows = rows;
+        this.meetings = meetings;
         this.votes = votes;
         this.primary = primary;
         this.clock = clock;
@@ -46,13 +58,32 @@ public class RehearsalScheduler {
             concurrentExecution = Scheduled.ConcurrentExecution.SKIP)
     public void tick() {
         Instant now = clock.instant();
+        forEachCreatedBefore(
+                now.minus(KEPT),
+                old -> {
+                    if (old.state() != MeetingState.CANCELED) {
+                        votes.endRehearsal(old, Proposal.Identity.REHEARSAL);
+                    }
+                });
+        Instant settled = now.minus(FOR_LATE_EVENTS);
+        forEachCreatedBefore(
+                settled,
+                old -> {
+                    if (old.state() == MeetingState.CANCELED
+                            && old.steps().getLast().at().isBefore(settled)) {
+                        delete(old);
+                    }
+                });
+    }
+
+    /** A rehearsal that fails does not hold up the younger ones. */
+    private void forEachCreatedBefore(Instant time, Consumer<Meeting> action) {
         for (Meeting old :
-                primary.call(connection ->
-                        Sql.of(OLD).with(now.minus(KEPT)).list(connection, rows::read))) {
-            if (old.state() != MeetingState.CANCELED) {
-                votes.endRehearsal(old, Proposal.Identity.REHEARSAL);
-            } else if (old.steps().getLast().at().isBefore(now.minus(FOR_LATE_EVENTS))) {
-                delete(old);
+                primary.call(connection -> Sql.of(OLD).with(time).list(connection, rows::read))) {
+            try {
+                action.accept(old);
+            } catch (RuntimeException e) {
+                RetryLog.failedTo("delete rehearsal " + old.id(), LOG, e);
             }
         }
     }
@@ -62,6 +93,6 @@ public class RehearsalScheduler {
         for (MeetingVote vote : rehearsal.votes()) {
             DELETE_VOTE.forEach(sql -> primary.call(Sql.of(sql).with(vote.proposalId())::update));
         }
-        rows.delete(rehearsal.id());
+        meetings.deleteRehearsal(rehearsal);
     }
 }
