@@ -17,6 +17,9 @@ it("marks a vote of a meeting, and leads to the meeting", async () => {
     amendmentId: idOf("lower fee"),
     kind: "AGAIN",
     form: "HALL",
+    meetingTitle: "General meeting",
+    withdrawn: [],
+    rehearsal: false,
     ...marks,
   };
   const page = await open(`/p/${QUAY}`);

@@ -70,6 +70,10 @@ describe("the start page", () => {
         }),
     });
 
+    // The first refresh stores the account anew, and the app then drops the parts of that answer.
+    await page.waitForFunction(() => !localStorage.getItem("account").includes("email"));
+    await page.reload();
+
     await page.getByText("No vote is waiting for you").waitFor();
     await expectAccessible(page);
   });

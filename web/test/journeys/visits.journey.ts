@@ -25,14 +25,19 @@ function lineOf(request: Request): string {
   return `${request.method()} ${path}`;
 }
 
-/** Loads the app anew. `expectStep` compares the requests since its last call with a step of the script. */
-async function visit(path: string) {
-  Object.assign(mock().data, { hasStreams: true });
-  // The app stores the account in its own form at the first refresh.
+/** An empty tab of a member who has been here before. The app stores the account in its own form at the first refresh. */
+async function newTab() {
   const first = await open("/notifications", { as: "ada", ...TALL });
   await first.waitForFunction(() => !localStorage.getItem("account").includes("email"));
   const page = await first.context().newPage();
   await first.close();
+  return page;
+}
+
+/** Loads the app anew. `expectStep` compares the requests since its last call with a step of the script. */
+async function visit(path: string) {
+  Object.assign(mock().data, { hasStreams: true });
+  const page = await newTab();
   const sent: string[] = [];
   const refused: string[] = [];
   page.on("request", (request) => request.url().includes("/api/") && sent.push(lineOf(request)));
@@ -43,6 +48,10 @@ async function visit(path: string) {
     const expected = lines.map((line) => line.replace(/^(once|later) /, "")).sort();
     await expect.poll(() => sent.toSorted(), { message: step, timeout: 30_000 }).toEqual(expected);
     await expect.poll(() => page.locator("main .skeleton-line").count(), { message: step, timeout: 30_000 }).toBe(0);
+    // A page from memory is shown before its effects have run, which follow the next frame.
+    await page.evaluate(
+      () => new Promise((done) => requestAnimationFrame(() => requestAnimationFrame(() => setTimeout(done)))),
+    );
     expect(sent.splice(0).sort(), step).toEqual(expected);
     expect(refused, step).toEqual([]);
   };
@@ -135,7 +144,9 @@ it.each([
 ])("%s is usable after a refresh and the answers of %j", async (path, needed, part) => {
   const isHeld = ({ pathname }: URL) =>
     pathname.startsWith("/api/") && !["refresh", ...needed].includes(pathname.split("/").at(-1));
-  const page = await open(path, { as: "ada", ...TALL, before: (one) => one.route(isHeld, () => {}) });
+  const page = await newTab();
+  await page.route(isHeld, () => {});
+  await page.goto(path);
 
   await expect.poll(() => part(page).isVisible(), { timeout: 30_000 }).toBe(true);
 });
