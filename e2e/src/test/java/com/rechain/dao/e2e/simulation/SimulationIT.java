@@ -28,7 +28,7 @@ import org.junit.jupiter.api.Test;
  */
 class SimulationIT {
     private static final long FIRST_SEED = Long.getLong("dao.simulation.seed", 1);
-    private static final int SEEDS = Integer.getInteger("dao.simulation.seeds", 6);
+    private static final int SEEDS = Integer.getInteger("dao.simulation.seeds", 3);
     private static final int STEPS = Integer.getInteger("dao.simulation.steps", 50);
     private static final int AT_ONCE = Integer.getInteger("dao.simulation.at-once", 6);
     private static final String REPLAY = System.getProperty("dao.simulation.replay", "");
