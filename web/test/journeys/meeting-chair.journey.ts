@@ -92,3 +92,12 @@ it("tells the hall to vote, and why fewer can, also in a rehearsal", async () =>
   await page.getByText("This is a rehearsal.").waitFor();
   await expectAccessible(page);
 });
+
+it("does not call the quorum reached beside a vote that has missed it", async () => {
+  const page = await open(`/m/${MEETING_ID}/chair`, { as: "ada" });
+  await page.getByText("Quorum reached").waitFor();
+
+  voteIs({ phase: "CLOSED", outcome: "NO_QUORUM" });
+
+  await expect.poll(() => page.getByText("Quorum reached").count()).toBe(0);
+});

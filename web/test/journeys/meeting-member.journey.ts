@@ -98,3 +98,25 @@ it("asks before it gives a proxy, and tells of a postponement, a canceled vote a
   await question.getByRole("button", { name: "Give my proxy" }).click();
   await expect.poll(() => given).toEqual(["PUT"]);
 });
+
+it("tells a member who has voted of a withdrawal", async () => {
+  const page = await open(`/m/${MEETING_ID}`, { ...PHONE, before: holdsOscarsProxy });
+  await page.getByRole("radio", { name: "For", exact: true }).check();
+  await page.locator("form.my-vote [type=submit]").click();
+  await page.getByText("Your vote counts").waitFor();
+
+  mock().data.floor.vote.withdrawn = [1];
+
+  await expect.poll(() => page.getByText(/No longer standing: \W?For/).count()).toBe(1);
+});
+
+it("unfolds the items that have documents before the meeting begins", async () => {
+  const { meeting, floor } = mock().data;
+  meeting.items[2].text.body = `Read this first.\n\n[Accounts](/files/${"a".repeat(32)}.pdf)`;
+  Object.assign(floor, { itemId: null, subjectId: null, vote: null, votes: [] });
+  const page = await open(`/m/${MEETING_ID}`, PHONE);
+
+  await page.getByText("Read this first.", { exact: true }).first().waitFor();
+
+  expect(await page.locator(".member-agenda > li > details[open]").count()).toBe(1);
+});

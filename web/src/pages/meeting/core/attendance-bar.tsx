@@ -16,6 +16,8 @@ export function AttendanceBar({ live }: { live: Pick<LiveMeeting, "floor"> }) {
   const { people, members, weight, totalWeight, quorumReached, quorum } = attendance;
   const unit = unitWeight(attendance);
   const isOneEach = BigInt(weight) === BigInt(people) * unit && BigInt(totalWeight) === BigInt(members) * unit;
+  // A quorum of voters can be missed although enough are present.
+  const isContradicted = quorumReached && live.floor?.vote?.outcome === "NO_QUORUM";
   const sentence = text("attendance", { people, members });
   return (
     <div class="attendance-bar stack tight">
@@ -29,10 +31,10 @@ export function AttendanceBar({ live }: { live: Pick<LiveMeeting, "floor"> }) {
             })}
           </span>
         )}
-        {quorumReached !== null && (
+        {quorumReached !== null && !isContradicted && (
           <Badge tone={quorumReached ? "good" : "danger"}>{text(quorumReached ? "quorum" : "no-quorum")}</Badge>
         )}
-        {quorum && (
+        {quorum && !isContradicted && (
           <span class="quiet">
             {officersText(`quorum.${quorum.measure}`, {
               least: formatWeight(quorum.least, quorum.measure === "WEIGHT" ? attendance : {}),

@@ -75,7 +75,7 @@ function AgendaItem({ live, floor, seat, item }: Props & { item: Item }) {
       {voting === null && item.text.body.trim() === "" ? (
         title
       ) : (
-        <Disclosure title={title}>
+        <Disclosure title={title} startsOpen={floor.itemId === null && item.text.body.includes("](/files/")}>
           {() => (
             <>
               <ItemContent item={item} floor={floor} />

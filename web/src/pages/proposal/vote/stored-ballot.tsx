@@ -16,6 +16,7 @@ import { PersonName } from "../../../connected/person";
 import { isEncrypted } from "../../../count/model";
 import { canonicalJson } from "../../../crypto/canonical-json";
 import { messages } from "../../../i18n/messages";
+import { formatList } from "../../../i18n/numbers";
 import { type BallotProposal, ballotSpecOf, isOnPaper } from "./ballot-spec";
 import { signedBallots } from "./cast/send-ballot";
 import { useVoter } from "./voter-context";
@@ -41,6 +42,7 @@ export function StoredBallot({ proposal, ballot, isNew = false, onChange, childr
   // A giver's own ballot always replaces that of their proxy holder.
   const isFinal = useIsFinal(proposal) && !castBy;
   const holderName = castBy === holder?.id ? holder?.name : castBy && !hasOnlyLink && <PersonName id={castBy} />;
+  const withdrawn = formatList(proposal.choices.filter((_, i) => proposal.withdrawn?.includes(i + 1)));
   const kept = signedBallots(proposal.id).find((one) => one.receipt.ballotHash === receipt.ballotHash);
   useEffect(() => {
     if (isNew) {
@@ -80,6 +82,11 @@ export function StoredBallot({ proposal, ballot, isNew = false, onChange, childr
           {receipt.revision > 1 && ` · ${text("revision", { revision: receipt.revision })}`}
         </p>
       </div>
+      {onChange && !isFinal && withdrawn && (
+        <p role="status">
+          <strong>{text("stored.withdrawn", { names: withdrawn })}</strong>
+        </p>
+      )}
       {children}
       <div class="row">
         <ActionButton kind="small" onPress={save}>
