@@ -30,7 +30,8 @@ import org.commonmark.parser.Parser;
  * The Markdown of an item as the plain text of a notice.
  *
  * @param isCut whether the text goes on after these lines
- * @param documents the name of each attached file, also beyond the cut
+ * @param documents the name of each attached file, also beyond the cut. A private file has no
+ *     lasting address
  */
 public record ItemWording(List<String> lines, boolean isCut, List<String> documents) {
     private static final Parser MARKDOWN = Parser.builder().build();

@@ -10,11 +10,8 @@ import java.util.List;
 /**
  * Words the agenda of a notice: all titles, and then the wording, candidates and documents of each
  * item.
- *
- * @param path the reader's link to the meeting. It leads to the documents too, because the address
- *     of a private file needs a signature that expires
  */
-record MeetingAgendaText(MeetingMailText mail, String path) {
+record MeetingAgendaText(MeetingMailText mail) {
     private static final List<String> SIDES = List.of("For", "Against", "Abstain");
 
     /** The items as they were in the notice, also if the mail is late. */
@@ -30,13 +27,7 @@ record MeetingAgendaText(MeetingMailText mail, String path) {
                         List.of()));
         for (MeetingItem item : noticed) {
             List<String> lines = lines(item);
-            ItemWording wording = mail.facts().wordings().get(item.id());
-            if (wording != null && !wording.documents().isEmpty()) {
-                MailContent.Link button =
-                        mail.buttons().to(path, mail.language(), "button.documents");
-                sections.add(
-                        new Item("", title(item), lines, button, List.of(), List.of(), List.of()));
-            } else if (!lines.isEmpty()) {
+            if (!lines.isEmpty()) {
                 sections.add(Item.section(title(item), List.of(), lines, List.of()));
             }
         }

@@ -51,19 +51,21 @@ record MeetingMailText(
                 personalPath != null
                         && (facts.meeting().state() == MeetingState.NOTICED
                                 || reader.invitation() != null);
-        String path = Objects.requireNonNullElse(personalPath, "/m/" + mail.meetingId());
         List<Item> items = new ArrayList<>();
         items.add(
                 new Item(
                         title,
                         details().title(),
                         lead(mail),
-                        buttons.to(path, language(), buttonKey(kind)),
+                        buttons.to(
+                                Objects.requireNonNullElse(personalPath, "/m/" + mail.meetingId()),
+                                language(),
+                                buttonKey(kind)),
                         belowButton(mail),
                         List.of(),
                         canVote ? List.of(text("news.personal")) : List.of()));
         if (kind.hasAgenda()) {
-            items.addAll(new MeetingAgendaText(this, path).sections());
+            items.addAll(new MeetingAgendaText(this).sections());
         } else if (kind == MeetingMailKind.RESULTS) {
             items.addAll(new MeetingResultsText(this).sections());
         }

@@ -118,9 +118,7 @@ class MeetingMailTextTest {
                         "Called by: The board",
                         "Please bring your card.",
                         "The fee is 60.\n(1) From May\n(2) For <b>…\nThe whole text",
-                        "Document: Accounts",
-                        "Find the documents",
-                        "https://dao.example/m/")
+                        "Document, on the meeting’s page: Accounts")
                 .doesNotContain("/files/");
     }
 
