@@ -3611,6 +3611,10 @@ components:
           $ref: "#/components/schemas/SpaceToken"
           type: object
           description: Only in a space whose weights come from a token
+        official:
+          type: boolean
+          description: Present if an operator has marked it as the official space
+            of its token
         createdAt:
           $ref: "#/components/schemas/Instant"
         updatedAt:
@@ -7684,6 +7688,11 @@ paths:
       - $ref: "#/components/parameters/Limit"
       - description: A part of the name. Case and accents do not matter.
         name: q
+        in: query
+        schema:
+          type: string
+      - description: "Only the spaces of the token with this address, on any chain"
+        name: token
         in: query
         schema:
           type: string

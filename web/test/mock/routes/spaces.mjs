@@ -42,7 +42,8 @@ export default (data) => {
     "GET /api/v1/spaces": ({ query }) => {
       const q = foldName(query.get("q") ?? "");
       const found = data.spaces.filter(({ name, visibility }) => visibility === "PUBLIC" && foldName(name).includes(q));
-      return pageOf(found.map(spaceView), query);
+      const token = query.get("token")?.toLowerCase();
+      return pageOf(found.filter((one) => !token || one.token?.contract.toLowerCase() === token).map(spaceView), query);
     },
     "POST /api/v1/spaces": (asked) => {
       const me = signedIn(asked);
