@@ -56,6 +56,7 @@ class RehearsalDeletionIT {
         hall.post(hall.chair, "/addenda", Map.of("text", "Well done.")).statusCode(200);
         ada.get("/result", vote).then().statusCode(200);
         String publication = proposals.publication(vote.id());
+        Votes.await(() -> rows("log_entry", "proposal_id", vote.id()) > 0);
         long logged = rows("log_entry", "proposal_id", vote.id());
 
         delete(hall);
@@ -68,7 +69,8 @@ class RehearsalDeletionIT {
         }
         assertThat(RehearsalEventHandler.MEETING_TABLES)
                 .allMatch(table -> rows(table, "meeting_id", id) == 0);
-        assertThat(rows("log_entry", "proposal_id", vote.id())).isPositive().isEqualTo(logged);
+        // The log appends in the background, so the last records may have followed the count.
+        assertThat(rows("log_entry", "proposal_id", vote.id())).isGreaterThanOrEqualTo(logged);
         hall.get(ada, "").statusCode(404);
         Votes.await(() -> ada.get("/result", vote).statusCode() == 404);
     }
