@@ -50,3 +50,16 @@ it("asks before the end and the finish, resumes, keeps both officers' texts, and
   expect([asked.postDataJSON().format, file.suggestedFilename()]).toEqual(["DOCX", "minutes-harbour-2026-05-08.docx"]);
   expect(asked.postData()).toContain("It is Mei, not May.");
 });
+
+it("stores the proposed notes when the minutes are finished", async () => {
+  const { meeting } = mock().data;
+  meeting.state = "ENDED";
+  meeting.steps[0].at = "2026-01-01T00:00:00Z";
+  const page = await open(`/m/${MEETING_ID}/minutes`, { as: "ada" });
+
+  await press(page, "Finish");
+  await press(page.getByRole("dialog"), "Finish");
+
+  await page.getByText("The minutes are finished.").waitFor();
+  expect(meeting.notes).toBe("The chair declares that the meeting was duly called.");
+});

@@ -221,13 +221,16 @@ it("says so if votes were held before the time in the notice", () => {
 
 it("proposes that the meeting was duly called, if the notice in force had the usual period", () => {
   const isDeclared = (changes) =>
-    minutes(withMeeting({ notes: "", ...changes })).includes("The chair declares that the meeting was duly called.");
+    minutes(withMeeting({ state: "ENDED", notes: "", ...changes })).includes(
+      "The chair declares that the meeting was duly called.",
+    );
   const { details, steps } = RECORDS.meeting;
   const correctedLate = (part) => ({
     steps: [...steps, { kind: "CORRECTED", at: at("08:00"), correction: { parts: [part], before: details } }],
   });
 
   expect(isDeclared({})).toBe(true);
+  expect(isDeclared({ state: "FINISHED" })).toBe(false);
   expect(isDeclared(correctedLate("TITLE"))).toBe(true);
   expect(isDeclared(correctedLate("AGENDA"))).toBe(false);
   expect(isDeclared({ notes: "Eva objected to the notice." })).toBe(false);

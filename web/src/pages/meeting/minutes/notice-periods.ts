@@ -24,8 +24,14 @@ export function sentNotices({ details, steps, noticedEndsAt, origin }: Meeting) 
   }));
 }
 
-/** Stands in the minutes unless the secretary writes other notes. It needs the usual period for date, place and agenda. */
+/**
+ * The default notes of draft minutes, if date, place and agenda had the usual period. Finishing stores them: finished
+ * minutes show only what an officer has approved.
+ */
 export function proposedNotes(meeting: Meeting): string {
+  if (meeting.state === "FINISHED") {
+    return "";
+  }
   const last = sentNotices(meeting).findLast(
     ({ step, setsDate }) => setsDate || step.correction?.parts.some((part) => part !== "TITLE" && part !== "MESSAGE"),
   );

@@ -12,8 +12,11 @@ export interface Notes {
   /** Whether another officer has changed one of the edited texts. */
   hasConflict: boolean;
   edit(name: string, edit: Edit): void;
-  /** False if another officer has changed one of the texts. The form then shows both. */
-  save(): Promise<boolean>;
+  /**
+   * Stores `defaultNotes` too, if the general notes are empty. False if another officer has changed one of the texts.
+   * The form then shows both.
+   */
+  save(defaultNotes?: string): Promise<boolean>;
 }
 
 export function useNotes({ meeting, apply }: LiveMeeting): Notes {
@@ -23,7 +26,13 @@ export function useNotes({ meeting, apply }: LiveMeeting): Notes {
   latest.current = edits;
   const path = { id: meeting.id };
   const edit = (name: string, next: Edit) => setDraft({ ...latest.current, [name]: next });
-  const save = async () => {
+  const save = async (defaultNotes = "") => {
+    const stored = meeting.notes ?? "";
+    const { notes: { typed, read } = { typed: stored, read: stored } } = latest.current;
+    if (defaultNotes && !typed) {
+      latest.current = { ...latest.current, notes: { typed: defaultNotes, read } };
+      setDraft(latest.current);
+    }
     const sent = latest.current;
     try {
       if (Object.keys(sent).length > 0) {

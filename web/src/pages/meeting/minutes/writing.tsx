@@ -13,6 +13,7 @@ import type { LiveMeeting } from "../core/use-meeting";
 import { proposedDeclaration } from "./declaration";
 import { missingIn } from "./missing";
 import { NotesForm } from "./notes-form";
+import { proposedNotes } from "./notice-periods";
 import { type Notes, useNotes } from "./use-notes";
 import { labelledVotes } from "./vote-labels";
 
@@ -42,7 +43,7 @@ export default function Writing({ live, children }: { live: LiveMeeting; childre
     live.reload();
   };
   const finish = async () => {
-    if ((await ask("finish", live, notes)) && (await notes.save())) {
+    if ((await ask("finish", live, notes)) && (await notes.save(proposedNotes(live.meeting)))) {
       await api.post("/api/v1/meetings/{id}/floor/finish", { path });
       live.reload();
     }
