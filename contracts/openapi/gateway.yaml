@@ -160,7 +160,10 @@ components:
           description: "The answer of /spaces/{idOrSlug}/overview"
         proposals:
           type: object
-          description: "The answer of /proposals for the space, the newest first"
+          description: "The answer of /proposals for the space, with sort=current"
+        meetings:
+          type: object
+          description: "The answer of /meetings?mine=true"
         summaries:
           type: object
           description: "The answer of /vote-summaries for those proposals, in which voted is always false"

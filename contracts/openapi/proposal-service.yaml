@@ -4303,6 +4303,7 @@ paths:
           - oldest
           - endsAt
           - -endsAt
+          - current
           default: newest
         name: sort
         in: query

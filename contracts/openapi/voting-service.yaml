@@ -3849,6 +3849,10 @@ components:
             type: string
           description: The labels of the options that won; empty until the result
             is certified
+        shares:
+          type: array
+          items:
+            type: integer
     VoteSummary:
       type: object
       required:

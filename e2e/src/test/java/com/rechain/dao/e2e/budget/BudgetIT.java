@@ -65,7 +65,7 @@ class BudgetIT {
             List.of(
                     "GET /api/v1/spaces/{slug}/overview",
                     "GET /api/v1/spaces/{space}/overview",
-                    "GET /api/v1/proposals?spaceId={space}&sort=newest",
+                    "GET /api/v1/proposals?spaceId={space}&sort=current",
                     "GET /api/v1/proposals/{proposal}",
                     "GET /api/v1/proposals/{proposal}/comments?limit=50",
                     "GET /api/v1/proposals/{proposal}/result",

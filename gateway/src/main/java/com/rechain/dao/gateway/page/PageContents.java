@@ -16,7 +16,14 @@ final class PageContents {
 
     static Future<?> space(PageRequest page, String idOrSlug) {
         return page.main(PartKind.OVERVIEW, idOrSlug)
-                .compose(overview -> page.other(PartKind.PROPOSALS, overview.facts().getFirst()))
+                .compose(overview ->
+                        Future.all(
+                                votes(page, overview.facts().getFirst()),
+                                page.other(PartKind.MEETINGS, "")));
+    }
+
+    private static Future<?> votes(PageRequest page, String spaceId) {
+        return page.other(PartKind.PROPOSALS, spaceId)
                 .compose(list ->
                         list.filter(found -> !found.facts().isEmpty())
                                 .map(found ->

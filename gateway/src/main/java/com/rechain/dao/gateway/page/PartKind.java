@@ -19,7 +19,7 @@ enum PartKind {
     OVERVIEW("overview", "/api/v1/spaces/", "/overview"),
 
     /** Its facts are the ids of the proposals that have a vote. */
-    PROPOSALS("proposals", "/api/v1/proposals?spaceId=", "&sort=newest"),
+    PROPOSALS("proposals", "/api/v1/proposals?spaceId=", "&sort=current"),
 
     SUMMARIES("summaries", "/api/v1/vote-summaries?id=", ""),
 

@@ -41,6 +41,7 @@ final class WebFile implements LocalPage {
                     "png", "image/png",
                     "svg", "image/svg+xml",
                     "txt", "text/plain; charset=utf-8",
+                    "woff2", "font/woff2",
                     "webmanifest", "application/manifest+json");
 
     private final String type;

@@ -54,9 +54,11 @@ public class ListParameters {
 
     @QueryParam("sort")
     @Parameter(
+            description =
+                    "current needs spaceId. It lists open votes by their end, then upcoming ones, then the others from the latest end. A vote that opens or closes between two pages can be missed or repeated.",
             schema =
                     @Schema(
-                            enumeration = {"newest", "oldest", "endsAt", "-endsAt"},
+                            enumeration = {"newest", "oldest", "endsAt", "-endsAt", "current"},
                             defaultValue = "newest"))
     @Nullable String sort;
 
@@ -134,7 +136,10 @@ public class ListParameters {
                                 "It must be one of " + Arrays.toString(known) + "."));
     }
 
-    private static ListSort sortNamed(String text) {
+    private ListSort sortNamed(String text) {
+        if (text.equals("current") && spaceId == null) {
+            throw malformed("spaceId", "required", "It is required with sort=current.");
+        }
         return ListSort.named(text)
                 .orElseThrow(() ->
                         malformed(

@@ -134,10 +134,13 @@ public class ProposalSearch {
         List<ListRow> rows = ProposalListQuery.read(connection, filter, now);
         Page<ProposalSummary> page =
                 Page.of(rows, filter.limit(), last -> last.cursor().text()).map(ListRow::proposal);
-        // A list filtered by state may get a new row when the state of any proposal changes. Other
-        // lists change only with the proposals they show.
+        // A list filtered by state may get a new row when the state of any proposal changes. So
+        // may a page that ends among the open or upcoming votes. Other lists change only with the
+        // proposals they show.
+        boolean omitsCurrent =
+                page.nextCursor() != null && rows.getLast().cursor().sort().isTemporary();
         Instant latest =
-                filter.state() == null && filter.stage() == null
+                filter.state() == null && filter.stage() == null && !omitsCurrent
                         ? PreparedResponse.FOREVER
                         : NextStateChange.after(connection, now);
         return new Found(

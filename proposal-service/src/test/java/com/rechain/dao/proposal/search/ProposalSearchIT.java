@@ -3,6 +3,7 @@ package com.rechain.dao.proposal.search;
 import static com.rechain.dao.proposal.Fixture.PROPOSAL;
 import static com.rechain.dao.proposal.Fixture.PROPOSALS;
 import static com.rechain.dao.proposal.Fixture.aPublished;
+import static com.rechain.dao.proposal.Fixture.as;
 import static com.rechain.dao.proposal.Fixture.created;
 import static com.rechain.dao.proposal.Fixture.draft;
 import static com.rechain.dao.proposal.Fixture.inDays;
@@ -34,6 +35,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** Pages, orders, filters and full-text search of the list of proposals. */
@@ -85,6 +87,33 @@ class ProposalSearchIT {
         assertThat(all(space, "oldest")).containsExactly(first, second, third);
         assertThat(all(space, "endsAt")).containsExactly(second, third, first);
         assertThat(all(space, "-endsAt")).containsExactly(first, third, second);
+    }
+
+    @Test
+    void theCurrentOrderHasOpenVotesFirstAndPagesThroughAllSections() {
+        FakeSpace space = users.aSpace();
+        UUID author = space.aMember(5);
+        List<String> expected =
+                Stream.of(4, 6, 1, 5, 3, 2).map(end -> endingIn(space, author, end)).toList();
+        for (String open : expected.subList(0, 2)) {
+            new FakeServiceEvents()
+                    .electorateReady(
+                            UUID.fromString(open),
+                            space.id(),
+                            Instant.now().truncatedTo(ChronoUnit.MICROS));
+        }
+        for (String past : expected.subList(4, 6)) {
+            as(author)
+                    .body(Map.of("reason", "It is not needed."))
+                    .post(PROPOSALS + "/" + past + "/cancel")
+                    .then()
+                    .statusCode(200);
+        }
+
+        await().atMost(Duration.ofSeconds(60))
+                .untilAsserted(() -> assertThat(ids(space, "&sort=current")).isEqualTo(expected));
+        assertThat(all(space, "current")).isEqualTo(expected);
+        refused("sort=current", "spaceId");
     }
 
     @Test

@@ -80,6 +80,11 @@ public record StatePredicate(String sql, List<Object> parameters) {
         };
     }
 
+    /** The condition for the rows of all stages but {@code OPEN} and {@code UPCOMING}. */
+    public static StatePredicate neitherOpenNorUpcoming(Instant now) {
+        return of("p.status <> 'SIGNING' AND NOT (" + RUNNING + " AND p.ends_at > ?)", now);
+    }
+
     private static StatePredicate of(String sql, Object... parameters) {
         return new StatePredicate(sql, List.of(parameters));
     }

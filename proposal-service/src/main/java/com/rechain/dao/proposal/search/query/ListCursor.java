@@ -33,14 +33,17 @@ public record ListCursor(ListSort sort, Instant key, UUID id, @Nullable Long cha
         Matcher order = ORDER.matcher(cursor.text(0));
         Instant key = cursor.instant(1);
         if (!order.matches()
-                || !order.group(1).equals(sort.name())
+                || sort.sections().stream().map(ListSort::name).noneMatch(order.group(1)::equals)
                 || key.isBefore(EARLIEST)
                 || key.isAfter(PreparedResponse.FOREVER)) {
             throw PageParameters.foreignCursor();
         }
         String changes = order.group(2);
         return new ListCursor(
-                sort, key, cursor.uuid(2), changes == null ? null : Long.valueOf(changes));
+                ListSort.valueOf(order.group(1)),
+                key,
+                cursor.uuid(2),
+                changes == null ? null : Long.valueOf(changes));
     }
 
     /** The text that callers get and send back. */

@@ -1,6 +1,10 @@
 package com.rechain.dao.proposal.search.query;
 
+import com.rechain.dao.proposal.proposal.state.ProposalStage;
+import com.rechain.dao.proposal.proposal.state.StatePredicate;
+import java.time.Instant;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
@@ -9,7 +13,11 @@ public enum ListSort {
     NEWEST("newest", "listed_at", true),
     OLDEST("oldest", "listed_at", false),
     ENDS_FIRST("endsAt", "ends_at", false),
-    ENDS_LAST("-endsAt", "ends_at", true);
+    ENDS_LAST("-endsAt", "ends_at", true),
+    /** Open votes. The list continues with the next two sections, which only cursors name. */
+    CURRENT("current", "ends_at", false),
+    CURRENT_UPCOMING("current", "ends_at", false),
+    CURRENT_PAST("current", "ends_at", true);
 
     private final String code;
     private final String column;
@@ -26,7 +34,30 @@ public enum ListSort {
     }
 
     public static String codes() {
-        return Arrays.stream(values()).map(ListSort::code).collect(Collectors.joining(", "));
+        return Arrays.stream(values())
+                .map(ListSort::code)
+                .distinct()
+                .collect(Collectors.joining(", "));
+    }
+
+    /** The sections that a list in this order has, one after the other. */
+    List<ListSort> sections() {
+        return Arrays.stream(values()).filter(sort -> sort.code.equals(code)).toList();
+    }
+
+    /** The condition for the rows of this section; empty if the order has only one. */
+    Optional<StatePredicate> sectionAt(Instant now) {
+        return switch (this) {
+            case NEWEST, OLDEST, ENDS_FIRST, ENDS_LAST -> Optional.empty();
+            case CURRENT -> Optional.of(StatePredicate.of(ProposalStage.OPEN, now));
+            case CURRENT_UPCOMING -> Optional.of(StatePredicate.of(ProposalStage.UPCOMING, now));
+            case CURRENT_PAST -> Optional.of(StatePredicate.neitherOpenNorUpcoming(now));
+        };
+    }
+
+    /** Whether the rows of this section move to another one as time passes. */
+    public boolean isTemporary() {
+        return this == CURRENT || this == CURRENT_UPCOMING;
     }
 
     String code() {

@@ -9,6 +9,7 @@ import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -44,12 +45,17 @@ public final class ProposalListQuery {
     private final @Nullable ListCursor cursor;
     private final boolean keysChange;
 
-    private ProposalListQuery(ProposalFilter filter, Instant now, boolean labelFirst) {
+    private ProposalListQuery(
+            ProposalFilter filter,
+            ListSort section,
+            @Nullable ListCursor cursor,
+            Instant now,
+            boolean labelFirst) {
         this.filter = filter;
-        this.sort = filter.sort();
+        this.sort = section;
         this.now = now;
         this.labelFirst = labelFirst;
-        cursor = filter.cursor() == null ? null : ListCursor.read(filter.cursor(), sort);
+        this.cursor = cursor;
         keysChange = sort.canChange(filter.own());
     }
 
@@ -61,7 +67,22 @@ public final class ProposalListQuery {
             throws SQLException {
         String label = filter.label();
         boolean labelFirst = label != null && !isCommon(connection, label);
-        return new ProposalListQuery(filter, now, labelFirst).read(connection);
+        ListCursor cursor =
+                filter.cursor() == null ? null : ListCursor.read(filter.cursor(), filter.sort());
+        List<ListSort> sections = filter.sort().sections();
+        int first = cursor == null ? 0 : sections.indexOf(cursor.sort());
+        List<ListRow> rows = new ArrayList<>();
+        for (int i = first; i < sections.size() && rows.size() <= filter.limit(); i++) {
+            rows.addAll(
+                    new ProposalListQuery(
+                                    filter,
+                                    sections.get(i),
+                                    i == first ? cursor : null,
+                                    now,
+                                    labelFirst)
+                            .read(connection));
+        }
+        return rows.stream().limit(filter.limit() + 1L).toList();
     }
 
     private static boolean isCommon(Connection connection, String label) throws SQLException {
@@ -177,6 +198,8 @@ public final class ProposalListQuery {
             StatePredicate predicate = StatePredicate.of(filter.stage(), now);
             sql.where(predicate.sql(), predicate.parameters().toArray());
         }
+        sort.sectionAt(now)
+                .ifPresent(section -> sql.where(section.sql(), section.parameters().toArray()));
         if (filter.expression() != null) {
             sql.where("MATCH (p.words) AGAINST (? IN BOOLEAN MODE)", filter.expression());
         }

@@ -4,10 +4,12 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.rechain.dao.voting.counting.tally.TallyView;
 import java.math.BigDecimal;
+import java.math.RoundingMode;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.jspecify.annotations.Nullable;
 
@@ -22,7 +24,11 @@ public record VoteStanding(
         @Schema(
                         description =
                                 "The labels of the options that won; empty until the result is certified")
-                List<String> winners) {
+                List<String> winners,
+        @Schema(
+                        description =
+                                "Each option's part of the sum of all scores, in thousandths, for drawing. Empty if no option has a score")
+                List<Integer> shares) {
 
     static VoteStanding ofTally(TallyView tally, long voters) {
         Integer leading = tally.leading();
@@ -31,7 +37,8 @@ public record VoteStanding(
                 voters,
                 tally.quorum(),
                 leading == null ? null : tally.scores().get(leading - 1).label(),
-                List.of());
+                List.of(),
+                shares(tally.scores().stream().map(TallyView.Score::score)));
     }
 
     static VoteStanding ofResult(JsonNode result, List<String> choices) {
@@ -50,7 +57,24 @@ public record VoteStanding(
                 result.path("winners")
                         .valueStream()
                         .map(winner -> choices.get(winner.asInt() - 1))
-                        .toList());
+                        .toList(),
+                shares(
+                        result.path("scores")
+                                .valueStream()
+                                .map(option -> option.path("score").asText())));
+    }
+
+    private static List<Integer> shares(Stream<String> decimals) {
+        List<BigDecimal> scores = decimals.map(BigDecimal::new).toList();
+        BigDecimal sum = scores.stream().reduce(BigDecimal.ZERO, BigDecimal::add);
+        return sum.signum() == 0
+                ? List.of()
+                : scores.stream()
+                        .map(score ->
+                                score.movePointRight(3)
+                                        .divide(sum, 0, RoundingMode.HALF_UP)
+                                        .intValue())
+                        .toList();
     }
 
     private static @Nullable String leading(JsonNode result, List<String> choices) {

@@ -78,6 +78,8 @@ class VoteSummaryIT {
                 .body("items[0].standing.leading", nullValue())
                 .body("items[1].standing.leading", equalTo("Abstain"))
                 .body("items[2].standing.leading", equalTo("Against"))
+                .body("items[0].standing.shares", empty())
+                .body("items[2].standing.shares", contains(375, 625, 0))
                 .body("items[2].standing.winners", empty());
         assertThat(summaries.<Object>path("items[2].standing.quorum"))
                 .isEqualTo(small.get("/tally", basic).<Object>path("quorum"));
@@ -105,6 +107,7 @@ class VoteSummaryIT {
                 .body("items[0].standing.quorum.measured", equalTo("2"))
                 .body("items[0].standing.quorum.reached", equalTo(true))
                 .body("items[0].standing.leading", equalTo("For"))
+                .body("items[0].standing.shares", contains(625, 375, 0))
                 .body("items[0].standing.winners", contains("For"));
     }
 
