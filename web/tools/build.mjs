@@ -80,7 +80,9 @@ function writeIndex(meta, dist) {
     .filter((file) => file !== main)
     .map((file) => `<link rel="modulepreload" href="${file}">`)
     .sort();
+  const font = Object.keys(meta.outputs).find((file) => /-latin-wght-.*\.woff2$/.test(file));
   const page = readFileSync(`${root}src/index.html`, "utf8")
+    .replace("{font}", font.replace(/^dist/, ""))
     .replace("{preload}", preload.join("\n  "))
     .replace("{pages}", `<script type="application/json" id="pages">${JSON.stringify(pageFiles(meta, main))}</script>`)
     .replace("{early.js}", addressOf(meta, "src/early.ts"))

@@ -26,6 +26,7 @@ const DRAFT = {
   title: "Lend the canoes to the school",
   body: "Every Friday from May to September. The teachers keep the keys, and we keep the paddles in order.",
   system: "basic",
+  endsAt: new Date(Date.now() + 7 * 86_400_000).toISOString(),
 };
 const PROPOSAL = "Open the north quay to swimmers in summer";
 

@@ -1,6 +1,5 @@
 import { useEffect, useState } from "preact/hooks";
 import { account } from "../api/account/session";
-import { usePerson } from "../api/lookups";
 import { loadSummary } from "../api/summaries";
 import type { Schemas } from "../api/types";
 import { type VoteCardProps, VoteCardView } from "../components/list/vote-card-view";
@@ -9,18 +8,13 @@ import { useStore } from "../store";
 type Summary = Schemas["VoteSummary"];
 
 interface Props extends VoteCardProps {
-  authorId?: string;
   summary?: Summary | null;
 }
 
-/**
- * A vote in a list. It loads its author and tally; all cards of a list share one request for each. Pass `authorId` if
- * you have it: the name then comes sooner, and also while signatures are collected. With `summary`, it loads no tally.
- */
-export function VoteCard({ authorId, summary: given, ...vote }: Props) {
+/** A vote in a list. All cards of a list load their tallies with one request. With `summary`, it loads none. */
+export function VoteCard({ summary: given, ...vote }: Props) {
   const summary = useSummary(vote, !given) ?? given ?? null;
-  const author = usePerson(vote.state === "DRAFT" ? null : (authorId ?? summary?.authorId ?? null));
-  return <VoteCardView {...vote} author={author} summary={summary} />;
+  return <VoteCardView {...vote} summary={summary} />;
 }
 
 export function useSummary({ id, state }: VoteCardProps, isNeeded: boolean): Summary | null {

@@ -92,6 +92,13 @@ function whyOf(result: ResultDocument, decidedBy: Schemas["DecidedBy"], model: T
   const scoreOf = (option: number) => model.scores[option - 1]?.value ?? Ratio.ZERO;
   const majority = formatMajority(model.rules);
   const withMajority = (why: string) => (majority ? `${why} ${majority}.` : why);
+  const sides = () =>
+    text("why.APPROVAL", {
+      votes: formatVotes(scoreOf(1), model.scale),
+      against: formatScore(scoreOf(2), model.scale),
+    });
+  const missed = (name: string) =>
+    isForOrAgainst(result) ? `${sides()} ${text("why.needed", bar(name))}` : text("why.APPROVAL.missed", bar(name));
   if (result.election && ["SEATS", "APPROVAL", "TIE", "NO_SUPPORT", "DEFAULT_OPTION"].includes(decidedBy)) {
     return seatsOf(result, model);
   }
@@ -110,16 +117,11 @@ function whyOf(result: ResultDocument, decidedBy: Schemas["DecidedBy"], model: T
     case "VETO":
       return text("why.VETO", bar("veto"));
     case "MINIMUM_APPROVAL":
-      return text("why.MINIMUM_APPROVAL", bar("minimumApproval"));
-    case "APPROVAL":
-      return withMajority(
-        result.outcome === "SUCCEEDED"
-          ? text("why.APPROVAL", {
-              votes: formatVotes(scoreOf(1), model.scale),
-              against: formatScore(scoreOf(2), model.scale),
-            })
-          : text("why.APPROVAL.missed", bar("approval")),
-      );
+      return missed("minimumApproval");
+    case "APPROVAL": {
+      const isPlain = isForOrAgainst(result) && scoreOf(1).compare(scoreOf(2)) < 0 && !majority;
+      return withMajority(result.outcome === "SUCCEEDED" || isPlain ? sides() : missed("approval"));
+    }
     case "DRAW":
       return text("why.DRAW", { name: namesOf(result, [result.drawn ?? 1]) });
     case "DEFAULT_OPTION":

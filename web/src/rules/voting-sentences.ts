@@ -125,8 +125,11 @@ export function quorumSentence(rule: Rules["quorum"], scale: WeightScale = {}): 
   if (rule === undefined || rule.amount === "0") {
     return text("quorum.none");
   }
-  const countsPeople = rule.base === "TURNOUT" || rule.base === "PRESENT_OR_REPRESENTED" || rule.base === "PRESENT";
-  return text(`quorum.${rule.base}`, { much: countsPeople ? people(rule) : weight(rule, scale) });
+  return text(`quorum.${rule.base}`, { much: countsPeople(rule) ? people(rule) : weight(rule, scale) });
+}
+
+export function countsPeople({ base }: NonNullable<Rules["quorum"]>): boolean {
+  return base === "TURNOUT" || base === "PRESENT_OR_REPRESENTED" || base === "PRESENT";
 }
 
 function approval({ approval: rule }: Rules, system = "basic"): string | null {
@@ -139,7 +142,7 @@ function approval({ approval: rule }: Rules, system = "basic"): string | null {
     : text(`approval.${rule.base}`, { share: share(rule) });
 }
 
-function isMajority({ comparison, numerator, denominator }: NonNullable<Rules["approval"]>): boolean {
+export function isMajority({ comparison, numerator, denominator }: NonNullable<Rules["approval"]>): boolean {
   return comparison === "GT" && BigInt(numerator) * 2n === BigInt(denominator);
 }
 
@@ -171,19 +174,19 @@ export function delegationSentences(rule: Rules["delegation"], scale: WeightScal
 }
 
 /** "at least 20% of all votes" */
-function weight(rule: Threshold, scale: WeightScale): string {
+export function weight(rule: Threshold, scale: WeightScale): string {
   return text(`weight.${rule.amount === undefined ? "share" : "amount"}.${rule.comparison}`, {
     much: size(rule, scale),
   });
 }
 
 /** "at least 20% of the members" */
-function people(rule: Threshold): string {
+export function people(rule: Threshold): string {
   return text(`people.${rule.amount === undefined ? "share" : "amount"}.${rule.comparison}`, { much: size(rule) });
 }
 
 /** "more than 50%" */
-function share(rule: Threshold): string {
+export function share(rule: Threshold): string {
   return text(`share.${rule.comparison}`, { much: size(rule) });
 }
 

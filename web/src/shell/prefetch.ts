@@ -98,7 +98,8 @@ export async function prefetchSpace({ slug = "" }: PageProps["params"]): Promise
     : prefetch("/api/v1/spaces/{idOrSlug}/overview", { path }));
   const space = overview?.space;
   if (space && part) {
-    void provide(part("proposals"), "/api/v1/proposals", { query: { spaceId: space.id, sort: "newest" } });
+    void provide(part("proposals"), "/api/v1/proposals", { query: { spaceId: space.id, sort: "current" } });
+    void provide(part("meetings"), "/api/v1/meetings", { query: { mine: true } });
   }
   if (space && space.visibility !== "PRIVATE") {
     preloadPicture(space.cover, COVER_SIZES);

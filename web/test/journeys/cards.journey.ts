@@ -14,8 +14,7 @@ const SUMMARIES = "**/vote-summaries?*";
 
 const proposal = (title: string) => mock().data.proposals.find(({ id }) => id === idOf(title));
 const card = (page: Page, title: string) => page.locator(".vote-card", { hasText: title }).first();
-const linesOf = (page: Page, title: string) =>
-  card(page, title).locator(".card-author .hidden, .card-line > span").allTextContents();
+const linesOf = (page: Page, title: string) => card(page, title).locator(".card-line > span").allTextContents();
 const plain = (lines: string[]) => lines.map((line) => line.replace(/[\u2068\u2069]/g, "").replace(/\s+/g, " "));
 
 /** A vote for or against by Mei, with a quorum of people. */
@@ -23,22 +22,21 @@ function vote(title: string, votes: number[], rules = {}) {
   const quorum = { base: "TURNOUT", amount: "20", comparison: "GE" };
   const changes = { system: "basic", choices: ["For", "Against", "Abstain"], authorId: idOf("mei"), votes };
   mock().data.freeze(proposal(title), { ...changes, rules: { quorum, ...rules } });
-  return mock().data.people.find(({ handle }) => handle === "mei").displayName;
 }
 
 describe("a card", () => {
-  it("shows state, author, turnout, quorum, the leader or the result, and whether I voted", async () => {
-    const mei = vote(QUAY, [0, 12, 0]);
+  it("shows state, turnout, quorum, the leader or the result, and whether I voted", async () => {
+    vote(QUAY, [0, 12, 0]);
     vote(TREES, [29, 0, 0]);
     const page = await open("/s/harbour", { as: "ada" });
 
     await expect
       .poll(async () => plain(await linesOf(page, QUAY)))
-      .toEqual([`by ${mei}`, "12/55", "60% of quorum", "Leading: Against"]);
+      .toEqual(["Not voted", "12/55", "60% of quorum", "Leading: Against"]);
     expect(await card(page, TREES).locator(".badge").textContent()).toBe("Accepted");
     await card(page, QUAY).getByRole("img", { name: "12 of 55 voted" }).waitFor();
-    await page.locator(".card-line").getByText("Voted", { exact: true }).waitFor();
-    expect(await card(page, QUAY).locator(".badge.open").textContent()).toBe("Open");
+    await page.locator(".card-line").getByText("Voted", { exact: true }).first().waitFor();
+    expect(await page.locator(".entries", { hasText: QUAY }).locator("h2").textContent()).toBe("Open");
   });
 
   it.each(["/", "/me", "/s/harbour"])(
@@ -65,10 +63,10 @@ describe("a card", () => {
   });
 
   it("tells nothing of a hidden tally", async () => {
-    const mei = vote(QUAY, [0, 12, 0], { visibility: "HIDDEN_UNTIL_CLOSE" });
+    vote(QUAY, [0, 12, 0], { visibility: "HIDDEN_UNTIL_CLOSE" });
     const page = await open("/s/harbour");
 
-    await expect.poll(async () => plain(await linesOf(page, QUAY))).toEqual([`by ${mei}`, "Count hidden"]);
+    await expect.poll(async () => plain(await linesOf(page, QUAY))).toEqual(["Count hidden"]);
   });
 
   it("stays usable if the figures do not come", async () => {
@@ -77,7 +75,7 @@ describe("a card", () => {
       page.route(SUMMARIES, (route) => route.fulfill({ status: 500, contentType: "application/problem+json", body }));
     const page = await open("/s/harbour", { before });
 
-    await card(page, QUAY).getByText(/^by /).waitFor();
+    await card(page, QUAY).getByRole("link").waitFor();
     expect(await page.getByRole("alert").allTextContents()).not.toContainEqual(expect.stringMatching(/\w/));
   });
 });
@@ -105,7 +103,6 @@ it.each([
 
   allow();
 
-  await expect.poll(() => page.locator(".vote-card:not(:has(.card-author))").count()).toBe(0);
   await expect.poll(() => page.locator(".card-line:empty").count()).toBe(0);
   expect(await boxes()).toEqual(empty);
   const isCut = (all: Element[]) =>

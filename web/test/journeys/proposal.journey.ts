@@ -48,6 +48,7 @@ describe("a proposal", () => {
     const page = await open(QUAY, { colorScheme });
 
     await heading(page, "Open the north quay to swimmers in summer");
+    await page.getByText("All rules").click();
     await page.getByText("A vote counts only if at least 25% of all votes are cast.").waitFor();
     await page
       .getByText(/Portugal Time · (\w+, \w+ \d+, (\d+, )?)?\d+:\d\d\s[AP]M your time/)
@@ -135,7 +136,7 @@ describe("a proposal", () => {
     await page.getByText("None of this is done, because of the veto.").waitFor();
 
     const other = await open(CRANE, { as: "ada" });
-    await other.locator(".timeline").waitFor();
+    await other.locator(".key-facts").waitFor();
     expect(await other.getByRole("button", { name: "Veto it" }).count()).toBe(0);
   });
 

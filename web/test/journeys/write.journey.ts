@@ -123,7 +123,7 @@ describe("writing a proposal", () => {
   it("copies a proposal that has ended", async () => {
     const title = "Plant forty trees along the windward road";
     const page = await open(`/p/${idOf(title)}`, { as: "ada" });
-    await page.getByRole("link", { name: "Copy", exact: true }).click();
+    await page.getByRole("link", { name: "Duplicate", exact: true }).click();
 
     await publish(page);
 

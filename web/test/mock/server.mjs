@@ -24,6 +24,7 @@ const TYPES = {
   ".png": "image/png",
   ".svg": "image/svg+xml",
   ".txt": "text/plain",
+  ".woff2": "font/woff2",
   ".webmanifest": "application/manifest+json",
 };
 const DOWNLOAD_TYPES = {

@@ -60,7 +60,7 @@ async function publish(admin, slug: string, title: string, { isSecret = false } 
   await admin.tap("checkbox", /^The chair ends it/);
   if (isSecret) {
     await admin.tap("checkbox", "Secret ballot");
-    await admin.sees("Large holders are not hidden");
+    await admin.sees("any unusual balance");
     await admin.page.getByLabel("Ballots needed to decrypt").selectOption("1");
   }
   expect(await admin.page.getByText(/One member, one vote|of the members/).count()).toBe(0);
@@ -118,7 +118,7 @@ it("founds, delegates, votes and checks", async () => {
   await late.sees("select that account in your wallet");
 
   const hidden = await phoneOf(loyal, `/p/${secretId}#vote`);
-  await hidden.sees("Large holders are not hidden");
+  await hidden.sees("any unusual balance");
   await hidden.sees("shows only a code");
   expect(await vote(hidden, "Against")).toBe(5);
   expect(hidden.wallet.lastSigned().choice).toMatch(/^[\da-f]{64}$/);

@@ -1,4 +1,4 @@
-// The tally on a vote's card: turnout, and the leader or winner. Its line keeps its height while empty.
+// The tally on a vote's card: a bar, turnout, and the leader or outcome. Its line keeps its height while empty.
 
 import { choiceName } from "../../i18n/choice-name";
 import { intlFormatter } from "../../i18n/intl-cache";
@@ -15,33 +15,67 @@ export interface CardTally {
   quorum: { base: string; comparison: string; measured: string; left: string; right: string; reached: boolean };
   leading: string | null;
   winners: string[];
+  /** In thousandths. An older service sends none. */
+  shares?: number[];
 }
 
 interface Props {
   /** Null until it is known. */
-  summary: { voted: boolean; hidden: boolean; standing: CardTally | null } | null;
-  isOver: boolean;
+  summary: { voted: boolean; hidden: boolean; standing: CardTally | null; system?: string | null } | null;
+  state: string;
+  saysNotVoted?: boolean;
 }
 
-export function VoteCardTally({ summary, isOver }: Props) {
+export function VoteCardTally({ summary, state, saysNotVoted }: Props) {
   const standing = summary?.standing;
+  const isOver = state !== "ACTIVE";
+  const hasSides = summary?.system === "basic" || summary?.system === "optimistic";
+  // The badge has the outcome of a yes/no vote that was decided.
+  const outcome = summary && !(hasSides && state === "DEFEATED") && text.find(`card.${state}`);
   return (
-    <p class="card-line">
-      {!isOver && summary?.voted && (
-        <span class="fact voted">
-          <Icon name="check" />
-          {text("card.voted")}
-        </span>
-      )}
-      {summary?.hidden && <span>{text("card.hidden")}</span>}
-      {!isOver && standing && <Turnout {...standing} />}
-      {standing && <Leader {...standing} isOver={isOver} />}
-    </p>
+    <>
+      <CountBar shares={standing?.shares ?? []} hasSides={hasSides} />
+      <p class="card-line">
+        {summary?.voted ? (
+          <span class="fact voted">
+            <Icon name="check" />
+            {text("card.voted")}
+          </span>
+        ) : (
+          summary && saysNotVoted && !isOver && <span class="fact unvoted">{text("card.unvoted")}</span>
+        )}
+        {summary?.hidden && <span>{text("card.hidden")}</span>}
+        {standing && <Turnout {...standing} isOver={isOver} />}
+        {outcome ? (
+          <span>{outcome}</span>
+        ) : (
+          standing && !(isOver && hasSides) && <Leader {...standing} isOver={isOver} />
+        )}
+      </p>
+    </>
+  );
+}
+
+/** For, against and abstain keep their order. Of other options the largest comes first. */
+function CountBar({ shares, hasSides }: { shares: number[]; hasSides: boolean }) {
+  let end = 0;
+  return (
+    <svg
+      class={hasSides ? "count-bar sides" : "count-bar"}
+      viewBox="0 0 995 10"
+      preserveAspectRatio="none"
+      aria-hidden="true"
+    >
+      {(hasSides ? shares : [...shares].sort((one, other) => other - one)).map((share, i) => {
+        end += share;
+        return <rect key={i} x={end - share} width={share > 5 ? share - 5 : share} height="10" />;
+      })}
+    </svg>
   );
 }
 
 /** How many have voted, and how much of the quorum that is while it is missed. */
-function Turnout({ ballots, voters, quorum: bar }: CardTally) {
+function Turnout({ ballots, voters, quorum: bar, isOver }: CardTally & { isOver: boolean }) {
   const { base, reached } = bar;
   const [left, right] = inWholeVotes(bar);
   const turnout = text("card.turnout", { ballots, voters });
@@ -56,7 +90,7 @@ function Turnout({ ballots, voters, quorum: bar }: CardTally) {
         <Icon name="people" />
         {formatNumber(ballots)}/{formatNumber(voters)}
       </span>
-      {hasQuorum && !reached && <span class="fact">{text("card.quorum", { share })}</span>}
+      {hasQuorum && !reached && !isOver && <span class="fact">{text("card.quorum", { share })}</span>}
     </>
   );
 }

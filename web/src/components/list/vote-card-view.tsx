@@ -1,13 +1,13 @@
-// Renders a vote in a list, and reserves room for the author and the tally. Pages use `VoteCard`, which loads them.
+// Renders a vote in a list, and reserves room for the tally. Pages use `VoteCard`, which loads it.
 
 import type { ComponentChildren } from "preact";
 import { messages } from "../../i18n/messages";
-import { Avatar } from "../picture/avatar";
-import { type ApiState, StateBadge, shownState } from "../text/badge";
+import { type ApiState, StateBadge } from "../text/badge";
 import { RelativeTime } from "../text/time";
 import { type CardTally, VoteCardTally } from "./vote-card-tally";
 
 const text = messages<typeof import("../../i18n/common.en.json")>("common");
+const UNCOUNTED: ApiState[] = ["DRAFT", "SIGNING", "PENDING", "CANCELED"];
 const ENDS_SOON = 24 * 3_600_000;
 
 export interface VoteCardProps {
@@ -20,6 +20,8 @@ export interface VoteCardProps {
   system?: string | undefined;
   /** Whether the heading of the list says the state already. */
   hidesState?: boolean;
+  /** Whether to say so if the reader has no ballot. */
+  saysNotVoted?: boolean;
   startsAt?: string | null;
   endsAt: string;
   /** More facts, such as its labels. */
@@ -27,14 +29,11 @@ export interface VoteCardProps {
 }
 
 interface Props extends VoteCardProps {
-  author?: { id: string; displayName: string; avatar: string | null } | null | undefined;
   summary: { voted: boolean; hidden: boolean; standing: CardTally | null; system?: string | null } | null;
 }
 
-export function VoteCardView({ author, summary, ...vote }: Props) {
-  const { id, title, space, state, system, hidesState, children } = vote;
-  // "Closed" does not say who has won.
-  const hasWinners = shownState(state, system) === "closed" && shownState(state, "basic") === "accepted";
+export function VoteCardView({ summary, ...vote }: Props) {
+  const { id, title, space, state, hidesState, children } = vote;
   return (
     <div class="card vote-card">
       {space !== undefined && (
@@ -45,18 +44,12 @@ export function VoteCardView({ author, summary, ...vote }: Props) {
       <h3 dir="auto">
         <a href={state === "DRAFT" ? `/write/${id}` : `/p/${id}`}>{title ?? text("untitled")}</a>
       </h3>
-      {author && (
-        <span class="card-author" title={author.displayName}>
-          <Avatar id={author.id} name={author.displayName} picture={author.avatar} />
-          <span class="hidden">{text("card.by", { name: author.displayName })}</span>
-        </span>
-      )}
       <div class="facts">
         {!hidesState && <CardStateBadge {...vote} summary={summary} />}
         <Timing {...vote} />
         {children}
       </div>
-      {(state === "ACTIVE" || hasWinners) && <VoteCardTally summary={summary} isOver={hasWinners} />}
+      {!UNCOUNTED.includes(state) && <VoteCardTally {...vote} summary={summary} />}
     </div>
   );
 }

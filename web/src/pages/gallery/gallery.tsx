@@ -74,7 +74,6 @@ export default function GalleryPage() {
                 startsAt={fromNow(30)}
                 endsAt={fromNow(i < 2 ? 5 + i * 50 : -40)}
                 system="basic"
-                author={{ id: "mei", displayName: "Mei Tanaka", avatar: null }}
                 summary={{ voted: i % 2 === 1, hidden: i === 2, standing: i === 2 ? null : TURNOUT }}
               />
             </li>

@@ -43,7 +43,7 @@ export default function MinutesPage({ params: { slug = "" } }: PageProps) {
 }
 
 function VoteChoice({ spaceId }: { spaceId: string }) {
-  const found = useList("/api/v1/proposals", { query: { spaceId, sort: "newest", limit: 100 } });
+  const found = useList("/api/v1/proposals", { query: { spaceId, sort: "-endsAt", limit: 100 } });
   const decided = found.data?.filter(({ state }) => !UNDECIDED.includes(state)) ?? null;
   const [chosen, choose] = useState<readonly string[]>([]);
   const [details, setDetails] = useState({ place: "", chair: "", secretary: "", withNames: true });

@@ -6,7 +6,10 @@ import { messages } from "../../i18n/messages";
 
 const text = messages<typeof import("../../i18n/proposal.en.json")>("proposal");
 
-/** While voting is open the text is clipped, so that the ballot is in view. */
+/** A text up to this height is never clipped, in pixels. */
+const SHORT_TEXT = 360;
+
+/** On a phone, a long text is clipped while voting is open, so that the ballot is in view. */
 export function ProposalText({ proposal }: { proposal: Schemas["Proposal"] }) {
   const shown = introOf(proposal);
   const box = useRef<HTMLDivElement>(null);
@@ -17,7 +20,7 @@ export function ProposalText({ proposal }: { proposal: Schemas["Proposal"] }) {
     if (!element?.firstElementChild) {
       return;
     }
-    const measure = () => setLong(element.scrollHeight > element.clientHeight + 1);
+    const measure = () => setLong(element.scrollHeight > SHORT_TEXT);
     measure();
     const observer = new ResizeObserver(() => requestAnimationFrame(measure));
     observer.observe(element.firstElementChild);
@@ -33,7 +36,7 @@ export function ProposalText({ proposal }: { proposal: Schemas["Proposal"] }) {
       <div
         ref={box}
         tabIndex={-1}
-        class={isWhole ? "proposal-text" : `proposal-text clipped${isLong ? " long" : ""}`}
+        class={isLong && !isWhole ? "proposal-text clipped" : "proposal-text"}
         onKeyUpCapture={() => setWhole(true)}
       >
         <Markdown>{shown}</Markdown>

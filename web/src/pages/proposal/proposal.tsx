@@ -15,11 +15,13 @@ import type { Loaded } from "../../loaded";
 import { canManage } from "../../rules/roles";
 import type { PageProps } from "../../shell/router";
 import { ProposalByline } from "./byline";
+import type { CountedQuorum } from "./facts/fact-texts";
+import { ProposalFacts } from "./facts/proposal-facts";
 import { ProposalNotices } from "./notices";
 import { useProposalContext } from "./proposal-context";
 import { ProposalText } from "./proposal-text";
+import { PublishedNotice } from "./published-notice";
 import { ReservedSpace, useHasScrolledPast } from "./reserved-space";
-import { ProposalSidebar } from "./sidebar";
 import { isVotingOver, millisUntilStateChange } from "./timeline";
 import { VotePanel } from "./vote/vote-panel";
 import { isLinkToVote, SignInToVote, VoteAnchor } from "./vote-anchor";
@@ -93,6 +95,7 @@ function ProposalContent({ proposal: loaded, overview, reload, moveEnd }: Conten
   // The proposal learns of a withdrawal a moment after the admin who has entered it.
   const [withdrawn, setWithdrawn] = useState<number[]>([]);
   const proposal = withdrawn.length > (loaded.withdrawn?.length ?? 0) ? { ...loaded, withdrawn } : loaded;
+  const [quorum, setQuorum] = useState<CountedQuorum>();
   const context = useProposalContext(proposal, overview);
   const space = overview.data?.space ?? null;
   const isChaired = proposal.state === "ACTIVE" && proposal.rules?.ending?.chair && !proposal.meeting;
@@ -100,31 +103,31 @@ function ProposalContent({ proposal: loaded, overview, reload, moveEnd }: Conten
   // A link to a comment moves the focus there, which must not wait for the vote.
   const isLinked = location.hash !== "" && !isLinkToVote();
   const vote = (
-    <VoteAnchor title={proposal.title} followsText={!isVotingOver(proposal) && introOf(proposal).trim() !== ""}>
-      <VotePanel proposal={proposal} space={space} />
-    </VoteAnchor>
+    <div class="proposal-main proposal-vote">
+      {proposal.state === "SIGNING" && <SignaturesSection proposal={proposal} context={context} onChange={reload} />}
+      <VoteAnchor title={proposal.title} followsText={!isVotingOver(proposal) && introOf(proposal).trim() !== ""}>
+        <VotePanel proposal={proposal} space={space} onQuorum={setQuorum} />
+      </VoteAnchor>
+      {isChaired && canManage(context.role) && <EndButtons proposal={proposal} zone={context.zone} onMoved={moveEnd} />}
+      {canManage(context.role) && <TurnoutLink proposal={proposal} />}
+    </div>
   );
   return (
     <SpaceFilesProvider space={space} canModerate={context.canModerate}>
       <ProposalByline proposal={proposal} />
-
+      <div class="proposal-main proposal-notices">
+        {proposal.meeting && <MeetingLine {...{ proposal, context }} part={proposal.meeting} onChange={reload} />}
+        <ProposalNotices proposal={proposal} canPropose={context.canPropose} />
+        <PublishedNotice proposal={proposal} />
+      </div>
       <ProposalGrid>
+        {isVotingOver(proposal) && vote}
         <div class="proposal-main">
-          {proposal.meeting && <MeetingLine {...{ proposal, context }} part={proposal.meeting} onChange={reload} />}
-          <ProposalNotices proposal={proposal} canPropose={context.canPropose} />
-          {isVotingOver(proposal) && vote}
           <ProposalText proposal={proposal} />
-          {proposal.state === "SIGNING" && (
-            <SignaturesSection proposal={proposal} context={context} onChange={reload} />
-          )}
-          {!isVotingOver(proposal) && vote}
-          {isChaired && canManage(context.role) && (
-            <EndButtons proposal={proposal} zone={context.zone} onMoved={moveEnd} />
-          )}
-          {canManage(context.role) && <TurnoutLink proposal={proposal} />}
           {proposal.actions.length > 0 && <ActionsSection proposal={proposal} context={context} onChange={reload} />}
         </div>
-        <ProposalSidebar onWithdrawn={setWithdrawn} proposal={proposal} context={context} onChange={reload} />
+        {!isVotingOver(proposal) && vote}
+        <ProposalFacts {...{ proposal, context, quorum }} onWithdrawn={setWithdrawn} onChange={reload} />
         <div class={isLinked ? "proposal-main" : "proposal-main after-vote"}>
           {context.isAuthor && proposal.revision > 1 && <VersionHistory proposal={proposal} zone={context.zone} />}
           {!isDraft && <Discussion proposal={proposal} context={context} />}

@@ -33,7 +33,7 @@ export function VoteAnchor({ title, followsText, children }: Props) {
   // biome-ignore lint/correctness/useExhaustiveDependencies: a guest gets the ballot by signing in
   useEffect(() => {
     if (isLinked) {
-      goTo("#vote", followsText ? "#vote" : "main h1");
+      goTo("#vote", followsText && !matchMedia("(min-width: 56rem)").matches ? "#vote" : "main h1");
     }
   }, [isLinked, userId]);
   return (

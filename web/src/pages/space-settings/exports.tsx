@@ -65,7 +65,7 @@ function VoteState(vote: VoteCardProps) {
 }
 
 function VoteExports({ spaceId }: { spaceId: string }) {
-  const all = useList("/api/v1/proposals", { query: { spaceId, sort: "newest", limit: 50 } });
+  const all = useList("/api/v1/proposals", { query: { spaceId, sort: "-endsAt", limit: 50 } });
   const votes = { ...all, data: all.data?.filter(({ state }) => !WITHOUT_RESULT.includes(state)) ?? null };
   return votes.data?.length === 0 ? null : (
     <Section title={text("exports.votes")}>

@@ -1,5 +1,5 @@
 import { useRef, useState } from "preact/hooks";
-import { useList } from "../../api/queries";
+import { useGet, useList } from "../../api/queries";
 import type { Schemas } from "../../api/types";
 import { EmptyState } from "../../components/list/empty-state";
 import { PagedList } from "../../components/list/paged-list";
@@ -13,9 +13,11 @@ import { VoteCard } from "../../connected/vote-card";
 import { messages } from "../../i18n/messages";
 import { useUrlFilters } from "../../shell/use-url-filters";
 import { CalendarDialog } from "./calendar-dialog";
+import { entriesOf } from "./entries";
+import { EntrySections } from "./entry-sections";
 import type { SpaceContext } from "./space-context";
 import { STAGES, StateFilter } from "./state-filter";
-import { TopicFilter } from "./topic-filter";
+import { ChosenTopic, useTopics } from "./topic-filter";
 
 const text = messages<typeof import("../../i18n/space.en.json")>("space");
 const MeetingVoteCard = lazy(() => import("../../connected/meeting-vote-card"), ["meeting-card"], null, "at-once");
@@ -36,11 +38,14 @@ export function ProposalList({ context, query }: { context: SpaceContext; query:
         q: q || undefined,
         label: label || undefined,
         stage: state || undefined,
-        sort: state === "OPEN" || state === "UPCOMING" ? "endsAt" : "newest",
+        sort: state === "" ? "current" : state === "OPEN" || state === "UPCOMING" ? "endsAt" : "-endsAt",
       },
     }),
   );
   const isFiltered = q !== "" || label !== "" || state !== "";
+  const meetings = useMeetings(context);
+  const entries = found.data && meetings && entriesOf(found.data, meetings, Date.now());
+  const topics = useTopics(found.data ?? []);
   // A space without proposals has no filters. Once shown, they stay, so that the search keeps its focus.
   const hasFilters = useRef(false);
   hasFilters.current ||= isFiltered || !!found.data?.length;
@@ -56,44 +61,54 @@ export function ProposalList({ context, query }: { context: SpaceContext; query:
             status={q && found.data ? text("found", { count: found.data.length }) : undefined}
           />
           <StateFilter value={state} onChange={(next) => filter({ state: next })} />
-          <MoreMenu space={context.space} />
+          <MoreMenu space={context.space} topics={topics} onTopic={(next) => filter({ label: next })} />
         </div>
       )}
-      <TopicFilter of={found.data ?? []} value={label} onChange={(next) => filter({ label: next })} />
-      <PagedList
-        of={found}
-        keyOf={(vote) => vote.id}
-        empty={
-          isFiltered ? (
-            <NothingFound onReset={() => filter({ q: "", label: "", state: "" })} />
-          ) : (
-            <NoProposals context={context} />
-          )
-        }
-      >
-        {(vote) =>
-          vote.meeting ? (
-            <MeetingVoteCard id={vote.id} vote={vote} among={found.data ?? []} />
-          ) : (
-            <VoteCard
-              id={vote.id}
-              title={vote.title}
-              authorId={vote.authorId}
-              state={vote.state}
-              system={vote.system}
-              startsAt={vote.startsAt}
-              endsAt={vote.endsAt}
-            >
-              {vote.labels.length > 0 && <span dir="auto">{vote.labels.join(" · ")}</span>}
-            </VoteCard>
-          )
-        }
-      </PagedList>
+      {label && <ChosenTopic label={label} onRemove={() => filter({ label: "" })} />}
+      {isFiltered ? (
+        <PagedList
+          of={found}
+          keyOf={(vote) => vote.id}
+          empty={<NothingFound onReset={() => filter({ q: "", label: "", state: "" })} />}
+        >
+          {(vote) =>
+            vote.meeting ? (
+              <MeetingVoteCard id={vote.id} vote={vote} among={found.data ?? []} />
+            ) : (
+              <VoteCard {...vote} saysNotVoted={!!context.member} />
+            )
+          }
+        </PagedList>
+      ) : (
+        <PagedList
+          of={{ ...found, data: entries }}
+          keyOf={({ id }) => id}
+          empty={<NoProposals context={context} />}
+          frame={() => <EntrySections entries={entries ?? []} isMember={!!context.member} />}
+        >
+          {() => null}
+        </PagedList>
+      )}
     </section>
   );
 }
 
-function MoreMenu({ space }: { space: Schemas["Space"] }) {
+/** The meetings of the space that may be current; null while they load. Those of members come with the page. */
+function useMeetings({ space, member }: SpaceContext): Schemas["MeetingSummary"][] | null {
+  const query = member ? { mine: true } : { spaceId: space.id };
+  const { data, problem } = useGet(space.token ? null : "/api/v1/meetings", { query });
+  return data?.items.filter(({ spaceId }) => spaceId === space.id) ?? (space.token || problem ? [] : null);
+}
+
+function MoreMenu({
+  space,
+  topics,
+  onTopic,
+}: {
+  space: Schemas["Space"];
+  topics: string[];
+  onTopic(label: string): void;
+}) {
   const [isOpen, setOpen] = useState(false);
   return (
     <>
@@ -113,6 +128,13 @@ function MoreMenu({ space }: { space: Schemas["Space"] }) {
             {text("calendar")}
           </button>
         </li>
+        {topics.map((topic) => (
+          <li key={topic}>
+            <button type="button" onClick={() => onTopic(topic)}>
+              {text("topic", { topic })}
+            </button>
+          </li>
+        ))}
       </Menu>
       {isOpen && <CalendarDialog space={space} onClose={() => setOpen(false)} />}
     </>

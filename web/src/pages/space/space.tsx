@@ -14,17 +14,19 @@ const TokenCard = lazy(
 /** The main page of a space, which lists its proposals. */
 export default function SpacePage({ params: { slug = "" }, query }: PageProps) {
   return (
-    <SpaceLayout slug={slug} tab="proposals">
-      {(context) => (
-        <>
-          {context.space.token && (
-            <div class="token-summary">
-              <TokenCard {...context.space.token} />
-            </div>
-          )}
-          <ProposalList context={context} query={query} />
-        </>
-      )}
-    </SpaceLayout>
+    <div class="space-page">
+      <SpaceLayout slug={slug} tab="proposals">
+        {(context) => (
+          <>
+            {context.space.token && (
+              <div class="token-summary">
+                <TokenCard {...context.space.token} />
+              </div>
+            )}
+            <ProposalList context={context} query={query} />
+          </>
+        )}
+      </SpaceLayout>
+    </div>
   );
 }

@@ -1,40 +1,25 @@
+// Filters a list of proposals by label.
 import { useRef } from "preact/hooks";
-import { messages } from "../../i18n/messages";
+import { Icon } from "../../components/picture/icon";
 
-const text = messages<typeof import("../../i18n/space.en.json")>("space");
 const MAX_TOPICS = 8;
 
-interface Props {
-  of: readonly { labels: readonly string[] }[];
-  value: string;
-  onChange(label: string): void;
+/** The labels that the list has shown so far. They stay while it is filtered. */
+export function useTopics(proposals: readonly { labels: readonly string[] }[]): string[] {
+  const known = useRef(new Set<string>());
+  for (const label of proposals.flatMap(({ labels }) => labels)) {
+    known.current.add(label);
+  }
+  return [...known.current].slice(0, MAX_TOPICS);
 }
 
-/** Filters a list of proposals by label. Labels stay once they have been seen, to avoid layout shift. */
-export function TopicFilter({ of, value, onChange }: Props) {
-  const known = useRef(new Set<string>(value ? [value] : []));
-  for (const label of of.flatMap(({ labels }) => labels)) {
-    if (known.current.size < MAX_TOPICS) {
-      known.current.add(label);
-    }
-  }
-  if (known.current.size === 0) {
-    return null;
-  }
+export function ChosenTopic({ label, onRemove }: { label: string; onRemove(): void }) {
   return (
-    <fieldset class="topics" aria-label={text("topics")}>
-      {[...known.current].map((label) => (
-        <button
-          key={label}
-          type="button"
-          class="topic"
-          dir="auto"
-          aria-pressed={label === value}
-          onClick={() => onChange(label === value ? "" : label)}
-        >
-          {label}
-        </button>
-      ))}
-    </fieldset>
+    <p class="topics">
+      <button type="button" class="topic fact" aria-pressed="true" onClick={onRemove}>
+        <bdi>{label}</bdi>
+        <Icon name="close" />
+      </button>
+    </p>
   );
 }

@@ -17,6 +17,7 @@ import { formatRolesFrom } from "../../rules/role-names";
 import type { Role } from "../../rules/roles";
 import { isAtLeast } from "../../rules/roles";
 import { navigate } from "../../shell/router";
+import { tabStorage } from "../../storage";
 import { copyValues } from "./draft/copy-values";
 import { DiscardButton } from "./draft/discard-button";
 import { DraftSession } from "./draft/draft-session";
@@ -117,6 +118,7 @@ export default function DraftForm({ space, member, settings, saved, source, corr
     await session.publish();
     close();
     toast(text("published"));
+    tabStorage.setItem(`published/${id}`, `${proposeRules(chosen, counted, startsLater).voters}`);
     await navigate(`/p/${id}`, { replace: true });
   };
   const submit = async () => {
@@ -176,7 +178,11 @@ export default function DraftForm({ space, member, settings, saved, source, corr
             slug={space.slug}
             refusal={blocker ?? refusal}
             lacksTrustees={lacksTrustees}
-            revealsHolders={!!(rules.secret && token)}
+            onHideCount={
+              rules.secret && token
+                ? () => change({ secret: false, rules: { ...values.rules, visibility: "HIDDEN_UNTIL_CLOSE" } })
+                : null
+            }
             onOneVote={
               revealsBallots(rules, size) ? () => change({ rules: { ...values.rules, oneMemberOneVote: true } }) : null
             }

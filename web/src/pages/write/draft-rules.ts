@@ -7,14 +7,14 @@ export type Rules = NonNullable<Schemas["Rules"]>;
 /** The systems besides yes or no and elections, the most used first. */
 export const OTHER_SYSTEMS = [
   "single-choice",
+  "weighted",
   "approval",
   "ranked-choice",
+  "quadratic",
   "stv",
   "budget",
   "optimistic",
   "score",
-  "weighted",
-  "quadratic",
   "borda",
   "copeland",
   "schulze",

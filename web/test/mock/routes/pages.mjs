@@ -41,7 +41,8 @@ export default () => ({
   }),
   "GET /api/v1/pages/spaces/{idOrSlug}": page(async (add, { idOrSlug }) => {
     const { space } = await add("overview", `spaces/${idOrSlug}/overview`);
-    const list = await add("proposals", `proposals?spaceId=${space.id}&sort=newest`);
+    const list = await add("proposals", `proposals?spaceId=${space.id}&sort=current`);
+    await add("meetings", "meetings?mine=true");
     const ids = list?.items.filter(({ state }) => !WITHOUT_A_VOTE.includes(state)).map(({ id }) => id) ?? [];
     const summaries = ids.length > 0 && (await add("summaries", `vote-summaries?${idsOf(ids)}`));
     if (summaries) {

@@ -6,7 +6,9 @@ import { ApiError, accepted, created, pageOf, signedIn } from "../server.mjs";
 import { stageOf } from "../stage.mjs";
 import { proposalSummary, proposalView } from "../views.mjs";
 
+const rankOf = (one) => ["UPCOMING", "OPEN"].indexOf(stageOf(one));
 const ORDERS = {
+  current: (a, b) => rankOf(b) - rankOf(a) || a.endsAt.localeCompare(b.endsAt) * (rankOf(a) < 0 ? -1 : 1),
   newest: (a, b) => b.createdAt.localeCompare(a.createdAt),
   oldest: (a, b) => a.createdAt.localeCompare(b.createdAt),
   endsAt: (a, b) => a.endsAt.localeCompare(b.endsAt),
@@ -121,7 +123,7 @@ export default (data) => {
           fits("label", one.labels) &&
           (!author || one.authorId === author) &&
           foldName(one.title).includes(foldName(query.get("q") ?? "")) &&
-          (one.state !== "DRAFT" || one.authorId === me?.id),
+          (one.state !== "DRAFT" || (one.authorId === me?.id && query.get("sort") !== "current")),
       );
       return pageOf(found.sort(ORDERS[query.get("sort") ?? "newest"]).map(proposalSummary), query);
     },

@@ -15,7 +15,8 @@ export default (data) => {
       response: { setHeader() {} },
     });
   const standingOf = (proposal) => {
-    const { ballots, quorum, leading } = read("tally", proposal);
+    const { ballots, quorum, leading, scores } = read("tally", proposal);
+    const sum = scores.reduce((all, { score }) => all + Number(score), 0);
     const isRunning = RUNNING.includes(proposal.state);
     const winners = isRunning ? [] : winnersOf(proposal);
     const label = (choice) => proposal.choices[choice - 1];
@@ -25,6 +26,7 @@ export default (data) => {
       quorum,
       leading: leading && label(leading),
       winners: winners.map(label),
+      shares: sum ? scores.map(({ score }) => Math.round((1000 * score) / sum)) : [],
     };
   };
   const winnersOf = (proposal) => {

@@ -59,9 +59,18 @@ it("names the unit of a result, and the majority that it needs", () => {
   const needing = (numerator, denominator) => ({ approval: { ...HALF, base: "FOR_AGAINST", numerator, denominator } });
 
   expect(inHall(ALL).why).toBe("24 shares for, 9 against.");
+  expect(
+    inHall(
+      [
+        [1, 1],
+        [2, 3],
+      ],
+      { scale: {} },
+    ).why,
+  ).toBe("1 vote for, 3 against.");
   expect(inHall([[1, 1]], { scale: {} }).why).toBe("1 vote for, 0 against.");
   expect(inHall(ALL, { more: needing("3", "4") }).why).toBe(
-    "24 shares for. It took at least 25 shares. Three quarters needed.",
+    "24 shares for, 9 against. It needed at least 25 shares in favour. Three quarters needed.",
   );
   expect(inHall(ALL, { more: needing("3", "5"), scale: {} }).why).toBe("24 votes for, 9 against. 60% needed.");
 });

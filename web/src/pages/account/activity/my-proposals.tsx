@@ -24,7 +24,7 @@ function MyProposalList() {
 }
 
 function MyProposalCard({
-  proposal: { id, title, authorId, spaceId, state, system, startsAt, endsAt },
+  proposal: { id, title, spaceId, state, system, startsAt, endsAt },
 }: {
   proposal: Schemas["ProposalSummary"];
 }) {
@@ -33,7 +33,6 @@ function MyProposalCard({
     <VoteCard
       id={id}
       title={title || null}
-      authorId={authorId}
       space={space}
       state={state}
       system={system}

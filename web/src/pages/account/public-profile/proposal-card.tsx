@@ -9,7 +9,6 @@ export function ProposalCard({ vote }: { vote: Schemas["ProposalSummary"] }) {
     <VoteCard
       id={vote.id}
       title={vote.title}
-      authorId={vote.authorId}
       space={space}
       state={vote.state}
       system={vote.system}

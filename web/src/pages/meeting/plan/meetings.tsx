@@ -7,6 +7,7 @@ import { messages } from "../../../i18n/messages";
 import type { PageProps } from "../../../shell/router";
 import { SpaceLayout } from "../../space/layout";
 import type { SpaceContext } from "../../space/space-context";
+import { byDate } from "./meeting-order";
 
 const text = messages<typeof import("../../../i18n/space.en.json")>("space");
 
@@ -20,12 +21,12 @@ export default function MeetingsPage({ params: { slug = "" } }: PageProps) {
 }
 
 function MeetingList({ space }: SpaceContext) {
-  const meetings = useList("/api/v1/meetings", { query: { spaceId: space.id } });
+  const meetings = useList("/api/v1/meetings", { query: { spaceId: space.id, limit: 100 } });
   return (
     <section>
       <h2 class="hidden">{text("meetings")}</h2>
       <PagedList
-        of={meetings}
+        of={{ ...meetings, data: meetings.data && byDate(meetings.data, Date.now()) }}
         keyOf={({ id }) => id}
         empty={<EmptyState icon="calendar" title={text("meetings.none")} />}
       >

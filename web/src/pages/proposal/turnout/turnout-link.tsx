@@ -10,7 +10,7 @@ const WITHOUT_TURNOUT = ["DRAFT", "SIGNING", "PENDING", "CANCELED"];
 export default function TurnoutLink({ proposal: { id, state } }: { proposal: Schemas["Proposal"] }) {
   return WITHOUT_TURNOUT.includes(state) ? null : (
     <p>
-      <a class="button" href={`/p/${id}/turnout`}>
+      <a class="button small" href={`/p/${id}/turnout`}>
         <Icon name="people" /> {text("title")}
       </a>
     </p>

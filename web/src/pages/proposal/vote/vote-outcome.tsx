@@ -17,6 +17,7 @@ import { messages } from "../../../i18n/messages";
 import { ResultView } from "../../../results/result-view";
 import { hallOf } from "../../../results/turnout";
 import { useStore } from "../../../store";
+import type { CountedQuorum } from "../facts/fact-texts";
 import { signedBallots } from "./cast/send-ballot";
 import { CandidateProfiles, SealedOptions } from "./option-list";
 import { StoredBallot } from "./stored-ballot";
@@ -30,7 +31,12 @@ const SecretOpening = lazy(() => import("./secret/secret-opening"), ["secret"], 
 const VoterList = lazy(() => import("./voter-list"), [], <Skeleton />);
 const DelegatedVotes = lazy(() => import("./delegated-votes"), [], null, "at-once");
 
-export default function VoteOutcome({ proposal }: { proposal: Schemas["Proposal"] }) {
+interface Props {
+  proposal: Schemas["Proposal"];
+  onQuorum?: ((quorum: CountedQuorum) => void) | undefined;
+}
+
+export default function VoteOutcome({ proposal, onQuorum }: Props) {
   const { id, rules } = proposal;
   const me = useStore(account);
   const isCounting = useIsCounting(proposal);
@@ -41,6 +47,8 @@ export default function VoteOutcome({ proposal }: { proposal: Schemas["Proposal"
   const status = useGet(isAsked ? "/api/v1/proposals/{id}/ballot/status" : null, { path: { id } });
   const mine = status.data?.ballot ?? signedBallots(id)[0];
   const { data, reload } = result;
+  const quorum = data?.result.quorum;
+  useEffect(() => quorum && onQuorum?.({ ...quorum, reached: quorum.holds }), [quorum, onQuorum]);
   const isWaiting =
     (!isCounting && (data ?? result.problem) === null) || (isAsked && (status.data ?? status.problem) === null);
   return isWaiting ? (
@@ -70,6 +78,7 @@ export default function VoteOutcome({ proposal }: { proposal: Schemas["Proposal"
         {data && (
           <div class="row after-result">
             <ActionButton
+              kind="small"
               onPress={async () => (await import("../../minutes/save-minutes")).saveMinutes(proposal.spaceId, [id])}
             >
               <Icon name="download" />

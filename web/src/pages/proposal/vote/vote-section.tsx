@@ -1,5 +1,5 @@
 import "../../chunks/ballot";
-import { useState } from "preact/hooks";
+import { useEffect, useState } from "preact/hooks";
 import { account } from "../../../api/account/session";
 import { useLiveTally } from "../../../api/live-tally";
 import type { Schemas } from "../../../api/types";
@@ -9,6 +9,7 @@ import { Skeleton } from "../../../components/loading/skeleton";
 import { Notice } from "../../../components/page/notice";
 import { messages } from "../../../i18n/messages";
 import { useStore } from "../../../store";
+import type { CountedQuorum } from "../facts/fact-texts";
 import { isSealed } from "./ballot-spec";
 import { LiveTally } from "./live-tally";
 import { MyVote } from "./my-vote";
@@ -33,7 +34,12 @@ interface Props {
   proposal: Schemas["Proposal"];
 }
 
-interface VoterProps extends Props {
+interface PhaseProps extends Props {
+  /** Gets the quorum of each tally, and of the result. */
+  onQuorum?: ((quorum: CountedQuorum) => void) | undefined;
+}
+
+interface VoterProps extends PhaseProps {
   voter?: LinkVoter | undefined;
   /** Null until it is known. */
   space?: Schemas["Space"] | null;
@@ -43,20 +49,20 @@ interface VoterProps extends Props {
  * Picks what to show for a vote by its state: upcoming, open, canceled or closed. The voter is the holder of a link if
  * `voter` is set, else the signed-in user.
  */
-export default function VoteSection({ proposal, voter, space = null }: VoterProps) {
+export default function VoteSection({ proposal, voter, space = null, onQuorum }: VoterProps) {
   const id = useStore(account)?.id ?? null;
   if (!hasRightSides(proposal)) {
     return <Notice tone="danger">{text("wrong-sides")}</Notice>;
   }
   return (
     <VoterContext.Provider value={voter ? { ...voter, hasOnlyLink: true } : { id, space, hasOnlyLink: false }}>
-      <VotePhase proposal={proposal} />
+      <VotePhase proposal={proposal} onQuorum={onQuorum} />
     </VoterContext.Provider>
   );
 }
 
 /** The live tally learns of a new state before the proposal is reloaded. */
-function VotePhase({ proposal }: Props) {
+function VotePhase({ proposal, onQuorum }: PhaseProps) {
   const { id, state } = proposal;
   const { hasOnlyLink } = useVoter();
   const live = useLiveTally(
@@ -64,6 +70,9 @@ function VotePhase({ proposal }: Props) {
     (state === "ACTIVE" || state === "CANCELED") && !isSealed(proposal),
     state === "ACTIVE" && !hasOnlyLink && !proposal.rules?.token,
   );
+  const quorum = live.tally?.quorum;
+  // biome-ignore lint/correctness/useExhaustiveDependencies: a new ballot alone must not render the whole page
+  useEffect(() => quorum && onQuorum?.(quorum), [quorum?.right, quorum?.reached]);
   const now = state === "ACTIVE" ? (live.tally?.state ?? state) : state;
   switch (now) {
     case "DRAFT":
@@ -100,7 +109,7 @@ function VotePhase({ proposal }: Props) {
           {text("outcome.NOT_OPEN")}
         </Notice>
       ) : (
-        <VoteOutcome proposal={proposal} />
+        <VoteOutcome proposal={proposal} onQuorum={onQuorum} />
       );
   }
 }

@@ -8,8 +8,8 @@ interface Props {
   /** Why publishing was refused. */
   refusal: string | null;
   lacksTrustees: boolean;
-  /** Whether it is a secret vote by public balances. */
-  revealsHolders: boolean;
+  /** Set for a secret vote by public balances. */
+  onHideCount: (() => void) | null;
   /** Set if different weights would give secret ballots away. */
   onOneVote: (() => void) | null;
   /** Set if unsaved input was restored. */
@@ -32,7 +32,7 @@ export function WeightsWarning({ onOneVote }: { onOneVote(): void }) {
 }
 
 /** The most urgent notice about a draft, with its remedy. */
-export function DraftNotice({ slug, refusal, lacksTrustees, revealsHolders, onOneVote, onUndo }: Props) {
+export function DraftNotice({ slug, refusal, lacksTrustees, onHideCount, onOneVote, onUndo }: Props) {
   if (lacksTrustees) {
     const link = (
       <a class="button small" href={`/s/${slug}/settings/trustees`}>
@@ -52,8 +52,12 @@ export function DraftNotice({ slug, refusal, lacksTrustees, revealsHolders, onOn
       </Notice>
     );
   }
-  if (revealsHolders) {
-    return <Notice tone="danger">{text("secret.holders")}</Notice>;
+  if (onHideCount) {
+    return (
+      <Notice tone="danger" remedy={button(text("secret.hide-count"), onHideCount)}>
+        {text("secret.holders")}
+      </Notice>
+    );
   }
   if (onOneVote) {
     return <WeightsWarning onOneVote={onOneVote} />;

@@ -9,6 +9,11 @@ const text = messages<typeof import("../../../i18n/write.en.json")>("write");
 const rulesText = messages<typeof import("../../../i18n/rules.en.json")>("rules");
 
 const TEMPLATES = ["basic", "election", "single-choice"] as const;
+const COMMON_SYSTEMS = 5;
+const GROUPS = [
+  ["common", OTHER_SYSTEMS.slice(0, COMMON_SYSTEMS)],
+  ["more", OTHER_SYSTEMS.slice(COMMON_SYSTEMS)],
+] as const;
 
 /** Picks yes or no, an election, or one of the other voting systems. */
 export function KindFields({ values, settings, change }: DraftFieldsProps) {
@@ -55,10 +60,14 @@ export function SystemField({
       value={other}
       onChange={({ currentTarget }) => onChange(currentTarget.value as Kind)}
     >
-      {OTHER_SYSTEMS.map((one) => (
-        <option key={one} value={one}>
-          {rulesText(`system.${one}`)}
-        </option>
+      {GROUPS.map(([name, systems]) => (
+        <optgroup key={name} label={text(`system.${name}`)}>
+          {systems.map((one) => (
+            <option key={one} value={one}>
+              {rulesText(`system.${one}`)}
+            </option>
+          ))}
+        </optgroup>
       ))}
     </Select>
   ) : null;

@@ -1,40 +1,48 @@
-// The sidebar of a proposal: its timeline, its rules, and buttons to share, copy or stop it.
+// The rules of a proposal: four facts, the rest folded, and buttons to share, duplicate or stop it.
 
-import { useState } from "preact/hooks";
-import type { Schemas } from "../../api/types";
-import { lazy } from "../../components/loading/lazy";
-import { CopyButton } from "../../components/text/copy-button";
-import { Time } from "../../components/text/time";
-import { fillsSeats } from "../../count/model";
-import { intlFormatter } from "../../i18n/intl-cache";
-import { messages } from "../../i18n/messages";
-import { canManage } from "../../rules/roles";
-import { VoteRules } from "../../rules/vote-rules";
-import type { ProposalContext } from "./proposal-context";
-import { allowedStopActions } from "./stop-actions";
-import { timelineOf } from "./timeline";
+import { useEffect, useRef } from "preact/hooks";
+import type { Schemas } from "../../../api/types";
+import { lazy } from "../../../components/loading/lazy";
+import { CopyButton } from "../../../components/text/copy-button";
+import { Time } from "../../../components/text/time";
+import { fillsSeats } from "../../../count/model";
+import { intlFormatter } from "../../../i18n/intl-cache";
+import { messages } from "../../../i18n/messages";
+import { canManage } from "../../../rules/roles";
+import { VoteRules } from "../../../rules/vote-rules";
+import type { ProposalContext } from "../proposal-context";
+import { allowedStopActions } from "../stop-actions";
+import { timelineOf } from "../timeline";
+import type { CountedQuorum } from "./fact-texts";
+import { KeyFacts } from "./key-facts";
 
-const text = messages<typeof import("../../i18n/proposal.en.json")>("proposal");
+const text = messages<typeof import("../../../i18n/proposal.en.json")>("proposal");
 
-const StopButtons = lazy(() => import("./stop-buttons"), [], null, "at-once");
-const WithdrawCandidate = lazy(() => import("./withdraw-candidate"), [], null);
+const StopButtons = lazy(() => import("../stop-buttons"), [], null, "at-once");
+const WithdrawCandidate = lazy(() => import("../withdraw-candidate"), [], null);
 
 interface Props {
   proposal: Schemas["Proposal"];
   context: ProposalContext;
+  quorum: CountedQuorum | undefined;
   onChange(): void;
   onWithdrawn(all: number[]): void;
 }
 
-/** On a phone it is below the vote, and folded. */
-export function ProposalSidebar({ proposal, context, onChange, onWithdrawn }: Props) {
+export function ProposalFacts({ proposal, context, quorum, onChange, onWithdrawn }: Props) {
   const { state, system, rules, endsAt, scheduledEndsAt } = proposal;
-  const [isWide] = useState(() => matchMedia("(min-width: 56rem)").matches);
+  const details = useRef<HTMLDetailsElement>(null);
+  useEffect(() => {
+    const unfold = () => details.current?.setAttribute("open", "");
+    addEventListener("beforeprint", unfold);
+    return () => removeEventListener("beforeprint", unfold);
+  }, []);
   const write = `/write?space=${proposal.spaceId}`;
   const stopActions = allowedStopActions(proposal, context);
   return (
     <aside aria-label={text("about")}>
-      <details open={isWide}>
+      {state !== "DRAFT" && <KeyFacts {...{ proposal, quorum }} />}
+      <details ref={details} open={state === "DRAFT"}>
         <summary>{text("rules")}</summary>
         <div class="stack small">
           <ol class="timeline">

@@ -1,0 +1,80 @@
+// States the majority and the quorum of a vote in a few words.
+import type { Schemas } from "../../../api/types";
+import { isElection } from "../../../count/model";
+import { messages } from "../../../i18n/messages";
+import { formatWeight, type WeightScale } from "../../../i18n/weights";
+import type { Rules } from "../../../rules/presets";
+import { countsPeople, isMajority, people, share, weight } from "../../../rules/voting-sentences";
+
+const text = messages<typeof import("../../../i18n/proposal.en.json")>("proposal");
+const rulesText = messages<typeof import("../../../i18n/rules.en.json")>("rules");
+
+/** The quorum in a tally or a result. `right` is the requirement, multiplied by both denominators. */
+export type CountedQuorum = Pick<Schemas["Bar"], "measured" | "right" | "reached">;
+
+type Totals = Pick<Schemas["Electorate"], "voters" | "proxies" | "totalWeight">;
+
+export function majorityText(rules: Rules, system: string): string {
+  const { approval, survey } = rules;
+  if (survey) {
+    return text("fact.survey");
+  }
+  if (
+    approval &&
+    system !== "optimistic" &&
+    !(system === "basic" && approval.base === "FOR_AGAINST" && isMajority(approval))
+  ) {
+    return text(`fact.majority.${approval.base}`, { share: share(approval) });
+  }
+  if (system === "basic") {
+    return text("fact.simple");
+  }
+  const isByVotes = isElection(system, rules) || ["single-choice", "approval", "weighted"].includes(system);
+  return isByVotes ? text("fact.most") : (rulesText.find(`system.${system}`) ?? system);
+}
+
+/** A number as soon as the count or the electorate is known. Until then, a share stays a share. */
+export function quorumText(
+  rules: Rules,
+  ofSpace: WeightScale,
+  counted?: CountedQuorum,
+  totals?: Totals | null,
+): string {
+  const { quorum } = rules;
+  if (!quorum || ((quorum.amount ?? quorum.numerator) === "0" && quorum.comparison === "GE")) {
+    return text("fact.none");
+  }
+  const scale = rules.oneMemberOneVote ? { weightDecimals: ofSpace.weightDecimals } : ofSpace;
+  const isOfPeople = countsPeople(quorum);
+  const needed = neededFor(quorum, counted, totals);
+  if (needed === null) {
+    return withSide(quorum.base, isOfPeople ? people(quorum) : weight(quorum, scale));
+  }
+  const number = formatWeight(needed, isOfPeople ? {} : scale);
+  const unit = isOfPeople ? (rules.token ? "addresses" : "members") : "votes";
+  const count = isOfPeople ? Number(needed) : Number(needed) / 10 ** (scale.weightDecimals ?? 0);
+  const much = !isOfPeople && scale.weightUnit ? number : text(`fact.quorum.${unit}`, { count, number });
+  const quorumNeeded = withSide(quorum.base, quorum.comparison === "GT" ? rulesText("share.GT", { much }) : much);
+  return counted ? text(counted.reached ? "fact.reached" : "fact.missed", { quorum: quorumNeeded }) : quorumNeeded;
+}
+
+function withSide(base: string, much: string): string {
+  return text.find(`fact.quorum.${base}`, { much }) ?? much;
+}
+
+/** Whole units are compared: at least 66.7 is at least 67, and more than 66.7 is more than 66. */
+function neededFor(rule: NonNullable<Rules["quorum"]>, counted?: CountedQuorum, totals?: Totals | null): bigint | null {
+  const { amount, numerator = "0", denominator = "1", comparison } = rule;
+  const divide = (whole: bigint, by: bigint) => (whole + (comparison === "GE" ? by - 1n : 0n)) / by;
+  if (amount !== undefined) {
+    return BigInt(amount);
+  }
+  if (counted) {
+    return divide(BigInt(counted.right), BigInt(denominator) * BigInt(counted.measured.split("/")[1] ?? 1));
+  }
+  if (totals?.totalWeight == null) {
+    return null;
+  }
+  const all = countsPeople(rule) ? (totals.voters ?? 0) - (totals.proxies ?? 0) : totals.totalWeight;
+  return divide(BigInt(all) * BigInt(numerator), BigInt(denominator));
+}
