@@ -68,6 +68,9 @@ components:
           examples:
           - ada@example.org
           description: Where a wallet's account gets mails. Its email is a placeholder
+        statement:
+          type: string
+          description: My statement as a delegate
     AccountStatus:
       type: string
       enum:
@@ -742,6 +745,15 @@ components:
         address:
           type: string
           description: "Only in a token space, for delegates and listed holders"
+        weight:
+          type: string
+          examples:
+          - "300"
+          description: Own and received weight; only in a token space
+        statement:
+          type: string
+          description: "The delegate's own words; only in a token space, and not in\
+            \ lists"
     DelegateList:
       type: object
       required:
@@ -2223,11 +2235,19 @@ components:
           maxItems: 100
           items:
             type: string
-          description: "Addresses without a vote, such as the treasury and pools"
+          description: "Addresses without a vote, such as the treasury and pools.\
+            \ By default the burn address 0x…dead and the token's own contract"
         delegation:
           $ref: "#/components/schemas/TokenDelegation"
           type: string
           description: By default TOKEN if the contract knows delegation
+        proposalThreshold:
+          type: string
+          examples:
+          - "1000"
+          pattern: "^(0|[1-9][0-9]{0,37})$"
+          description: "The weight that a follower needs to publish, with the token's\
+            \ weightDecimals. By default 1"
     NoAmount:
       type: string
       enum:
@@ -2889,6 +2909,11 @@ components:
           pattern: "^[a-z2-7]{32}-[1-9][0-9]{0,4}x[1-9][0-9]{0,4}-[0-9a-f]{6}$"
           description: The key of a picture that was uploaded without a space. Null
             removes the picture
+        statement:
+          type: string
+          maxLength: 1000
+          description: "Public, on my profile as a delegate in token spaces. An empty\
+            \ text removes it"
     ProgramAccess:
       type: object
       required:
@@ -3718,6 +3743,15 @@ components:
           description: The address that this weight flows to
         block:
           $ref: "#/components/schemas/ReadingBlock"
+    SpaceHolderList:
+      type: object
+      required:
+      - items
+      properties:
+        items:
+          type: array
+          items:
+            $ref: "#/components/schemas/SpaceHolder"
     SpaceLimits:
       type: object
       required:
@@ -3762,6 +3796,13 @@ components:
           $ref: "#/components/schemas/Space"
         settings:
           $ref: "#/components/schemas/SpaceSettingsVersion"
+        admins:
+          type: array
+          items:
+            type: string
+            format: uuid
+            pattern: "[a-fA-F0-9]{8}-[a-fA-F0-9]{4}-[a-fA-F0-9]{4}-[a-fA-F0-9]{4}-[a-fA-F0-9]{12}"
+          description: The ids of up to 100 owners and admins; only in a token space
         membership:
           description: Null if the caller is not a member
           anyOf:
@@ -8433,6 +8474,29 @@ paths:
           $ref: "#/components/responses/OtherError"
       security:
       - accessToken: []
+  /api/v1/spaces/{idOrSlug}/holders:
+    get:
+      summary: The 20 largest holders in a token space
+      description: Includes those without a vote. Empty until the holders are found.
+      operationId: listLargestHolders
+      tags:
+      - spaces
+      parameters:
+      - $ref: "#/components/parameters/IdOrSlug"
+      responses:
+        "200":
+          description: OK
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/SpaceHolderList"
+        "400":
+          $ref: "#/components/responses/MalformedRequest"
+        "404":
+          $ref: "#/components/responses/NotFound"
+          description: "not-found: no such token space"
+        default:
+          $ref: "#/components/responses/OtherError"
   /api/v1/spaces/{idOrSlug}/holders/{address}:
     get:
       summary: The weight and the delegate of an address in a token space

@@ -38,12 +38,16 @@ export function spaceSentences(
 
 function proposing({ proposing: rule, signOffs, token }: Settings, scale: WeightScale): string[] {
   return compact(
-    rule.role === "MEMBER" ? text("propose.all") : text("propose.some", { roles: formatRolesFrom(rule.role) }),
+    rule.role === "MEMBER"
+      ? text(token ? "propose.followers" : "propose.all")
+      : text("propose.some", { roles: formatRolesFrom(rule.role) }),
     BigInt(rule.threshold) > 0n &&
+      (!token || rule.role === "MEMBER") &&
       text(token ? "propose.token" : "propose.weight", { weight: formatWeight(rule.threshold, scale) }),
     rule.openPerAuthor && text("propose.open", { count: rule.openPerAuthor }),
     rule.perAuthorPerDay && text("propose.daily", { count: rule.perAuthorPerDay }),
-    signOffs.count > 0 && text("sign", { count: signOffs.count }),
+    signOffs.count > 0 &&
+      (token ? text("sign.token", { number: signOffs.count }) : text("sign", { count: signOffs.count })),
     signOffs.count > 0 && signOffs.role !== "MEMBER" && text("sign.some", { roles: formatRolesFrom(signOffs.role) }),
   );
 }

@@ -195,7 +195,7 @@ it("rules explain themselves while they are changed, and can be put back", async
   expect(rules()).toMatchObject({ signOffs: { count: 3 }, defaultRules: { visibility: "HIDDEN_UNTIL_CLOSE" } });
 
   await page.getByText("Actions and vetoes").click();
-  await page.getByLabel("Who may change these rules?").selectOption("Only a vote of all members");
+  await page.getByLabel("Who may change these rules?").selectOption("Only a vote");
   await button(page, "Save the rules").click();
   await page.getByText("You cannot take this back here.").waitFor();
   await page.getByRole("dialog").getByRole("button", { name: "Cancel" }).click();

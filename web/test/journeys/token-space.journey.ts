@@ -13,6 +13,7 @@ const count = (page: Page, words: RegExp) => page.locator("main").getByText(word
 it("shows the token and the progress while founding, and says why a token is refused", async () => {
   const progress = { ...TOKEN.progress, scannedBlock: 2000 };
   Object.assign(mock().data, { hasWallets: true, token: { state: "SCANNING", progress } });
+  giveToken(mock().data, spaceOf("harbour"));
   const page = await open("/spaces/new", { as: "newcomer" });
   await page.setViewportSize({ width: 320, height: 700 });
   await page.getByLabel("Name").fill("Rowers");
@@ -22,11 +23,17 @@ it("shows the token and the progress while founding, and says why a token is ref
   await page.getByLabel("Token contract").fill(TREASURY);
   await page.getByText("Copy the address of the token, not of a wallet").waitFor();
 
-  await page.getByLabel("Token contract").fill(` ${TOKEN.contract} `);
+  await page.getByLabel("Token contract").fill(` eth:${TOKEN.contract} `);
   await page.getByText(/1,000,000,000.*OAR/).waitFor();
   await page.getByRole("img", { name: /Finding holders: 25/ }).waitFor();
+  await page.getByText("This token has a space already.").waitFor();
+  await page.getByRole("link", { name: "/s/harbour" }).waitFor();
+  expect(await page.getByLabel("Tokens needed to propose").inputValue()).toBe("1000000");
+  await page.getByLabel("Tokens needed to propose").fill("2.5");
+  const founding = page.waitForRequest((request) => request.method() === "POST" && request.url().endsWith("/spaces"));
   await expectAccessible(page);
   await page.getByRole("button", { name: "Create the space" }).click();
+  expect((await founding).postDataJSON().token.proposalThreshold).toBe("250");
   await page.getByRole("link", { name: "Exclude treasury and pools" }).waitFor();
   expect(spaceOf("rowers")).toMatchObject({ visibility: "PUBLIC", token: { contract: TOKEN.contract } });
 
@@ -48,6 +55,24 @@ it("lets people follow, and offers no meetings or proxies", async () => {
   expect(await count(page, /^(Meetings|Proxies|Give a proxy)$/)).toBe(0);
   await page.getByRole("button", { name: "Stop following" }).click();
   await page.getByText("Your tokens still vote.").waitFor();
+});
+
+it("lists the largest holders, and proposes to exclude those who can never vote", async () => {
+  giveToken(mock().data, spaceOf("harbour"));
+  const excluded = () => mock().data.settings.get(spaceOf("harbour").id).at(-1).token.excluded;
+  const page = await open("/s/harbour/members", { as: "ada" });
+  await page.setViewportSize({ width: 360, height: 900 });
+  await page.getByText("Token contract · Raises the quorum").waitFor();
+  await page.getByRole("button", { name: "Exclude 0x0000…dead" }).click();
+  await page.getByText("Burn address · No vote").waitFor();
+  expect(excluded()).toEqual([`0x${"0".repeat(36)}dead`]);
+  await expectAccessible(page);
+  await page.getByRole("button", { name: "Include 0x0000…dead" }).click();
+  await expect.poll(excluded).toEqual([]);
+
+  const guest = await open("/s/harbour/members");
+  await guest.getByText(/300,000,000/).waitFor();
+  expect(await count(guest, /^Exclude$/)).toBe(0);
 });
 
 it("lets admins choose which holders vote, and offers no weights", async () => {
@@ -87,5 +112,5 @@ it("lets admins choose which holders vote, and offers no weights", async () => {
     .first()
     .click();
   await page.getByRole("dialog").getByRole("radio").first().waitFor();
-  expect(await count(page, /^Weights?\b/)).toBe(0);
+  expect(await count(page, /^(Weights?|Invitations|Requests to join)\b/)).toBe(0);
 });

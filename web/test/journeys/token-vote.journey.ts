@@ -326,6 +326,7 @@ it.each([
 
 it.each([
   ["The holders could not be read from the nodes of the chain in time.", "the balances could not be read"],
+  ["The balances of the token do not add up to its supply.", "do not add up to its supply"],
   ["The token has too many holders for a vote. Raise the minimum balance.", "An admin has to raise the minimum"],
 ])("explains the failure: %s", async (reason, words) => {
   const cancellation = { by: "00000000-0000-0000-0000-000000000000", at: mock().data.at(0), reason };

@@ -72,6 +72,7 @@ function failureOf(reason: string | null | undefined) {
   const kinds = [
     ["too many holders", "holders"],
     ["nodes", "nodes"],
+    ["add up", "supply"],
     ["too many voters", "too-large"],
     ["still members", "trustees-left"],
     ["restored", "restored"],

@@ -4,6 +4,8 @@ import { EmptyState } from "../../components/list/empty-state";
 import { PagedList } from "../../components/list/paged-list";
 import { PeopleTable } from "../../components/list/people-table";
 import { SearchField } from "../../components/list/search-field";
+import { lazy } from "../../components/loading/lazy";
+import { Skeleton } from "../../components/loading/skeleton";
 import { messages } from "../../i18n/messages";
 import type { PageProps } from "../../shell/router";
 import { SpaceSettingsLayout } from "./layout";
@@ -14,13 +16,26 @@ import { MemberRow } from "./members/member-row";
 
 const text = messages<typeof import("../../i18n/manage-members.en.json")>("manage-members");
 
+const LargestHolders = lazy(
+  () => import("../../connected/largest-holders"),
+  ["token-holders"],
+  <Skeleton />,
+  "at-once",
+);
+
 /** The settings page that lists a space's members with their roles and weights, and its bans. */
 export default function MembersPage({ params: { slug = "" } }: PageProps) {
   return (
     <SpaceSettingsLayout slug={slug} part="members" isList>
       {(managed) => (
         <div class="stack">
-          <MemberList managed={managed} />
+          {managed.space.token ? (
+            <LargestHolders space={managed.space} isAdmin>
+              <MemberList managed={managed} />
+            </LargestHolders>
+          ) : (
+            <MemberList managed={managed} />
+          )}
           <BanList slug={slug} />
         </div>
       )}
@@ -48,9 +63,11 @@ function MemberList({ managed }: { managed: ManagedSpace }) {
         keyOf={({ userId }) => userId}
         empty={
           <EmptyState icon="search" title={text("none-found")}>
-            <a class="button" href={`/s/${managed.space.slug}/settings/invitations`}>
-              {text("invite")}
-            </a>
+            {!managed.space.token && (
+              <a class="button" href={`/s/${managed.space.slug}/settings/invitations`}>
+                {text("invite")}
+              </a>
+            )}
           </EmptyState>
         }
       >

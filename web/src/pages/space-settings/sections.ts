@@ -8,7 +8,7 @@ interface SettingsSection {
 }
 
 const isMember = (role: Role | undefined) => role !== undefined;
-const setsWeights = (role: Role | undefined, hasToken: boolean) => canManage(role) && !hasToken;
+const managesRoster = (role: Role | undefined, hasToken: boolean) => canManage(role) && !hasToken;
 const isAnyone = () => true;
 
 /** In the order of the navigation. */
@@ -17,9 +17,9 @@ export const SECTION_GROUPS = [
     name: "people",
     parts: [
       { name: "members", isOpenTo: canManage },
-      { name: "invitations", isOpenTo: canManage },
-      { name: "requests", isOpenTo: canManage },
-      { name: "weights", isOpenTo: setsWeights },
+      { name: "invitations", isOpenTo: managesRoster },
+      { name: "requests", isOpenTo: managesRoster },
+      { name: "weights", isOpenTo: managesRoster },
     ],
   },
   {

@@ -227,6 +227,7 @@ export const CALLS = {
       201,
       { body: { slug: "oar", name: "Oar", template: "TOKEN_COMMUNITY", timeZone: "UTC", token: { chainId: 1 } } },
     ],
+    ["GET /spaces/oar/holders", 200],
     [`GET /spaces/oar/holders/0x${"a".repeat(40)}`, 200],
     [`GET /voters/${idOf("ada")}/ballots?spaceId=${HARBOUR_ID}`, 200],
     [`GET ${HARBOUR}/delegations`, 200],

@@ -5,6 +5,6 @@ const text = messages<typeof import("../../../i18n/notifications.en.json")>("not
 
 /** The reason of a notification. The platform says in English why a token's vote has failed, so that is translated. */
 export function reasonOf({ kind, reason }: Pick<Schemas["Notification"], "kind" | "reason">): string | null {
-  const cause = kind === "RESULT" && (["nodes", "holders"] as const).find((word) => reason?.includes(word));
+  const cause = kind === "RESULT" && (["nodes", "holders", "supply"] as const).find((word) => reason?.includes(word));
   return cause ? text(`failed.${cause}`) : reason;
 }

@@ -11,6 +11,7 @@ import { Await } from "../../../components/loading/await";
 import { Skeleton } from "../../../components/loading/skeleton";
 import { Section } from "../../../components/page/page";
 import { Person } from "../../../components/picture/avatar";
+import { withoutChainPrefix } from "../../../i18n/chain-prefix";
 import type { DisplayError } from "../../../i18n/errors";
 import { messages } from "../../../i18n/messages";
 import { isAddress, shortAddress } from "../../../i18n/names";
@@ -30,7 +31,7 @@ interface Props {
 /** The delegates of a token. A holder delegates to one of them, or to any address, without signing in. */
 export default function TokenDelegates({ space, token }: Props) {
   const ranking = useGet("/api/v1/spaces/{idOrSlug}/delegates", { path: { idOrSlug: space.id } });
-  const delegation = useDelegation(token);
+  const delegation = useDelegation(token, space.id);
   if (token.delegation !== "TOKEN") {
     return <EmptyState icon="people" title={text("off")} />;
   }
@@ -103,21 +104,22 @@ function DelegateLink({ slug, id, address }: { slug: string; id: string; address
 async function checked(address: string, { space, token }: Props): Promise<string> {
   const refusal = (rule: "address.form" | "address.typo" | "address.no-vote") =>
     Object.assign(new Error(rule), { fields: [{ field: "address", rule, message: text(rule) }] });
-  const lower = address.toLowerCase();
-  if (!isAddress(address)) {
+  const lower = withoutChainPrefix(address).toLowerCase();
+  if (!isAddress(lower)) {
     throw refusal("address.form");
   }
   if (!canVote(token, lower)) {
     throw refusal("address.no-vote");
   }
-  // Capital letters are a checksum (EIP-55), which the server checks.
+  // The server checks the prefix, and the checksum in the capital letters (EIP-55).
   if (address !== lower) {
     await api
       .get("/api/v1/spaces/{idOrSlug}/holders/{address}", { path: { idOrSlug: space.id, address } })
       .catch((problem: DisplayError) => {
         // A conflict says that the address is valid, and the holders are not found yet.
         if (problem.code !== "state-conflict") {
-          throw problem.code === "malformed-request" ? refusal("address.typo") : problem;
+          const isTypo = problem.code === "malformed-request" && problem.fields?.[0]?.rule !== "address-chain";
+          throw isTypo ? refusal("address.typo") : problem;
         }
       });
   }

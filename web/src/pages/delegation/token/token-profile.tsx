@@ -31,7 +31,7 @@ export default function TokenProfile({ space, token, address: typed, onFound }: 
   const address = typed.toLowerCase();
   const id = holder.data?.userId ?? null;
   useEffect(() => onFound(id), [id, onFound]);
-  const delegation = useDelegation(token);
+  const delegation = useDelegation(token, space.id);
   const code = (holder.problem as DisplayError | null)?.code;
   if (code === "malformed-request" || code === "state-conflict") {
     return <p>{text(code === "state-conflict" ? "scanning" : "address.typo")}</p>;

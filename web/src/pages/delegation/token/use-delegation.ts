@@ -22,7 +22,7 @@ export interface Delegation {
   delegate(to?: string): Promise<void>;
 }
 
-export function useDelegation(token: Token): Delegation {
+export function useDelegation(token: Token, _spaceId: string): Delegation {
   const wallet = useStore(connectedWallet);
   const [last, setLast] = useState<Sent | null>(null);
   const [seen, setSeen] = useState<{ of: string; delegate: string | null; failed: Sent | null }>();

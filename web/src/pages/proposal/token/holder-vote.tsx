@@ -12,6 +12,8 @@ import { canHash } from "../../../crypto/sha256";
 import { messages } from "../../../i18n/messages";
 import { shortAddress } from "../../../i18n/names";
 import { useStore } from "../../../store";
+import { safeLink } from "../../../wallet/app-links";
+import { isInSafe } from "../../../wallet/safe/frame";
 import { connect, connectedWallet, disconnect, reconnect } from "../../../wallet/wallet";
 import type { BallotStepsProps } from "../vote/cast/ballot-steps";
 import { type CastBallot, signedBallots } from "../vote/cast/send-ballot";
@@ -124,15 +126,18 @@ function WalletBallot({
         {address ? (
           <>
             <span title={address}>{text("wallet", { address: shortAddress(address) })}</span>
-            <button type="button" class="link" onClick={leave}>
-              {text("disconnect")}
-            </button>
+            {!isInSafe && (
+              <button type="button" class="link" onClick={leave}>
+                {text("disconnect")}
+              </button>
+            )}
           </>
         ) : (
           <ActionButton kind="small" onPress={connect}>
             {text("connect")}
           </ActionButton>
         )}
+        {!isInSafe && safeLink() && <a href={safeLink()}>{text("as-safe")}</a>}
       </p>
     </>
   );

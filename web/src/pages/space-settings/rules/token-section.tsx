@@ -2,6 +2,7 @@ import { useGet } from "../../../api/queries";
 import type { Schemas } from "../../../api/types";
 import { TextArea } from "../../../components/form/field";
 import { WeightField } from "../../../components/form/weight-field";
+import { withoutChainPrefix } from "../../../i18n/chain-prefix";
 import { messages } from "../../../i18n/messages";
 import { isAddress, shortAddress } from "../../../i18n/names";
 import { formatWeight } from "../../../i18n/weights";
@@ -34,7 +35,7 @@ export default function TokenSection({ space, token, excluded }: Props & { exclu
         spellcheck={false}
       />
       <div role="status">
-        {[...new Set(excluded)]
+        {[...new Set(excluded.map(withoutChainPrefix))]
           .filter(isAddress)
           .slice(-MAX_BALANCES)
           .map((address) => (

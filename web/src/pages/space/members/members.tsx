@@ -5,9 +5,12 @@ import { PagedList } from "../../../components/list/paged-list";
 import { PeopleTable, PersonRow } from "../../../components/list/people-table";
 import { SearchField } from "../../../components/list/search-field";
 import { usePreviousWhileLoading } from "../../../components/loading/await";
+import { lazy } from "../../../components/loading/lazy";
+import { Skeleton } from "../../../components/loading/skeleton";
 import { messages } from "../../../i18n/messages";
 import { formatWeight } from "../../../i18n/weights";
 import { roleText } from "../../../rules/role-names";
+import { canManage } from "../../../rules/roles";
 import type { PageProps } from "../../../shell/router";
 import { useUrlFilters } from "../../../shell/use-url-filters";
 import { SpaceLayout } from "../layout";
@@ -16,11 +19,26 @@ import { TopDelegates } from "./top-delegates";
 
 const text = messages<typeof import("../../../i18n/members.en.json")>("members");
 
+const LargestHolders = lazy(
+  () => import("../../../connected/largest-holders"),
+  ["token-holders"],
+  <Skeleton />,
+  "at-once",
+);
+
 /** The page that lists a space's members and its top delegates. */
 export default function SpaceMembersPage({ params: { slug = "" }, query }: PageProps) {
   return (
     <SpaceLayout slug={slug} tab="members">
-      {({ space }) => <Members space={space} query={query} />}
+      {({ space, member }) =>
+        space.token ? (
+          <LargestHolders space={space} isAdmin={canManage(member?.role)}>
+            <Members space={space} query={query} />
+          </LargestHolders>
+        ) : (
+          <Members space={space} query={query} />
+        )
+      }
     </SpaceLayout>
   );
 }

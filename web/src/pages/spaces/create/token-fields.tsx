@@ -5,10 +5,13 @@ import { useGet } from "../../../api/queries";
 import type { Schemas } from "../../../api/types";
 import { Field, Select } from "../../../components/form/field";
 import type { FormValues } from "../../../components/form/form";
+import { WeightField } from "../../../components/form/weight-field";
 import { Await } from "../../../components/loading/await";
 import { ErrorNotice } from "../../../components/loading/error-notice";
 import { Skeleton } from "../../../components/loading/skeleton";
+import { Notice } from "../../../components/page/notice";
 import TokenCard, { TokenNotice } from "../../../connected/token-card";
+import { withoutChainPrefix } from "../../../i18n/chain-prefix";
 import { messages } from "../../../i18n/messages";
 import { isAddress } from "../../../i18n/names";
 
@@ -20,6 +23,7 @@ export default function TokenFields({ draft }: { draft: FormValues }) {
   const [chosen, setChosen] = useState(draft["token.chainId"]);
   const [typed, setTyped] = useState(draft["token.contract"] ?? "");
   const contract = typed.trim();
+  const isComplete = isAddress(withoutChainPrefix(contract));
   return (
     <Await of={chains} fallback={<Skeleton rows={1} />}>
       {({ items }) => {
@@ -46,7 +50,7 @@ export default function TokenFields({ draft }: { draft: FormValues }) {
                 label={text("contract")}
                 hint={text("contract.hint", { chain: chain.name })}
                 value={typed}
-                pattern="\s*0x[0-9a-fA-F]{40}\s*"
+                pattern="\s*([\w\-]+:)?0x[0-9a-fA-F]{40}\s*"
                 title={text("contract.form")}
                 dir="ltr"
                 autocapitalize="none"
@@ -56,8 +60,8 @@ export default function TokenFields({ draft }: { draft: FormValues }) {
                 onInput={(event) => setTyped(event.currentTarget.value)}
               />
               {/* Shown while typing: on leaving the field, it would move the button under the finger. */}
-              {contract !== "" && !isAddress(contract) && <p role="status">{text("contract.form")}</p>}
-              {isAddress(contract) && <Lookup key={chain.id + contract} chainId={chain.id} contract={contract} />}
+              {contract !== "" && !isComplete && <p role="status">{text("contract.form")}</p>}
+              {isComplete && <Lookup key={chain.id + contract} chainId={chain.id} contract={contract} />}
             </>
           )
         );
@@ -66,20 +70,52 @@ export default function TokenFields({ draft }: { draft: FormValues }) {
   );
 }
 
+function FoundToken({ chainId, contract, totalSupply, decimals, weightDecimals, symbol }: Schemas["Token"]) {
+  const spaces = useGet("/api/v1/spaces", { query: { token: contract } }).data?.items ?? [];
+  const links = spaces
+    .filter(({ token }) => token?.chainId === chainId)
+    .slice(0, 3)
+    .map(({ slug }) => (
+      <a key={slug} class="button small" href={`/s/${slug}`} dir="ltr">
+        /s/{slug}
+      </a>
+    ));
+  const thousandth = String(BigInt(totalSupply) / 10n ** BigInt(decimals - weightDecimals + 3) || 1n);
+  return (
+    <>
+      <TokenCard chainId={chainId} contract={contract} />
+      {links.length > 0 && (
+        <div role="status">
+          <Notice icon="people" remedy={links}>
+            {text("taken")}
+          </Notice>
+        </div>
+      )}
+      <input type="hidden" name="token.weightDecimals" value={weightDecimals} />
+      <WeightField
+        name="token.proposalThreshold"
+        label={text("threshold")}
+        weight={thousandth.slice(0, 1).padEnd(thousandth.length, "0")}
+        scale={{ weightDecimals, weightUnit: symbol }}
+      />
+    </>
+  );
+}
+
 function Lookup({ chainId, contract }: Schemas["SpaceToken"]) {
-  const [result, setResult] = useState<"found" | Error | null>(null);
+  const [result, setResult] = useState<Schemas["Token"] | Error | null>(null);
   const lookUp = useCallback(() => {
     setResult(null);
     api
       .put("/api/v1/chains/{chainId}/tokens/{contract}", { path: { chainId, contract } })
-      .then(() => setResult("found"), setResult);
+      .then(({ data }) => setResult(data), setResult);
   }, [chainId, contract]);
   useEffect(lookUp, [lookUp]);
   if (result === null) {
     return <p role="status">{text("looking")}</p>;
   }
-  if (result === "found") {
-    return <TokenCard chainId={chainId} contract={contract} />;
+  if ("contract" in result) {
+    return <FoundToken {...result} />;
   }
   const code = result instanceof Problem && (result.extensions["reason"] ?? result.fields[0]?.rule);
   return typeof code === "string" ? (

@@ -5,6 +5,7 @@ import { useIdempotencyKey } from "../../../api/use-idempotency-key";
 import type { FormValues } from "../../../components/form/form";
 import { describeError } from "../../../i18n/errors";
 import { messages } from "../../../i18n/messages";
+import { requireWeight } from "../../../i18n/weight-input";
 import { accessFromForm } from "../access-fields";
 import { toSlug } from "./slug";
 
@@ -15,10 +16,10 @@ export function useCreateSpace(): (values: FormValues) => Promise<Schemas["Space
   const idempotencyKey = useIdempotencyKey();
   return async (values) => {
     const { name = "", slug = "", about = "", template, timeZone = "UTC" } = values;
-    const token = { chainId: Number(values["token.chainId"]), contract: values["token.contract"]?.trim() ?? "" };
+
     const body = {
       ...(template === "TOKEN_COMMUNITY"
-        ? { token, visibility: "PUBLIC" as const }
+        ? { token: tokenFromForm(values), visibility: "PUBLIC" as const }
         : { ...accessFromForm(values), joinWithoutWeight: false }),
       name,
       slug: toSlug(slug),
@@ -35,6 +36,16 @@ export function useCreateSpace(): (values: FormValues) => Promise<Schemas["Space
     } catch (problem) {
       throw problem instanceof Problem && problem.code === "slug-taken" ? slugProblem(describeError(problem)) : problem;
     }
+  };
+}
+
+function tokenFromForm(values: FormValues): Schemas["NewSpaceToken"] {
+  const threshold = values["token.proposalThreshold"];
+  const scale = { weightDecimals: Number(values["token.weightDecimals"]) };
+  return {
+    chainId: Number(values["token.chainId"]),
+    contract: values["token.contract"]?.trim() ?? "",
+    ...(threshold && { proposalThreshold: requireWeight("token.proposalThreshold", threshold, scale) }),
   };
 }
 

@@ -55,7 +55,7 @@ function Steps({ space }: { space: Schemas["Space"] }) {
           <TokenCard {...space.token} />
           {canManage(member?.role) && (
             <p class="row">
-              <a class="button" href={`/s/${space.slug}/settings/rules`}>
+              <a class="button" href={`/s/${space.slug}/members`}>
                 {text("token.exclude")}
               </a>
             </p>

@@ -66,6 +66,9 @@ export function describePublishError(
       return `${extensions["detail"]}`.includes("still being found")
         ? text("not.holders")
         : `${describeError(problem as Error)} ${extensions["detail"]}`;
+    case "too-heavy-for-secret":
+      // The general message advises fewer digits, which a token space cannot choose.
+      return `${extensions["detail"]}`.includes("token") ? `${extensions["detail"]}` : null;
     case "forbidden":
       return text("not.any-more");
     default:

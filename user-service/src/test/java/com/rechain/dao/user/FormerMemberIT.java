@@ -138,6 +138,7 @@ class FormerMemberIT {
                 .hides("DELETE " + SPACE + "/delegations/{delegateId}", "POST " + SPACE + "/leave")
                 // Token spaces are public.
                 .doesNotConcern(
+                        "GET " + SPACE + "/holders",
                         "GET " + SPACE + "/holders/{address}",
                         "GET /api/v1/chains",
                         "GET /api/v1/chains/{chainId}/tokens/{contract}",

@@ -149,6 +149,7 @@ class TokenJourneyIT {
                 "POST /auth/wallet, with its challenge", _ -> SignedIn.withWallet(anyone, buyer));
         budgets.hold("GET /chains", _ -> api.get("/api/v1/chains").orFail());
         budgets.hold("GET /chains/{chainId}/tokens/{contract}", _ -> api.get(tokenPath).orFail());
+        budgets.hold("GET /spaces/{idOrSlug}/holders", _ -> api.get(space + "/holders").orFail());
         budgets.hold(
                 "GET /spaces/{idOrSlug}/holders/{address}",
                 _ -> api.get(space + "/holders/" + fund.address()).orFail());

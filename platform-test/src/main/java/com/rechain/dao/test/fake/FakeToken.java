@@ -40,6 +40,7 @@ public final class FakeToken {
     private final Set<Instant> askedAt = ConcurrentHashMap.newKeySet();
     private final AtomicInteger signatureChecks = new AtomicInteger();
     private volatile long minimum = 1;
+    private volatile int weightDecimals;
     private volatile String delegation = "TOKEN";
     private volatile boolean nodesFail;
     private volatile boolean endless;
@@ -87,6 +88,11 @@ public final class FakeToken {
         minimum = tokens;
     }
 
+    /** Changes only the rule, for tests of publishing. */
+    public void weightDecimals(int decimals) {
+        weightDecimals = decimals;
+    }
+
     public void exclude(String address) {
         excluded.add(address);
     }
@@ -98,12 +104,13 @@ public final class FakeToken {
     /** The JSON of its rule. */
     public String rule() {
         return """
-        {"chainId":"%d","contract":"%s","decimals":"18","weightDecimals":"0","minimum":"%d","excluded":%s,\
+        {"chainId":"%d","contract":"%s","decimals":"18","weightDecimals":"%d","minimum":"%d","excluded":%s,\
         "delegation":"%s","leadSeconds":"1800"}\
         """
                 .formatted(
                         CHAIN_ID,
                         contract,
+                        weightDecimals,
                         minimum,
                         FakeService.JSON.<JsonNode>valueToTree(excluded),
                         delegation);
@@ -117,6 +124,10 @@ public final class FakeToken {
     /** Keeps the reading incomplete, for FINALITY, HOLDERS or NODES. */
     public void waitFor(String reason) {
         refusal = new FakeService.Reply(503, "{\"waitingFor\":\"%s\"}".formatted(reason));
+    }
+
+    public void stopAddingUp() {
+        refusal = FakeService.problem(409, "state-conflict");
     }
 
     public void haveTooManyHolders() {

@@ -7,12 +7,55 @@ import com.rechain.dao.tally.chain.Address;
 import com.rechain.dao.tally.json.Fault;
 import com.rechain.dao.tally.json.Parsed;
 import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /** Reads the addresses of wallets and contracts in requests. */
 public final class Addresses {
     public static final String EXAMPLE = "0x5fbdb2315678afecb367f032d93f642f64180aa3";
 
+    private static final Pattern PREFIXED = Pattern.compile("([A-Za-z0-9-]{1,32}):(0x.*)");
+
+    /** The short names (EIP-3770) of common chains. */
+    private static final Map<String, Long> CHAIN_IDS =
+            Map.ofEntries(
+                    Map.entry("eth", 1L),
+                    Map.entry("oeth", 10L),
+                    Map.entry("bnb", 56L),
+                    Map.entry("gno", 100L),
+                    Map.entry("matic", 137L),
+                    Map.entry("pol", 137L),
+                    Map.entry("zksync", 324L),
+                    Map.entry("base", 8453L),
+                    Map.entry("arb1", 42161L),
+                    Map.entry("celo", 42220L),
+                    Map.entry("avax", 43114L),
+                    Map.entry("linea", 59144L),
+                    Map.entry("sep", 11155111L));
+
     private Addresses() {}
+
+    /**
+     * Reads an address that may have its chain's prefix, as Safe shows it: {@code eth:0x…}. A chain
+     * whose short name is unknown takes any prefix but those of other chains.
+     */
+    public static Parsed<Address> parse(String text, long chainId) {
+        Matcher prefixed = PREFIXED.matcher(text);
+        if (!prefixed.matches()) {
+            return Address.parse(text);
+        }
+        Long named = CHAIN_IDS.get(prefixed.group(1).toLowerCase(Locale.ROOT));
+        boolean fits = named == null ? !CHAIN_IDS.containsValue(chainId) : named == chainId;
+        return fits
+                ? Address.parse(prefixed.group(2))
+                : Parsed.refused(
+                        "",
+                        "address-chain",
+                        "The prefix %s: names another chain. Use an address on chain %d."
+                                .formatted(prefixed.group(1), chainId));
+    }
 
     /**
      * The address in a field.
@@ -20,7 +63,16 @@ public final class Addresses {
      * @throws ProblemException {@code malformed-request}
      */
     public static Address require(String field, String text) {
-        return switch (Address.parse(text)) {
+        return accepted(field, Address.parse(text));
+    }
+
+    /** The same for an address that a person has pasted, which may have the prefix of its chain. */
+    public static Address require(String field, String text, long chainId) {
+        return accepted(field, parse(text, chainId));
+    }
+
+    private static Address accepted(String field, Parsed<Address> parsed) {
+        return switch (parsed) {
             case Parsed.Accepted<Address>(Address address) -> address;
             case Parsed.Refused<Address>(List<Fault> faults) ->
                     throw new ProblemException(

@@ -34,7 +34,9 @@ public final class BoxCancellation {
         /** The holders of its token were not read within a quarter of its time. */
         NODES_FAILED,
         /** Its token has more holders than a vote can list. */
-        TOO_MANY_HOLDERS
+        TOO_MANY_HOLDERS,
+        /** The balances of its token do not add up to the supply. */
+        SUPPLY_MISMATCH
     }
 
     /** The payload of vote.failed.v1. */

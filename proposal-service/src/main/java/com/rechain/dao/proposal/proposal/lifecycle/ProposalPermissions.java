@@ -57,13 +57,15 @@ public class ProposalPermissions {
          * @param mostOpen how many proposals of the space can be undecided at the same time; null
          *     means any number
          * @param token null if members have the weights
+         * @param totalWeight the weight of all voters; null unless the vote may be secret
          */
         record Granted(
                 SpaceRole role,
                 SpaceSettings settings,
                 @Nullable Integer mostOpen,
                 WeightScale scale,
-                @Nullable TokenRule token)
+                @Nullable TokenRule token,
+                @Nullable BigInteger totalWeight)
                 implements PublishPermission {}
 
         /** No, or it cannot be checked now. {@code problem} is the response. */
@@ -118,7 +120,8 @@ public class ProposalPermissions {
                                             settings,
                                             facts.mostOpenProposals(),
                                             facts.scale(),
-                                            token(facts)));
+                                            token(facts),
+                                            total(facts)));
         };
     }
 
@@ -126,9 +129,12 @@ public class ProposalPermissions {
         return facts.token() == null ? null : TokenRule.parse(facts.token()).orElseThrow();
     }
 
+    private static @Nullable BigInteger total(PublishingFacts facts) {
+        return facts.leastTotalWeight() == null ? null : new BigInteger(facts.leastTotalWeight());
+    }
+
     private static boolean isOneVoteEach(ProposalRow row, PublishingFacts facts) {
-        return facts.token() == null
-                && VotingSystems.rulesOf(row.wording(), facts.settings().settings().defaultRules())
+        return VotingSystems.rulesOf(row.wording(), facts.settings().settings().defaultRules())
                         instanceof Parsed.Accepted<Rules>(Rules rules)
                 && rules.oneMemberOneVote();
     }
@@ -145,13 +151,14 @@ public class ProposalPermissions {
             return Optional.of(ProposalProblem.TOKEN_NOT_READY.with(facts.tokenProblem()));
         }
         Optional<Problem> tooHeavy =
-                tooHeavyForSecret(facts).filter(_ -> !isOneVoteEach(row, facts));
+                tooHeavyForSecret(facts)
+                        .filter(_ -> facts.token() == null && !isOneVoteEach(row, facts));
         if (tooHeavy.isPresent()) {
             return tooHeavy;
         }
         BigInteger least = facts.leastWeight();
         if (facts.ownWeight().compareTo(least) < 0) {
-            return Optional.of(belowThreshold(least, facts.ownWeight(), facts.scale()));
+            return Optional.of(belowThreshold(least, facts));
         }
         return facts.refusedChanges().stream()
                 .findFirst()
@@ -163,21 +170,23 @@ public class ProposalPermissions {
 
     /** The problem if a secret vote by weight cannot be counted in the space. */
     public static Optional<Problem> tooHeavyForSecret(PublishingFacts facts) {
-        String remedy =
-                facts.token() == null ? "Give weights fewer digits" : "Exclude large holders";
-        return Optional.ofNullable(facts.leastTotalWeight())
-                .filter(total -> new BigInteger(total).compareTo(SecretLimits.WEIGHT) > 0)
+
+        return Optional.ofNullable(total(facts))
+                .filter(total -> total.compareTo(SecretLimits.WEIGHT) > 0)
                 .map(_ ->
                         ProposalProblem.TOO_HEAVY_FOR_SECRET.with(
-                                "All weights together may be at most %s in a secret vote. %s, or hold an open vote."
-                                        .formatted(
-                                                facts.scale().text(SecretLimits.WEIGHT), remedy)));
+                                "All weights together may be at most %s in a secret vote. Give weights fewer digits, or hold an open vote."
+                                        .formatted(facts.scale().text(SecretLimits.WEIGHT))));
     }
 
-    private static Problem belowThreshold(BigInteger least, BigInteger weight, WeightScale scale) {
+    private static Problem belowThreshold(BigInteger least, PublishingFacts facts) {
+        BigInteger weight = facts.ownWeight();
+        WeightScale scale = facts.scale();
         return ProposalProblem.PROPOSAL_THRESHOLD
                 .with(
-                        "To publish a proposal in this space, your own voting weight must be at least "
+                        "To publish a proposal in this space, your "
+                                + (facts.token() == null ? "own" : "own and delegated")
+                                + " voting weight must be at least "
                                 + scale.text(least)
                                 + ". It is "
                                 + scale.text(weight)

@@ -15,6 +15,9 @@ sealed interface EntriesOutcome {
     /** The reading is not complete. */
     record Waiting(WaitingFor waitingFor) implements EntriesOutcome {}
 
+    /** The balances do not add up to the supply. */
+    record Mismatched() implements EntriesOutcome {}
+
     /** The rule lists more holders than a vote can have. */
     record TooMany() implements EntriesOutcome {}
 }

@@ -76,6 +76,10 @@ public class InternalReadingResource {
                                     .with("The holders are not read yet.")
                                     .and("waitingFor", waitingFor)
                                     .retryAfter(Duration.ofSeconds(1)));
+            case EntriesOutcome.Mismatched() ->
+                    ProblemResponses.of(
+                            PlatformProblem.STATE_CONFLICT.with(
+                                    "The balances do not add up to the supply."));
             case EntriesOutcome.TooMany() ->
                     ProblemResponses.of(
                             UserProblem.TOO_MANY_HOLDERS.with(

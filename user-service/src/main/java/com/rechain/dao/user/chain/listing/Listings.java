@@ -31,6 +31,7 @@ import java.util.stream.Stream;
 @ApplicationScoped
 public class Listings {
     public static final int MAX_DELEGATES = 200;
+    private static final int MAX_LARGEST = 20;
 
     // Keeps each statement far below the timeout of a connection.
     private static final int ROWS_PER_STATEMENT = 100_000;
@@ -38,6 +39,8 @@ public class Listings {
     private final Cache<Listing, Listing.Totals> totals =
             Caffeine.newBuilder().maximumSize(1_000).build();
     private final Cache<Listing, List<Listing.DelegateSum>> rankings =
+            Caffeine.newBuilder().maximumSize(200).build();
+    private final Cache<UUID, List<Holding>> largest =
             Caffeine.newBuilder().maximumSize(200).build();
     private final Primary primary;
     private final ReplicaReads reads;
@@ -87,6 +90,26 @@ public class Listings {
                                 .map(range ->
                                         read(listing, c -> ListingSums.totals(c, listing, range)))
                                 .reduce(Listing.Totals.NONE, Listing.Totals::plus));
+    }
+
+    /** The largest holdings, listed or not, in descending order. */
+    public List<Holding> largest(Listing listing) {
+        return largest.get(
+                listing.readingId(),
+                _ ->
+                        ranges(listing)
+                                .flatMap(range -> largest(listing, range).stream())
+                                .sorted(Comparator.comparing(Holding::balance).reversed())
+                                .limit(MAX_LARGEST)
+                                .toList());
+    }
+
+    private List<Holding> largest(Listing listing, ListingSums.Range range) {
+        return read(
+                listing,
+                c ->
+                        HoldingRows.largest(
+                                c, listing.readingId(), range.first(), range.last(), MAX_LARGEST));
     }
 
     /** Whether the rule lists more holders than a vote can have. */

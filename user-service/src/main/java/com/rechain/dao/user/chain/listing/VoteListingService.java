@@ -58,6 +58,9 @@ class VoteListingService {
     EntriesOutcome entries(
             TokenRule rule, Instant startsAt, Instant endsAt, UUID after, int limit) {
         Reading reading = find(rule, startsAt).orElse(null);
+        if (reading != null && reading.isMismatched()) {
+            return new EntriesOutcome.Mismatched();
+        }
         Instant soon = Collections.max(List.of(clock.instant(), startsAt)).plus(KEPT_UNASKED);
         if (reading == null || !reading.isComplete()) {
             return new EntriesOutcome.Waiting(order(rule, startsAt, reading, soon));

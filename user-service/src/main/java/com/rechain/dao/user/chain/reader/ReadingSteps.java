@@ -40,8 +40,6 @@ import org.jspecify.annotations.Nullable;
  * their failures are thrown.
  */
 final class ReadingSteps {
-    /** After so many further scans, missing logs no longer explain a wrong sum. */
-    static final int MAX_RESCANS = 3;
 
     private static final int PARALLEL_CALLS = 4;
     private static final int FAILURES_PER_BLOCK = 5;
@@ -84,7 +82,7 @@ final class ReadingSteps {
     }
 
     WaitingFor waitingFor() {
-        return progress != null && progress.rescans() > MAX_RESCANS
+        return progress != null && progress.rescans() > Progress.MAX_RESCANS
                 ? WaitingFor.NODES
                 : WaitingFor.HOLDERS;
     }
@@ -152,7 +150,7 @@ final class ReadingSteps {
 
     private StepOutcome scan(Progress at) {
         HolderScanner.Step step =
-                scanners.apply(Math.min(at.rescans(), MAX_RESCANS))
+                scanners.apply(Math.min(at.rescans(), Progress.MAX_RESCANS))
                         .next(at.scannedBlock() + 1, at.block().number());
         primary.call(c -> AddressRows.add(c, token, step.addresses()));
         return save(

@@ -16,6 +16,7 @@ import com.rechain.dao.user.chain.NodeBudget;
 import com.rechain.dao.user.chain.reading.Progress;
 import com.rechain.dao.user.chain.reading.Reading;
 import com.rechain.dao.user.chain.reading.ReadingLease;
+import com.rechain.dao.user.chain.reading.ReadingQueue;
 import com.rechain.dao.user.chain.reading.ReadingRows;
 import com.rechain.dao.user.chain.reading.WaitingFor;
 import com.rechain.dao.user.chain.token.Token;
@@ -194,11 +195,22 @@ class ReadingWorker {
 
     private void mismatch(Turn turn, int rescans, TokenProblem problem) {
         count(turn, ReadingMetrics.Outcome.MISMATCH);
-        if (rescans <= ReadingSteps.MAX_RESCANS) {
+        if (rescans <= Progress.MAX_RESCANS) {
             pause(turn, Duration.ZERO, WaitingFor.HOLDERS);
-        } else {
-            refuse(turn, problem, rescans - ReadingSteps.MAX_RESCANS);
+            return;
         }
+        if (!turn.isDaily() && rescans == Progress.MAX_RESCANS + 1) {
+            stopPublishing(turn.token(), problem);
+        }
+        refuse(turn, problem, rescans - Progress.MAX_RESCANS);
+    }
+
+    /** Refuses the token until a daily reading adds up, and makes that due within an hour. */
+    private void stopPublishing(Token token, TokenProblem problem) {
+        primary.call(c -> TokenRows.refused(c, token, problem));
+        Instant due = clock.instant().plus(HOUR);
+        primary.call(c -> ReadingRows.pendingDaily(c, token.id()))
+                .ifPresent(next -> primary.call(c -> ReadingQueue.hasten(c, next.id(), due)));
     }
 
     /**

@@ -58,6 +58,17 @@ public final class HoldingRows {
                         .list(connection, HoldingRows::read);
     }
 
+    /** The largest holdings in a range of ids. */
+    public static List<Holding> largest(
+            Connection connection, UUID readingId, UUID first, UUID last, int limit)
+            throws SQLException {
+        return Sql.of(
+                        SELECT
+                                + " AND holder_id >= ? AND holder_id <= ? ORDER BY balance DESC, holder_id LIMIT ?")
+                .with(readingId, first, last, limit)
+                .list(connection, HoldingRows::read);
+    }
+
     /** Deletes a batch; returns whether more may be left. */
     public static boolean deleteSome(Connection connection, UUID readingId) throws SQLException {
         return Sql.of("DELETE FROM token_holding WHERE reading_id = ? ORDER BY holder_id LIMIT ?")

@@ -15,6 +15,9 @@ import java.util.UUID;
 public record Progress(
         Block block, long scannedBlock, int rescans, UUID readUntil, long holders, BigInteger sum) {
 
+    /** After so many further scans, missing logs no longer explain a wrong sum. */
+    public static final int MAX_RESCANS = 3;
+
     public static Progress begin(Block block, long scannedBlock, int rescans) {
         return new Progress(block, scannedBlock, rescans, Ids.BEFORE_ALL, 0, BigInteger.ZERO);
     }

@@ -31,6 +31,11 @@ public record Reading(
         DAILY
     }
 
+    /** Whether its balances have failed to add up after all rescans. */
+    public boolean isMismatched() {
+        return !isComplete && progress != null && progress.rescans() > Progress.MAX_RESCANS;
+    }
+
     /** The block and the sums of a complete reading. */
     public Progress result() {
         if (!isComplete || progress == null) {

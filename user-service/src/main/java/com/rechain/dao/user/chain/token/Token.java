@@ -28,7 +28,7 @@ public record Token(
         @Nullable TokenProblem refusal,
         Instant askedAt) {
 
-    /** The result of the last daily reading. */
+    /** The result of the last daily reading, unless a vote's reading has not added up since. */
     @Schema(name = "TokenState")
     public enum State {
         SCANNING,

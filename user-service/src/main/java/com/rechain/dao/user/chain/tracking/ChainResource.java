@@ -86,7 +86,7 @@ public class ChainResource {
         return Response.ok(
                         tokens.refresh(
                                 chain(chainId),
-                                Addresses.require("contract", contract),
+                                Addresses.require("contract", contract, chainId),
                                 caller.require().userId()))
                 .build();
     }
@@ -100,7 +100,7 @@ public class ChainResource {
     @Problems("not-found: no such chain, or the token was not looked up")
     public Response token(
             @PathParam("chainId") long chainId, @PathParam("contract") String contract) {
-        return tokens.find(chain(chainId), Addresses.require("contract", contract))
+        return tokens.find(chain(chainId), Addresses.require("contract", contract, chainId))
                 .map(token -> Response.ok(token).build())
                 .orElseGet(() ->
                         ProblemResponses.of(

@@ -79,12 +79,22 @@ class TokenLookup {
                 clock.instant());
     }
 
+    /** Counts another kind of lookup against the same limits; returns false if one is reached. */
+    boolean tryAcquire(NodeBudget budget, UUID accountId) {
+        long now = System.nanoTime();
+        return budget.delay().isZero() && allowance(accountId, now).tryAcquire(now);
+    }
+
+    private TokenBucket allowance(UUID accountId, long now) {
+        return accounts.get(accountId, _ -> new TokenBucket(PER_ACCOUNT, WINDOW, now));
+    }
+
     private void requireAllowance(NodeBudget budget, UUID accountId) {
         if (budget.delay().isPositive()) {
             throw tooMany("The platform has looked up too many new tokens today.", budget.delay());
         }
         long now = System.nanoTime();
-        TokenBucket own = accounts.get(accountId, _ -> new TokenBucket(PER_ACCOUNT, WINDOW, now));
+        TokenBucket own = allowance(accountId, now);
         if (!own.tryAcquire(now)) {
             throw tooMany(
                     "You can look up %d new tokens an hour.".formatted(PER_ACCOUNT),

@@ -3,6 +3,7 @@ package com.rechain.dao.user.chain.tracking;
 import com.rechain.dao.platform.storage.replica.ReplicaReads;
 import com.rechain.dao.platform.storage.sql.Primary;
 import com.rechain.dao.tally.chain.Address;
+import com.rechain.dao.tally.rules.TokenRule;
 import com.rechain.dao.user.chain.Chain;
 import com.rechain.dao.user.chain.reader.ReadingScheduler;
 import com.rechain.dao.user.chain.reading.Reading;
@@ -70,6 +71,12 @@ public class TokenService {
             hasten(token, Duration.ofSeconds(chain.leadSeconds()));
         }
         return primary.call(c -> view(c, chain, token));
+    }
+
+    /** Asks for a new reading once the last is as old as the rule's lead. */
+    public void readAgain(TokenRule rule) {
+        primary.call(c -> TokenRows.find(c, rule))
+                .ifPresent(token -> hasten(token, Duration.ofSeconds(rule.leadSeconds())));
     }
 
     Optional<TokenView> find(Chain chain, Address contract) {

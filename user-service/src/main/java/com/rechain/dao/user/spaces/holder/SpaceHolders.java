@@ -9,6 +9,7 @@ import com.rechain.dao.user.spaces.settings.SettingsReads;
 import com.rechain.dao.user.spaces.space.lookup.SpaceView;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.math.BigInteger;
+import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 
@@ -40,17 +41,25 @@ public class SpaceHolders {
     }
 
     Optional<HolderView> holder(SpaceView space, Address address) {
-        return listing(space)
-                .map(listing -> {
-                    Holding holding = listings.holding(listing, address);
-                    Listing.Entry entry = listing.entry(holding);
-                    return new HolderView(
-                            entry.address(),
-                            entry.userId(),
-                            entry.weight().toString(),
-                            holding.balance().toString(),
-                            entry.delegate(),
-                            BlockView.of(listing.block()));
-                });
+        return listing(space).map(listing -> view(listing, listings.holding(listing, address)));
+    }
+
+    /** The largest holders; none before the first reading. */
+    List<HolderView> largest(SpaceView space) {
+        return listing(space).stream()
+                .flatMap(listing ->
+                        listings.largest(listing).stream().map(holding -> view(listing, holding)))
+                .toList();
+    }
+
+    private static HolderView view(Listing listing, Holding holding) {
+        Listing.Entry entry = listing.entry(holding);
+        return new HolderView(
+                entry.address(),
+                entry.userId(),
+                entry.weight().toString(),
+                holding.balance().toString(),
+                entry.delegate(),
+                BlockView.of(listing.block()));
     }
 }

@@ -20,6 +20,7 @@ import jakarta.enterprise.context.ApplicationScoped;
 import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
@@ -92,9 +93,16 @@ public class PublishingService {
                 terms.limits().openProposals(),
                 scale.decimals(),
                 scale.unit(),
-                isSecret ? leastTotal(spaceId, token).toString() : null,
+                isSecret || (token != null && isSecretByDefault(present))
+                        ? leastTotal(spaceId, token).toString()
+                        : null,
                 token,
                 token == null ? null : tokens.problem(token.rule(), question.before(), isSecret));
+    }
+
+    private static boolean isSecretByDefault(SettingsView present) {
+        Map<String, Object> rules = present.settings().defaultRules();
+        return rules != null && rules.get("secret") != null;
     }
 
     private BigInteger leastTotal(UUID spaceId, @Nullable TokenSettings token) {
@@ -114,7 +122,10 @@ public class PublishingService {
         // Founders and appointed authors need no wallet.
         return role != null && role != SpaceRole.MEMBER
                 ? null
-                : tokens.weight(token.rule(), question.userId());
+                : tokens.weight(
+                        token.rule(),
+                        question.userId(),
+                        new BigInteger(present.settings().proposing().threshold()));
     }
 
     private List<RefusedChange> refused(UUID spaceId, List<ObjectNode> changes) {

@@ -1,6 +1,8 @@
 package com.rechain.dao.user.spaces.publishing;
 
 import com.rechain.dao.platform.storage.sql.Primary;
+import com.rechain.dao.tally.chain.Address;
+import com.rechain.dao.tally.chain.WalletId;
 import com.rechain.dao.tally.rules.SecretLimits;
 import com.rechain.dao.tally.rules.TokenRule;
 import com.rechain.dao.user.chain.Chains;
@@ -10,10 +12,15 @@ import com.rechain.dao.user.chain.reading.ReadingRows;
 import com.rechain.dao.user.chain.token.Token;
 import com.rechain.dao.user.chain.token.TokenDelegation;
 import com.rechain.dao.user.chain.token.TokenRows;
+import com.rechain.dao.user.chain.tracking.RecentWeights;
+import com.rechain.dao.user.chain.tracking.TokenService;
+import com.rechain.dao.user.identity.account.AccountService;
+import com.rechain.dao.user.identity.account.lookup.AccountView;
 import com.rechain.dao.user.spaces.weight.Weight;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.math.BigInteger;
 import java.time.Instant;
+import java.util.Optional;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
@@ -25,17 +32,52 @@ class TokenPublishing {
     private final Chains chains;
     private final Listings listings;
     private final Primary primary;
+    private final AccountService accounts;
+    private final TokenService tokens;
+    private final RecentWeights recent;
 
-    TokenPublishing(Chains chains, Listings listings, Primary primary) {
+    TokenPublishing(
+            Chains chains,
+            Listings listings,
+            Primary primary,
+            AccountService accounts,
+            TokenService tokens,
+            RecentWeights recent) {
         this.chains = chains;
         this.listings = listings;
         this.primary = primary;
+        this.accounts = accounts;
+        this.tokens = tokens;
+        this.recent = recent;
     }
 
-    Weight weight(TokenRule rule, UUID accountId) {
-        return listings.current(rule)
-                .map(listing -> new Weight(listings.weight(listing, accountId)))
-                .orElse(Weight.ZERO);
+    /**
+     * The own and the delegated weight of an account. Only a whole reading finds new delegations,
+     * so one is ordered if a wallet has less than {@code needed}.
+     */
+    Weight weight(TokenRule rule, UUID accountId, BigInteger needed) {
+        Listing listing = listings.current(rule).orElse(null);
+        if (listing == null) {
+            return Weight.ZERO;
+        }
+        Optional<Address> wallet =
+                accounts.findActive(accountId)
+                        .map(AccountView::wallet)
+                        .map(found -> Address.of(found.address()))
+                        .filter(address -> WalletId.of(rule.chainId(), address).equals(accountId));
+        BigInteger own =
+                wallet.flatMap(address -> recent.after(listing.block(), rule, address))
+                        .orElseGet(() -> listings.weight(listing, accountId));
+        BigInteger weight =
+                listings.delegate(listing, accountId)
+                        .map(delegate -> delegate.received().add(own))
+                        .orElse(own);
+        if (wallet.isPresent()
+                && rule.delegation() == TokenRule.Delegation.TOKEN
+                && weight.compareTo(needed) < 0) {
+            tokens.readAgain(rule);
+        }
+        return new Weight(weight);
     }
 
     BigInteger total(TokenRule rule) {

@@ -15,6 +15,7 @@ import jakarta.transaction.Transactional.TxType;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Objects;
 import java.util.UUID;
 
 /** Turns a template into the first settings of a space. */
@@ -23,8 +24,7 @@ class TemplateSettings implements FoundingSettings {
     private static final String UTC = "UTC";
 
     // Anyone can follow with a new wallet, and each vote costs calls to the nodes.
-    private static final Settings.Proposing BY_HOLDERS =
-            new Settings.Proposing(SpaceRole.MEMBER, SpaceRole.OWNER, "1", null, null);
+    private static final String ANY_WEIGHT = "1";
 
     private final SettingsVersions versions;
     private final AccountService accounts;
@@ -51,13 +51,18 @@ class TemplateSettings implements FoundingSettings {
         }
         Settings usual = Settings.DEFAULT;
         return new Settings(
-                values.token() == null ? usual.proposing() : BY_HOLDERS,
+                values.token() == null ? usual.proposing() : byHolders(values),
                 usual.signOffs(),
                 usual.timelock(),
                 rules,
                 usual.onlyByProposal(),
                 new Settings.Voting(terms.duration().toSeconds(), timeZone),
                 values.token() == null ? null : TokenSettings.of(values.token()));
+    }
+
+    private static Settings.Proposing byHolders(NewSpace values) {
+        String threshold = Objects.requireNonNullElse(values.proposalThreshold(), ANY_WEIGHT);
+        return new Settings.Proposing(SpaceRole.MEMBER, SpaceRole.OWNER, threshold, null, null);
     }
 
     private String timeZoneOf(UUID founder) {

@@ -33,6 +33,7 @@ import java.util.UUID;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.hamcrest.Matchers;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -126,9 +127,21 @@ class VoteReadingIT {
         api.token().mintSilently(BEN, BigInteger.ONE);
         Instant start = TokenApi.voteStart();
 
-        api.awaitWaiting(start, "NODES");
-
+        until(
+                () ->
+                        TokenApi.entries(api.rule(), start, null, 1)
+                                .then()
+                                .statusCode(Matchers.oneOf(409, 503))
+                                .extract()
+                                .statusCode(),
+                status -> status == 409);
+        api.awaitShown("/problem/code", "does-not-add-up");
         api.balance(start, ADA).then().statusCode(404);
+
+        api.token().mint(BEN, BigInteger.ONE);
+        chain.finalizeAll();
+        api.track(Person.create());
+        api.awaitShown("/state", "READY");
     }
 
     @Test

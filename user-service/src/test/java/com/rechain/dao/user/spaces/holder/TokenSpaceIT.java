@@ -164,7 +164,7 @@ class TokenSpaceIT {
     @Test
     void theTokenStaysAndSettingsCannotLockHoldersOut() {
         api.read();
-        UUID space = api.space(ada, Map.of());
+        UUID space = api.space(ada, Map.of("excluded", List.of()));
 
         set(space, settings -> settings.remove("token")).then().statusCode(200);
         assertThat(facts(space).path("token")).isEqualTo(api.rule().toJson());
@@ -172,7 +172,7 @@ class TokenSpaceIT {
                         space,
                         settings ->
                                 settings.withArray("/token/excluded")
-                                        .add(Address.of(TREASURY).checksummed())
+                                        .add("local:" + Address.of(TREASURY).checksummed())
                                         .add(SMALL)
                                         .add(SMALL))
                 .then()

@@ -34,8 +34,8 @@ public final class TokenResultBenchmark implements Benchmark {
             Target.of("from the end to the result", "s").ratioAtMost(2);
     private static final int VOTERS = 1_000;
 
-    /** The supply is just below a million, so its weight is just below the limit of 10¹¹. */
-    private static final int TOKENS_EACH = 999;
+    /** The supply is just below the limit of 10¹¹, with no decimal that a vote could drop. */
+    private static final int TOKENS_EACH = 99_900_000;
 
     private record Holder(Signer wallet, int option, ApiClient api) {}
 

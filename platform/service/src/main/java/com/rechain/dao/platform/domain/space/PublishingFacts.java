@@ -11,7 +11,8 @@ import org.jspecify.annotations.Nullable;
  * The facts that decide whether a user may publish a proposal, as user-service knows them.
  *
  * @param role null if the user is not a member
- * @param weight the own weight in decimal digits; null if the settings require none
+ * @param weight the own weight in decimal digits, in a token space with the delegated weight; null
+ *     if the settings require none
  * @param refusedChanges the changes of settings in the proposal that user-service would refuse
  * @param closedReason why operators of the platform have closed the space; null if it is open
  * @param mostOpenProposals how many proposals of the space can be undecided at the same time; null

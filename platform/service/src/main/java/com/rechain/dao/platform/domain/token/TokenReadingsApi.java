@@ -28,6 +28,7 @@ public interface TokenReadingsApi {
      * A page of the listed holders, sorted by id. The first call starts the reading.
      *
      * @throws ReadingIncompleteException until all holders are read
+     * @throws SupplyMismatchException if the balances do not add up
      * @throws TooManyHoldersException if a vote cannot list so many
      */
     @POST
@@ -43,6 +44,7 @@ public interface TokenReadingsApi {
     @ClientExceptionMapper
     static RuntimeException refusal(Response response) {
         return switch (response.getStatus()) {
+            case 409 -> new SupplyMismatchException();
             case 422 -> new TooManyHoldersException();
             case 503 ->
                     WaitingFor.inProblem(response.readEntity(String.class))

@@ -18,6 +18,7 @@ import com.rechain.dao.proposal.proposal.lifecycle.ProposalTransitions;
 import com.rechain.dao.proposal.proposal.state.ProposalStatus;
 import com.rechain.dao.proposal.proposal.state.Transition;
 import com.rechain.dao.tally.rules.Rules;
+import com.rechain.dao.tally.rules.TokenRule;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.transaction.Transactional;
 import java.time.Instant;
@@ -80,16 +81,27 @@ public class PublishService {
             Proposal draft, Granted permission, Instant startsAt, Instant now) {
         WeightScale scale = permission.scale();
         JsonNode defaults = permission.settings().settings().defaultRules();
-        return switch (RulesOutcome.complete(
-                draft.wording(), draft.scale().decimals(), defaults, scale, permission.token())) {
+        RulesOutcome outcome =
+                RulesOutcome.complete(
+                        draft.wording(),
+                        draft.scale().decimals(),
+                        defaults,
+                        scale,
+                        permission.token());
+        if (outcome instanceof RulesOutcome.Complete(Rules complete)) {
+            outcome = SecretTokenRules.fit(complete, draft, permission.totalWeight());
+        }
+        return switch (outcome) {
             case RulesOutcome.Refused(Problem problem) -> new LifecycleOutcome.Refused(problem);
             case RulesOutcome.Complete(Rules rules) when rules.needsMeeting() ->
                     new LifecycleOutcome.Refused(
                             PublishChecks.invalidRules(List.of(RuleErrors.meetingNeeded())));
             case RulesOutcome.Complete(Rules rules) -> {
+                TokenRule token = rules.token();
                 draft.convertTo(
                         new WeightScale(
-                                scale.decimals(), rules.oneMemberOneVote() ? null : scale.unit()));
+                                token == null ? scale.decimals() : token.weightDecimals(),
+                                rules.oneMemberOneVote() ? null : scale.unit()));
                 yield freeze(draft, rules, FrozenSettings.of(permission.settings()), startsAt, now);
             }
         };

@@ -94,6 +94,8 @@ public class SecretVoteEventHandler implements EventHandler {
                             "The holders could not be read from the nodes of the chain in time.";
                     case "TOO_MANY_HOLDERS" ->
                             "The token has too many holders for a vote. Raise the minimum balance.";
+                    case "SUPPLY_MISMATCH" ->
+                            "The balances of the token do not add up to its supply.";
                     case "RESTORED" ->
                             "The platform was restored from a backup that lacks the result of this secret vote.";
                     default -> "Too few trustees opened the result of this secret vote in time.";

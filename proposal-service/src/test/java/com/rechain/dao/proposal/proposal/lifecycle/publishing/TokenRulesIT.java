@@ -99,6 +99,47 @@ class TokenRulesIT {
     }
 
     @Test
+    void aSecretVoteDropsDecimalsOnceTheSupplyHasGrown() {
+        weigh(101_000_000_000L);
+        token.minimum(155);
+
+        publish(secretWithQuorum("500"))
+                .statusCode(200)
+                .body("weightDecimals", equalTo(1))
+                .body("rules.token.weightDecimals", equalTo("1"))
+                .body("rules.token.minimum", equalTo("16"))
+                .body("rules.quorum.amount", equalTo("50"));
+        publish(Map.of()).body("rules.token.weightDecimals", equalTo("2"));
+        publish(secretWithQuorum("505")).body("code", equalTo("too-heavy-for-secret"));
+    }
+
+    @Test
+    void aSecretVoteLeavesRoomToGrowUnlessAnAmountNeedsTheDecimals() {
+        weigh(99_000_000_000L);
+
+        publish(secretWithQuorum("500")).body("rules.token.weightDecimals", equalTo("1"));
+        publish(secretWithQuorum("505")).body("rules.token.weightDecimals", equalTo("2"));
+    }
+
+    @Test
+    void aSecretVoteCannotDropWholeTokens() {
+        weigh(10_100_000_000_000L);
+
+        publish(secretWithQuorum("500")).body("code", equalTo("too-heavy-for-secret"));
+    }
+
+    @Test
+    void aSecretVoteConvertsItsActionsOrIsRefused() {
+        weigh(101_000_000_000L);
+        author = space.aMember("OWNER", 1);
+
+        publishInSecret(Map.of("proposing", Map.of("threshold", "500")))
+                .body("actions[0].changes.proposing.threshold", equalTo("50"));
+        publishInSecret(Map.of("token", Map.of("minimum", "500")))
+                .body("code", equalTo("too-heavy-for-secret"));
+    }
+
+    @Test
     void authorsCannotChooseAToken() {
         Map<String, ?> foreign = JsonPath.from(users.aToken(users.aSpace()).rules()).getMap("");
         assertUnfit(foreign, "rules.token");
@@ -123,6 +164,29 @@ class TokenRulesIT {
                 .statusCode(409)
                 .body("code", equalTo("token-not-ready"))
                 .body("detail", equalTo("The holders are still being found."));
+    }
+
+    private void weigh(long hundredths) {
+        space.scale(2, "OAR");
+        token.weightDecimals(2);
+        space.aMember(hundredths);
+    }
+
+    private static Map<String, ?> secretWithQuorum(String amount) {
+        return Map.of(
+                "secret",
+                "belenios-3.3.0",
+                "quorum",
+                Map.of("base", "CAST", "comparison", "GE", "amount", amount));
+    }
+
+    private ValidatableResponse publishInSecret(Map<String, ?> changes) {
+        Map<String, Object> draft = draft(space.id());
+        draft.put("system", "basic");
+        draft.remove("choices");
+        draft.put("rules", secretWithQuorum("0"));
+        draft.put("actions", List.of(Map.of("kind", "SETTINGS", "changes", changes)));
+        return as(author).post(PROPOSAL + "/publish", created(author, draft)).then();
     }
 
     private void assertUnfit(Map<String, ?> rules, String field) {

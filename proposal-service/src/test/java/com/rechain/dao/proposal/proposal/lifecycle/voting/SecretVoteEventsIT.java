@@ -31,6 +31,7 @@ class SecretVoteEventsIT {
     @CsvSource({
         "NOT_OPENED, Too few trustees",
         "NODES_FAILED, nodes",
+        "SUPPLY_MISMATCH, add up",
         "TOO_MANY_HOLDERS, too many holders"
     })
     void aFailedVoteCancelsItsProposalWithTheReason(String reason, String words) {

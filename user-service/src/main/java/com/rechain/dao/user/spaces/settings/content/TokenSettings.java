@@ -64,7 +64,10 @@ public record TokenSettings(
                 Integer.parseInt(weightDecimals),
                 new BigInteger(minimum),
                 excluded.stream()
-                        .map(address -> Address.parse(address).orElseThrow().hex())
+                        .map(address ->
+                                Addresses.parse(address, Long.parseLong(chainId))
+                                        .orElseThrow()
+                                        .hex())
                         .distinct()
                         .sorted()
                         .toList(),
@@ -94,7 +97,7 @@ public record TokenSettings(
 
     private Optional<FieldError> malformedAddress() {
         for (int i = 0; i < excluded.size(); i++) {
-            if (Address.parse(excluded.get(i))
+            if (Addresses.parse(excluded.get(i), Long.parseLong(chainId))
                     instanceof Parsed.Refused<Address>(List<Fault> faults)) {
                 return Optional.of(
                         new FieldError(

@@ -71,13 +71,19 @@ public class TokenSettingsCheck {
                 : Optional.empty();
     }
 
-    /** Whether a holder has this weight. Every holder can become a member. */
+    /** Whether a holder or a delegate has this weight. Each of them can become a member. */
     boolean hasHolderOf(TokenRule rule, BigInteger weight) {
         return listings.current(rule)
-                        .map(listings::totals)
-                        .orElse(Listing.Totals.NONE)
-                        .most()
+                        .map(this::mostWeight)
+                        .orElse(BigInteger.ZERO)
                         .compareTo(weight)
                 >= 0;
+    }
+
+    private BigInteger mostWeight(Listing listing) {
+        return listings.ranking(listing).stream()
+                .limit(1)
+                .map(first -> first.received().add(listings.weight(listing, first.userId())))
+                .reduce(listings.totals(listing).most(), BigInteger::max);
     }
 }

@@ -113,6 +113,7 @@ public record CreateSpaceRequest(
                 new WeightScale(
                         weightDecimals == null ? 0 : weightDecimals,
                         weightUnit == null || weightUnit.isEmpty() ? null : weightUnit),
+                null,
                 null);
     }
 

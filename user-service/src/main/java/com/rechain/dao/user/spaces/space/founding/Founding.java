@@ -53,9 +53,13 @@ public class Founding {
         Token token =
                 tokens.track(
                         chain,
-                        Addresses.require("token.contract", wanted.contract()),
+                        Addresses.require("token.contract", wanted.contract(), chain.id()),
                         founder,
                         "token.contract");
-        return () -> space.with(wanted.rule(token, chain.leadSeconds()), token.facts().symbol());
+        return () ->
+                space.with(
+                        wanted.rule(token, chain.leadSeconds()),
+                        token.facts().symbol(),
+                        wanted.proposalThreshold());
     }
 }

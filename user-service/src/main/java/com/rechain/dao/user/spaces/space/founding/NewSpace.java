@@ -14,6 +14,7 @@ import org.jspecify.annotations.Nullable;
  * @param template what chooses its first settings; null for the default settings
  * @param timeZone the time zone of its votes, if a template is used; null for that of the founder
  * @param token null unless a token gives its weights
+ * @param proposalThreshold the weight that publishing needs in a token space; null for the default
  */
 public record NewSpace(
         Slug slug,
@@ -26,12 +27,13 @@ public record NewSpace(
         @Nullable String timeZone,
         boolean countRepresented,
         WeightScale scale,
-        @Nullable TokenRule token) {
+        @Nullable TokenRule token,
+        @Nullable String proposalThreshold) {
 
     /**
      * This space with weights from a token, which are named by its symbol unless they have a unit.
      */
-    NewSpace with(TokenRule rule, String symbol) {
+    NewSpace with(TokenRule rule, String symbol, @Nullable String threshold) {
         String unit = scale.unit() != null || symbol.isEmpty() ? scale.unit() : symbol;
         return new NewSpace(
                 slug,
@@ -44,6 +46,7 @@ public record NewSpace(
                 timeZone,
                 countRepresented,
                 new WeightScale(rule.weightDecimals(), unit),
-                rule);
+                rule,
+                threshold);
     }
 }

@@ -30,11 +30,22 @@ public record TokenRequest(
                         regexp = Weight.FORM,
                         message = "must be a whole number of up to 38 digits")
                 @Nullable String minimum,
-        @Schema(description = "Addresses without a vote, such as the treasury and pools")
+        @Schema(
+                        description =
+                                "Addresses without a vote, such as the treasury and pools. By default the burn address 0x…dead and the token's own contract")
                 @Size(max = TokenRule.MOST_EXCLUDED)
                 @Nullable List<@NotNull String> excluded,
         @Schema(description = "By default TOKEN if the contract knows delegation")
-                @Nullable TokenDelegation delegation) {
+                @Nullable TokenDelegation delegation,
+        @Schema(
+                        examples = "1000",
+                        description =
+                                "The weight that a follower needs to publish, with the token's weightDecimals. By default 1")
+                @Pattern(
+                        regexp = Weight.FORM,
+                        message = "must be a whole number of up to 38 digits")
+                @Nullable String proposalThreshold) {
+    private static final String BURN_ADDRESS = "0x000000000000000000000000000000000000dead";
 
     /** The rule of the space. Throws the problem if the token or a field is refused. */
     TokenRule rule(Token token, long leadSeconds) {
@@ -48,7 +59,8 @@ public record TokenRequest(
                 .ifPresent(problem -> {
                     throw new ProblemException(problem);
                 });
-        List<String> addresses = excluded == null ? List.of() : excluded;
+        List<String> addresses =
+                excluded == null ? List.of(BURN_ADDRESS, token.contract().hex()) : excluded;
         return new TokenRule(
                 token.chainId(),
                 token.contract().hex(),
@@ -57,7 +69,10 @@ public record TokenRequest(
                 minimum == null ? BigInteger.ZERO : new BigInteger(minimum),
                 IntStream.range(0, addresses.size())
                         .mapToObj(i ->
-                                Addresses.require("token.excluded[" + i + "]", addresses.get(i))
+                                Addresses.require(
+                                                "token.excluded[" + i + "]",
+                                                addresses.get(i),
+                                                chainId)
                                         .hex())
                         .distinct()
                         .sorted()

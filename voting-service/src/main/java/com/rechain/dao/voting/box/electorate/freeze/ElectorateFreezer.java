@@ -3,6 +3,7 @@ package com.rechain.dao.voting.box.electorate.freeze;
 import com.rechain.dao.platform.background.event.outbox.Outbox;
 import com.rechain.dao.platform.cache.Invalidations;
 import com.rechain.dao.platform.domain.token.ReadingIncompleteException;
+import com.rechain.dao.platform.domain.token.SupplyMismatchException;
 import com.rechain.dao.platform.domain.token.TooManyHoldersException;
 import com.rechain.dao.platform.domain.token.WaitingFor;
 import com.rechain.dao.platform.id.Ids;
@@ -136,6 +137,8 @@ public class ElectorateFreezer {
             freeze(lease, box);
         } catch (TooManyHoldersException _) {
             cancel(lease, box, Failure.TOO_MANY_HOLDERS);
+        } catch (SupplyMismatchException _) {
+            cancel(lease, box, Failure.SUPPLY_MISMATCH);
         } catch (ReadingIncompleteException e) {
             count("waiting");
             waitFor(lease, box, e.waitingFor());

@@ -160,6 +160,13 @@ class HolderElectorateIT {
     }
 
     @Test
+    void balancesThatDoNotAddUpCancelTheVoteAtOnce() {
+        token.stopAddingUp();
+
+        assertFails(proposal(), "SUPPLY_MISMATCH");
+    }
+
+    @Test
     void theLimitsOfASecretVoteCountAllHolders() {
         token.hold(bob, SecretLimits.WEIGHT.longValueExact() - 4);
 
