@@ -11,6 +11,7 @@ import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import org.awaitility.Awaitility;
 
 /** A channel on this machine that takes, refuses and pings as the manuals of the chats say. */
@@ -91,7 +92,8 @@ final class FakeChat implements AutoCloseable {
                                     ? "{\"message\":\"Unknown Webhook\"}"
                                     : "channel_is_archived");
             case LIMITED -> {
-                exchange.getResponseHeaders().set("Retry-After", "3600");
+                boolean inMillis = isDiscord() && !path.startsWith("/api/v10/");
+                exchange.getResponseHeaders().set("Retry-After", inMillis ? "3600000" : "3600");
                 answer(exchange, 429, "rate_limited");
             }
             case LOSING -> answer(exchange, confirms ? 500 : 204, "");
@@ -108,9 +110,10 @@ final class FakeChat implements AutoCloseable {
     }
 
     private static Optional<Post> discord(JsonNode body) {
-        String title = body.at("/embeds/0/title").asText();
+        String title = body.at("/embeds/0/author/name").asText();
         String description = body.at("/embeds/0/description").asText();
-        String text = String.join("\n", title, body.at("/embeds/0/url").asText(), description);
+        String text =
+                String.join("\n", title, body.at("/embeds/0/author/url").asText(), description);
         boolean parses = !body.at("/allowed_mentions/parse").toString().equals("[]");
         return title.isEmpty() || title.length() > 256 || description.length() > 4_096
                 ? Optional.empty()
@@ -118,11 +121,18 @@ final class FakeChat implements AutoCloseable {
     }
 
     private static Optional<Post> slack(JsonNode body) {
-        String text = body.at("/blocks/0/text/text").asText();
-        boolean parses = !body.at("/blocks/0/text/verbatim").asBoolean();
+        JsonNode parts = body.at("/blocks/0/elements/0/elements");
+        String text =
+                parts.valueStream()
+                        .flatMap(JsonNode::valueStream)
+                        .map(JsonNode::asText)
+                        .collect(Collectors.joining(" "));
+        String outer = body.path("text").asText();
         boolean pings =
-                CODED_MENTION.matcher(text + body.path("text").asText()).find()
-                        || (parses && PLAIN_MENTION.matcher(text).find());
+                CODED_MENTION.matcher(outer).find()
+                        || PLAIN_MENTION.matcher(outer).find()
+                        || !List.of("link", "text", "date")
+                                .containsAll(parts.findValuesAsText("type"));
         return text.isEmpty() || text.length() > 3_000
                 ? Optional.empty()
                 : Optional.of(new Post(text, pings));

@@ -9,6 +9,11 @@ final class ChatText {
 
     private ChatText() {}
 
+    /** One line for a field that has no markup. */
+    static String line(String text, int max) {
+        return line(text, UnaryOperator.identity(), max);
+    }
+
     /** One line of at most {@code max} UTF-16 units. A cut splits no character and no escape. */
     static String line(String text, UnaryOperator<String> escape, int max) {
         StringBuilder line = new StringBuilder();

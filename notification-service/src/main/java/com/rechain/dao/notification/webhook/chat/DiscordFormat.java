@@ -13,28 +13,30 @@ public final class DiscordFormat {
 
     private DiscordFormat() {}
 
-    /** The address with {@code wait=true}. Without it, Discord does not report a lost message. */
+    /**
+     * The address with version 10 of the API and {@code wait=true}. Older versions give {@code
+     * Retry-After} in milliseconds, and without waiting Discord does not report a lost message.
+     */
     public static String url(String address) {
         String[] parts = address.split("\\?", 2);
+        String versioned = parts[0].replaceFirst("/api(/v\\d)?/webhooks/", "/api/v10/webhooks/");
         Stream<String> others =
                 Stream.of(parts)
                         .skip(1)
                         .flatMap(query -> Stream.of(query.split("&", -1)))
                         .filter(parameter -> !parameter.matches("(wait(=.*)?)?"));
         return Stream.concat(others, Stream.of("wait=true"))
-                .collect(Collectors.joining("&", parts[0] + "?", ""));
+                .collect(Collectors.joining("&", versioned + "?", ""));
     }
 
     public static String body(ChatMessage message) {
         ObjectNode body = JsonNodeFactory.instance.objectNode();
         body.putObject("allowed_mentions").putArray("parse");
-        ObjectNode embed =
-                body.putArray("embeds")
-                        .addObject()
-                        .put(
-                                "title",
-                                ChatText.line(message.title(), DiscordFormat::escape, MAX_TITLE))
-                        .put("url", message.link());
+        ObjectNode embed = body.putArray("embeds").addObject();
+        // The author's line has no Markdown. An embed's title has some, and can show its escapes.
+        embed.putObject("author")
+                .put("name", ChatText.line(message.title(), MAX_TITLE))
+                .put("url", message.link());
         String text = ChatText.line(message.text(), DiscordFormat::escape, MAX_TEXT);
         ChatMessage.End end = message.end();
         if (end != null) {

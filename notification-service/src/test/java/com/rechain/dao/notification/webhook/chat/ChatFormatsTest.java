@@ -28,32 +28,38 @@ class ChatFormatsTest {
         JsonNode body = json.readTree(DiscordFormat.body(MESSAGE));
 
         assertThat(body.path("allowed_mentions")).hasToString("{\"parse\":[]}");
-        assertThat(body.at("/embeds/0/title").asText()).isEqualTo("R&D \\<!here\\> @\u200ball");
+        assertThat(body.at("/embeds/0/author/name").asText()).isEqualTo("R&D <!here> @\u200ball");
         assertThat(body.at("/embeds/0/description").asText())
                 .isEqualTo("\\[Claim\\](x) \\*now\\*\nCloses: <t:60:F>");
     }
 
     @Test
-    void slackGetsItsControlCharactersEscaped() throws IOException {
+    void slackGetsRichTextWhichHasNoMarkup() throws IOException {
         JsonNode body = json.readTree(SlackFormat.body(MESSAGE));
 
         String title = "R&amp;D &lt;!here&gt; @\u200ball";
         assertThat(body.path("text").asText()).isEqualTo(title);
-        assertThat(body.at("/blocks/0/text/verbatim").asBoolean()).isTrue();
-        assertThat(body.at("/blocks/0/text/text").asText())
-                .startsWith("<" + LINK + "|" + title + ">\n")
-                .endsWith("Closes: <!date^60^{date_long} {time}|1970-01-01T00:01:00Z>");
+        assertThat(body.path("mrkdwn")).hasToString("false");
+        assertThat(body.findValuesAsText("type"))
+                .containsExactly("rich_text", "rich_text_section", "link", "text", "text", "date");
+        assertThat(body.path("blocks").findValuesAsText("text"))
+                .containsExactly("R&D <!here> @\u200ball", "\n[Claim](x) *now*", "\nCloses: ");
+        assertThat(body.findValuesAsText("url")).containsExactly(LINK);
+        assertThat(body.findValuesAsText("timestamp")).containsExactly("60");
     }
 
     @ParameterizedTest
-    @CsvSource({"a, a, 255", "*, \\*, 127", "😀, 😀, 127", "&, &, 255"})
-    void aCutSplitsNoCharacterAndNoEscape(String typed, String sent, int count) throws IOException {
+    @CsvSource({"a, a, 255, 1999", "*, \\*, 255, 999", "😀, 😀, 127, 999", "&, &, 255, 1999"})
+    void aCutSplitsNoCharacterAndNoEscape(String typed, String sent, int inTitle, int inText)
+            throws IOException {
         ChatMessage large =
                 new ChatMessage(typed.repeat(5_000), LINK, typed.repeat(5_000), MESSAGE.end());
 
-        assertThat(json.readTree(DiscordFormat.body(large)).at("/embeds/0/title").asText())
-                .isEqualTo(sent.repeat(count) + "…");
-        assertThat(json.readTree(SlackFormat.body(large)).at("/blocks/0/text/text").asText())
+        assertThat(json.readTree(DiscordFormat.body(large)).at("/embeds/0/author/name").asText())
+                .isEqualTo(typed.repeat(inTitle) + "…");
+        assertThat(json.readTree(DiscordFormat.body(large)).at("/embeds/0/description").asText())
+                .startsWith(sent.repeat(inText) + "…");
+        assertThat(json.readTree(SlackFormat.body(large)).at("/blocks/0").toString())
                 .hasSizeBetween(1, 3_000);
     }
 
@@ -65,6 +71,13 @@ class ChatFormatsTest {
     })
     void discordIsAlwaysAskedToConfirm(String query, String sent) {
         assertThat(DiscordFormat.url(LINK + query)).isEqualTo(LINK + sent);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"api, api/v10", "api/v6, api/v10", "api/v11, api/v11"})
+    void discordIsCalledInAVersionThatCountsSeconds(String copied, String called) {
+        assertThat(DiscordFormat.url("https://chat.example/" + copied + "/webhooks/1/a"))
+                .isEqualTo("https://chat.example/" + called + "/webhooks/1/a?wait=true");
     }
 
     @Test
