@@ -290,6 +290,8 @@ gateway:
   internalSecret: true
   # -- New Relic's agent in browsers; observability/NEW-RELIC.md says what it sends
   newRelicBrowser: {applicationId: ""}
+  # -- https://app.safe.global lets the web app run as a Safe App; docs/wallets.md
+  safeAppOrigin: ""
   resources:
     requests: {cpu: 250m, memory: 384Mi}
     limits: {cpu: "2", memory: 384Mi}

@@ -104,6 +104,8 @@ oidc:
   secretName: ""
   # -- Its key
   key: client-secret
+# -- Origin that may frame the web app as a Safe App; empty for none (gateway)
+safeAppOrigin: ""
 newRelicBrowser:
   # -- Id of the browser application at New Relic, in quotes; empty for no agent in browsers (gateway)
   applicationId: ""

@@ -304,6 +304,9 @@
 {{- include "dao-service.env.chains" . }}
 {{- include "dao-service.env.telemetry" . }}
 {{- include "dao-service.env.newRelicBrowser" . }}
+{{- with .Values.safeAppOrigin }}
+- {name: DAO_GATEWAY_SAFE_APP_ORIGIN, value: {{ . | quote }}}
+{{- end }}
 {{- range $name, $value := .Values.env }}
 - {name: {{ $name }}, value: {{ tpl (toString $value) $ | quote }}}
 {{- end }}

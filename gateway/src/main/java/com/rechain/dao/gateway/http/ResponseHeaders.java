@@ -31,6 +31,7 @@ public final class ResponseHeaders {
     /** Copies the headers of a service and adds the gateway's own. */
     public static void write(Call call, MultiMap from, MultiMap to) {
         copy(from, to);
+        FramedCookies.partition(call.request().headers(), to);
         addMissing(call, to);
     }
 

@@ -12,6 +12,7 @@ import com.rechain.dao.gateway.server.Gateway;
 import com.rechain.dao.gateway.server.GatewayConfig;
 import com.rechain.dao.gateway.server.HttpConfig;
 import com.rechain.dao.gateway.site.NewRelicConfig;
+import com.rechain.dao.gateway.site.SafeAppConfig;
 import com.rechain.dao.gateway.site.WebApp;
 import com.rechain.dao.gateway.upstream.ResilienceConfig;
 import com.rechain.dao.gateway.upstream.address.ServicesConfig;
@@ -56,7 +57,8 @@ public class GatewayLifecycle {
             DeadlineConfig deadlines,
             CacheConfig cache,
             HealthConfig health,
-            NewRelicConfig newRelic) {
+            NewRelicConfig newRelic,
+            SafeAppConfig safeApp) {
         return new GatewayConfig(
                 http,
                 limits,
@@ -68,7 +70,8 @@ public class GatewayLifecycle {
                 deadlines,
                 cache,
                 health,
-                newRelic);
+                newRelic,
+                safeApp);
     }
 
     @Produces

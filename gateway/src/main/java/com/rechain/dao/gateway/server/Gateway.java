@@ -29,6 +29,7 @@ import com.rechain.dao.gateway.route.PublicRoutes;
 import com.rechain.dao.gateway.route.RouteTable;
 import com.rechain.dao.gateway.site.GatewayPages;
 import com.rechain.dao.gateway.site.NewRelicAgent;
+import com.rechain.dao.gateway.site.SafeApp;
 import com.rechain.dao.gateway.site.WebApp;
 import com.rechain.dao.gateway.upstream.Upstreams;
 import com.rechain.dao.platform.security.session.EndedSessions;
@@ -119,10 +120,11 @@ public final class Gateway {
         forPrograms.put(
                 BrowserReportPage.PATH,
                 new BrowserReportPage(headers, registry, routes, WebApp.pages()));
+        WebApp site = config.safeApp().origin().map(SafeApp::new).map(app::with).orElse(app);
         this.pages =
                 new GatewayPages(
                         forPrograms,
-                        NewRelicAgent.of(config.newRelic()).map(app::with).orElse(app));
+                        NewRelicAgent.of(config.newRelic()).map(site::with).orElse(site));
         this.tls = tls;
     }
 

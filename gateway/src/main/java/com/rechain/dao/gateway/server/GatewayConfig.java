@@ -8,6 +8,7 @@ import com.rechain.dao.gateway.http.ForwardedConfig;
 import com.rechain.dao.gateway.http.LimitsConfig;
 import com.rechain.dao.gateway.rate.RateLimitsConfig;
 import com.rechain.dao.gateway.site.NewRelicConfig;
+import com.rechain.dao.gateway.site.SafeAppConfig;
 import com.rechain.dao.gateway.upstream.ResilienceConfig;
 import com.rechain.dao.gateway.upstream.address.ServicesConfig;
 
@@ -23,4 +24,5 @@ public record GatewayConfig(
         DeadlineConfig deadlines,
         CacheConfig cache,
         HealthConfig health,
-        NewRelicConfig newRelic) {}
+        NewRelicConfig newRelic,
+        SafeAppConfig safeApp) {}

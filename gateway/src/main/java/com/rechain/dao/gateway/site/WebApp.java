@@ -23,11 +23,20 @@ public final class WebApp {
     private final Map<String, byte[]> contents;
     private final Map<String, LocalPage> files;
     private final LocalPage document;
+    private final @Nullable SafeApp safe;
+    private final String allowed;
 
-    private WebApp(Map<String, byte[]> contents, Map<String, LocalPage> files, LocalPage document) {
+    private WebApp(
+            Map<String, byte[]> contents,
+            Map<String, LocalPage> files,
+            LocalPage document,
+            String allowed,
+            @Nullable SafeApp safe) {
         this.contents = contents;
         this.files = files;
         this.document = document;
+        this.allowed = allowed;
+        this.safe = safe;
     }
 
     /**
@@ -57,28 +66,41 @@ public final class WebApp {
      * .gz} after the name.
      */
     static WebApp of(Map<String, byte[]> contents) {
-        return of(contents, "");
+        return of(contents, "", null);
     }
 
-    private static WebApp of(Map<String, byte[]> contents, String allowed) {
+    private static WebApp of(Map<String, byte[]> contents, String allowed, @Nullable SafeApp safe) {
         Map<String, LocalPage> files = new HashMap<>();
         contents.forEach((path, content) -> {
             if (!isCompressed(path)) {
                 byte[] brotli = contents.get(path + ".br");
                 byte[] gzip = contents.get(path + ".gz");
-                files.put(path, new WebFile(path, content, brotli, gzip, allowed));
+                WebFile file = new WebFile(path, content, brotli, gzip, allowed);
+                files.put(
+                        path,
+                        safe != null && path.equals(DOCUMENT)
+                                ? file.framedBy(safe.origin())
+                                : file);
+                if (safe != null && path.equals("/manifest.webmanifest")) {
+                    files.put(SafeApp.MANIFEST, safe.withCors(file));
+                }
             }
         });
         LocalPage document = files.get(DOCUMENT);
         if (document == null) {
             throw new IllegalArgumentException("The web app has no " + DOCUMENT);
         }
-        return new WebApp(contents, files, document);
+        return new WebApp(contents, files, document, allowed, safe);
     }
 
     /** The same app with New Relic's agent. */
     public WebApp with(NewRelicAgent agent) {
-        return of(agent.addTo(contents), agent.policy());
+        return of(agent.addTo(contents), agent.policy(), safe);
+    }
+
+    /** The same app as a Safe App. */
+    public WebApp with(SafeApp safeApp) {
+        return of(safeApp.addTo(contents), allowed, safeApp);
     }
 
     /** The templates of the addresses of all pages, such as {@code /p/:id}. */
@@ -94,7 +116,7 @@ public final class WebApp {
 
     /** The file at {@code path}; null if there is none. */
     @Nullable LocalPage file(String path) {
-        return files.get(path);
+        return files.get(path.endsWith(SafeApp.MANIFEST) ? SafeApp.MANIFEST : path);
     }
 
     /** The document that shows every page of the app. */

@@ -74,6 +74,26 @@ final class WebFile implements LocalPage {
         this.gzip = gzip == null ? null : new Variant("gzip", gzip);
     }
 
+    private WebFile(WebFile file, String policy) {
+        this.type = file.type;
+        this.isDocument = file.isDocument;
+        this.isDownload = file.isDownload;
+        this.caching = file.caching;
+        this.policy = policy;
+        this.plain = file.plain;
+        this.brotli = file.brotli;
+        this.gzip = file.gzip;
+    }
+
+    /**
+     * The same file, which {@code origin} may frame. Browsers ignore {@code X-Frame-Options} beside
+     * this policy.
+     */
+    WebFile framedBy(String origin) {
+        return new WebFile(
+                this, policy.replace("frame-ancestors 'none'", "frame-ancestors " + origin));
+    }
+
     @Override
     public void respond(Call call) {
         Variant variant = variant(call.request().getHeader(HttpHeaders.ACCEPT_ENCODING));

@@ -9,6 +9,7 @@ import com.rechain.dao.gateway.http.LimitsConfig;
 import com.rechain.dao.gateway.rate.RateLimitsConfig;
 import com.rechain.dao.gateway.server.HttpConfig;
 import com.rechain.dao.gateway.site.NewRelicConfig;
+import com.rechain.dao.gateway.site.SafeAppConfig;
 import com.rechain.dao.gateway.upstream.ResilienceConfig;
 import com.rechain.dao.gateway.upstream.address.ServicesConfig;
 import com.rechain.dao.platform.brand.BrandConfig;
@@ -42,6 +43,7 @@ public final class Configs {
                 .withMapping(CacheConfig.class)
                 .withMapping(HealthConfig.class)
                 .withMapping(NewRelicConfig.class)
+                .withMapping(SafeAppConfig.class)
                 .withMapping(BrandConfig.class)
                 .withValidator((BeanValidationConfigValidator) () -> VALIDATOR)
                 .withValidateUnknown(false)

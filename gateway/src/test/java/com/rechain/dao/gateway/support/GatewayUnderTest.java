@@ -13,6 +13,7 @@ import com.rechain.dao.gateway.server.Gateway;
 import com.rechain.dao.gateway.server.GatewayConfig;
 import com.rechain.dao.gateway.server.HttpConfig;
 import com.rechain.dao.gateway.site.NewRelicConfig;
+import com.rechain.dao.gateway.site.SafeAppConfig;
 import com.rechain.dao.gateway.site.WebApp;
 import com.rechain.dao.gateway.upstream.ResilienceConfig;
 import com.rechain.dao.gateway.upstream.address.ServicesConfig;
@@ -169,7 +170,8 @@ public final class GatewayUnderTest implements AutoCloseable {
                 config.getConfigMapping(DeadlineConfig.class),
                 config.getConfigMapping(CacheConfig.class),
                 config.getConfigMapping(HealthConfig.class),
-                config.getConfigMapping(NewRelicConfig.class));
+                config.getConfigMapping(NewRelicConfig.class),
+                config.getConfigMapping(SafeAppConfig.class));
     }
 
     /** Sets the services and the configuration of a gateway. Services that are not set are down. */

@@ -174,6 +174,18 @@ class EnvironmentTest {
     }
 
     @Test
+    void safeMayFrameTheAppOnlyIfItsOriginIsNamed() {
+        Manifests framed =
+                Chart.scenario("production")
+                        .with("gateway.safeAppOrigin", "https://safe.example")
+                        .render();
+
+        assertThat(framed.variable("gateway", "DAO_GATEWAY_SAFE_APP_ORIGIN"))
+                .isEqualTo("https://safe.example");
+        assertThat(rendered.container("gateway").toString()).doesNotContain("SAFE_APP");
+    }
+
+    @Test
     void browsersRunNewRelicsAgentOnlyForAnAccount() {
         Manifests watched =
                 Chart.scenario("production")

@@ -13,18 +13,18 @@ import java.util.Set;
 import java.util.function.UnaryOperator;
 import java.util.zip.GZIPOutputStream;
 
-/** The files of the web app by path, while the branding is applied. */
-final class SiteFiles {
+/** The files of the web app by path, while the operator's settings are applied. */
+public final class SiteFiles {
     private static final Set<String> COMPRESSED = Set.of("png");
     private static final int HASH_BYTES = 5;
 
     private final Map<String, byte[]> files;
 
-    SiteFiles(Map<String, byte[]> files) {
+    public SiteFiles(Map<String, byte[]> files) {
         this.files = new HashMap<>(files);
     }
 
-    Map<String, byte[]> all() {
+    public Map<String, byte[]> all() {
         return Map.copyOf(files);
     }
 
@@ -39,7 +39,7 @@ final class SiteFiles {
     }
 
     /** Changes a text that the app has. */
-    void change(String path, UnaryOperator<String> change) {
+    public void change(String path, UnaryOperator<String> change) {
         byte[] content = change.apply(text(path)).getBytes(UTF_8);
         files.put(path, content);
         files.put(path + ".gz", gzip(content));
