@@ -28,7 +28,7 @@ export async function signedVoteOf(proposal: ShownProposal): Promise<SignedVote>
     startsAt,
     title,
   });
-  return { id, title, choices, token: rules.token, startsAt, contentHash };
+  return { id, title, choices, system: rules.system, token: rules.token, startsAt, contentHash };
 }
 
 /** A valid choice in the form that its receipt will have. */

@@ -7,7 +7,7 @@ import { WalletError } from "./provider";
 import { canonicalChoice, canonicalReason, type ShownProposal, signedVoteOf } from "./shown-ballot";
 import { type RememberedBallot, SignatureMemory, type SignedBallot } from "./signature-memory";
 import { signTypedData } from "./signing";
-import { type TypedBallot, typedBallot } from "./typed-ballot";
+import { type TypedBallot, typedBallot, withShares } from "./typed-ballot";
 import type { Wallet } from "./wallet";
 
 type MadeBallot = Omit<SignedBallot, "signed">;
@@ -66,9 +66,10 @@ async function build(voter: string, proposal: ShownProposal, made: MadeBallot) {
   const body = { voter, ...contentOf({ ...made, choice }) };
   const { data } = await api.post("/api/v1/proposals/{id}/ballot/typed-data", { path: { id: vote.id }, body });
   const reason = canonicalReason(made.reason, `${data.typedData?.message?.reason}`);
-  const typedAs = (revision: number) => typedBallot(vote, { voter, choice, reason, revision });
+  const plain = (revision: number) => typedBallot(vote, { voter, choice, reason, revision });
+  const typedAs = (revision: number) => withShares(plain(revision), vote, choice) ?? plain(revision);
   const offered = checkedRevision(data.typedData?.message?.revision);
-  if (canonicalJson(data.typedData) !== canonicalJson(typedAs(offered))) {
+  if (canonicalJson(data.typedData) !== canonicalJson(plain(offered))) {
     throw new WalletError("wallet-other-message");
   }
   const { encrypted } = made;

@@ -10,6 +10,7 @@ export interface SignedVote {
   id: string;
   title: string;
   choices: readonly string[];
+  system: string | undefined;
   token: Token;
   startsAt: string;
   /** From {@link contentHashOf}. */
@@ -76,19 +77,45 @@ export function withoutToken(ballot: TypedBallot): TypedBallot {
   return { ...ballot, types: { ...TYPES, Ballot } };
 }
 
-function wordsOf(choice: Choice, choices: readonly string[]): string {
-  if (isEncrypted(choice)) {
-    return choice.encrypted;
+/** A split ballot in its second wording: "Docs 66.7% (2), Bridge 33.3% (1)". Null for any other ballot. */
+export function withShares(ballot: TypedBallot, { system, choices }: SignedVote, choice: Choice): TypedBallot | null {
+  const isSplit = system === "weighted" || system === "quadratic";
+  if (!isSplit || typeof choice === "number" || Array.isArray(choice) || isEncrypted(choice)) {
+    return null;
   }
+  // Entries come by rising number, and the sort keeps that order among equals.
+  const parts = Object.entries(choice).sort(([, one], [, other]) => other - one);
+  const total = Math.max(
+    1,
+    parts.reduce((sum, [, points]) => sum + points, 0),
+  );
+  const option = optionsOf(choices);
+  const shares = parts.map(([number, points]) => {
+    const name = option(number);
+    const percent = (Math.round((points * 1000) / total) / 10).toFixed(1);
+    // The points and the quotes keep one text from fitting two ballots.
+    return `${/[%"]/.test(name) ? canonicalJson(name) : name} ${percent}% (${points})`;
+  });
+  return { ...ballot, message: { ...ballot.message, choice: shares.join(", ") } };
+}
+
+function optionsOf(choices: readonly string[]): (number: unknown) => string {
   // If two options are alike, one signature would fit both.
   const options = new Set(choices).size === choices.length ? choices : choices.map((one, i) => `${i + 1}. ${one}`);
-  const option = (number: unknown): string => {
+  return (number) => {
     const words = options[Number(number) - 1];
     if (words === undefined) {
       throw new RangeError(`There is no option ${number}`);
     }
     return words;
   };
+}
+
+function wordsOf(choice: Choice, choices: readonly string[]): string {
+  if (isEncrypted(choice)) {
+    return choice.encrypted;
+  }
+  const option = optionsOf(choices);
   const inWords = (part: unknown): unknown => (Array.isArray(part) ? part.map(inWords) : option(part));
   if (typeof choice === "number") {
     return option(choice);

@@ -1,6 +1,6 @@
 // Checks that a holder's key has signed each ballot, as `SignatureCheck` does in Java. A contract's needs a node.
 import { fromHex, sha256Hex } from "../../crypto/sha256";
-import { type SignedVote, type TypedBallot, typedBallot, withoutToken } from "../../wallet/typed-ballot";
+import { type BallotContent, type SignedVote, typedBallot, withoutToken, withShares } from "../../wallet/typed-ballot";
 import type { Archive } from "./archive";
 import type { Findings } from "./findings";
 import { hashOf, recoverAddress } from "./token-keys";
@@ -30,9 +30,11 @@ export async function checkSignatures(
   const signings = new Map<string, Signing>();
   // Most ballots of a vote have one type, so the type of the last one is tried first.
   let last: KeySigning = "KEY";
-  const ofKey = (ballot: TypedBallot, signature: Uint8Array) => {
+  const ofKey = (content: BallotContent, signature: Uint8Array) => {
+    const ballot = typedBallot(vote, content);
+    const forms = { KEY: [withShares(ballot, vote, content.choice), ballot], KEY_WITHOUT_TIME: [withoutToken(ballot)] };
     const fits = (signing: KeySigning) =>
-      recoverAddress(hashOf(signing === "KEY" ? ballot : withoutToken(ballot)), signature) === ballot.message.voter;
+      forms[signing].some((form) => form && recoverAddress(hashOf(form), signature) === content.voter);
     const found = ([last, last === "KEY" ? "KEY_WITHOUT_TIME" : "KEY"] as const).find(fits);
     last = found ?? last;
     return found;
@@ -51,7 +53,7 @@ export async function checkSignatures(
       isIntact &&
       ("signatureBlock" in receipt
         ? ofContract(receipt.signatureBlock)
-        : ofKey(typedBallot(vote, { voter, choice: receipt.choice, reason, revision: receipt.revision }), bytes));
+        : ofKey({ voter, choice: receipt.choice, reason, revision: receipt.revision }, bytes));
     if (signing) {
       signings.set(voterId, signing);
     }

@@ -71,7 +71,7 @@ export async function checkToken(
     const isWhole = amount > 0n && amount === holders.get(owner)?.ownWeight;
     findings.require(token.delegation === "TOKEN" && isDirect && isWhole, "electorate", owner);
   }
-  const signed = { ...vote, token, startsAt, contentHash: await contentHashOf(published) };
+  const signed = { ...vote, system: vote.rules.system, token, startsAt, contentHash: await contentHashOf(published) };
   const frozenAt = isBlockNumber(blockNumber) ? BigInt(blockNumber) : 0n;
   return checkSignatures(archive, { vote: signed, frozenAt }, holders, findings);
 }

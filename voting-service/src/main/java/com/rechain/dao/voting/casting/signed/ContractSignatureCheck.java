@@ -134,7 +134,7 @@ class ContractSignatureCheck {
     private SignatureOutcome ask(Box box, WalletSignature claimed, TokenBallot ballot) {
         long chainId = Objects.requireNonNull(box.rules().token()).chainId();
         List<SignedHash> types =
-                Stream.of(ballot.hash(), ballot.withoutToken().hash())
+                Stream.concat(ballot.hashes(), Stream.of(ballot.withoutToken().hash()))
                         .map(hash ->
                                 new SignedHash(
                                         chainId,

@@ -56,7 +56,7 @@ public class SignatureCheck {
             SubmittedBallot cast, WalletSignature claimed, TokenBallot ballot) {
         Optional<CompletableFuture<Boolean>> recovery =
                 pool.offer(() ->
-                        isByKey(claimed, ballot.hash())
+                        ballot.hashes().anyMatch(hash -> isByKey(claimed, hash))
                                 || isByKey(claimed, ballot.withoutToken().hash()));
         if (recovery.isEmpty()) {
             return CompletableFuture.completedStage(new SignatureOutcome.Busy());

@@ -44,8 +44,8 @@ public class TypedBallots {
     /** Never blocks. */
     public CompletableFuture<TokenBallot> of(SubmittedBallot cast, Address voter, int revision) {
         Box box = cast.box();
-        String choice =
-                ChoiceWords.of(StrictJson.parse(cast.choice()).orElseThrow(), box.choices());
+        JsonNode chosen = StrictJson.parse(cast.choice()).orElseThrow();
+        String choice = ChoiceWords.of(chosen, box.choices());
         String reason = Objects.requireNonNullElse(cast.reason(), "");
         return contents.get(box.proposalId())
                 .thenApply(content ->
@@ -59,7 +59,9 @@ public class TypedBallots {
                                         revision,
                                         content.hash()),
                                 Objects.requireNonNull(box.rules().token()),
-                                content.startsAt()));
+                                content.startsAt()))
+                .thenApply(
+                        ballot -> ballot.withShares(box.rules().system(), chosen, box.choices()));
     }
 
     private static Content read(PrimaryFirstReads reads, UUID proposalId) {

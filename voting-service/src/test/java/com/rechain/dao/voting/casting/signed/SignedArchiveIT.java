@@ -89,6 +89,28 @@ class SignedArchiveIT {
     }
 
     @Test
+    void aSplitBallotCanBeSignedInPercent() {
+        Proposal proposal = open(SystemName.WEIGHTED);
+        ObjectNode ballot = ada.ballot("{\"2\":3}").put("revision", 1);
+        JsonNode typed = typedData(proposal, ballot);
+        String option =
+                StrictJson.parse(typed.at("/message/choice").asText())
+                        .orElseThrow()
+                        .fieldNames()
+                        .next();
+        typed.withObject("/message").put("choice", option + " 100.0% (3)");
+        String signature = ada.key().signTypedData(typed);
+
+        put(proposal, ada.ballot("{\"2\":4}").put("revision", 1).put("signature", signature))
+                .then()
+                .body("code", equalTo("invalid-signature"));
+        put(proposal, ballot.put("signature", signature)).then().statusCode(201);
+
+        archives.close(proposal, ada.signedIn());
+        assertChecked(proposal);
+    }
+
+    @Test
     void moreBallotsThanAPageAreAllInTheArchive() {
         List<WalletClient> holders =
                 Stream.generate(() -> WalletClient.holding(token, 1)).limit(201).toList();

@@ -7,8 +7,11 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.node.TextNode;
 import com.rechain.dao.tally.ballot.EncryptedChoice;
 import com.rechain.dao.tally.json.CanonicalJson;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /** Writes a choice with the words of its options, for the voter to read in the wallet. */
@@ -28,6 +31,33 @@ public final class ChoiceWords {
         }
         JsonNode words = inWords(choice, distinct(options));
         return words.isTextual() ? words.textValue() : CanonicalJson.text(words);
+    }
+
+    /**
+     * Words a split ballot as {@code Docs 66.7% (2), Bridge 33.3% (1)}. The points and the quotes
+     * keep one text from fitting two ballots.
+     */
+    static String shares(JsonNode choice, List<String> options) {
+        List<String> words = distinct(options);
+        long total = Math.max(1, choice.valueStream().mapToLong(JsonNode::asLong).sum());
+        return choice.propertyStream()
+                .sorted(
+                        Comparator.<Map.Entry<String, JsonNode>>comparingLong(
+                                        part -> -part.getValue().asLong())
+                                .thenComparingInt(part -> Integer.parseInt(part.getKey())))
+                .map(part ->
+                        share(
+                                option(Integer.parseInt(part.getKey()), words),
+                                part.getValue(),
+                                total))
+                .collect(Collectors.joining(", "));
+    }
+
+    private static String share(String option, JsonNode points, long total) {
+        long tenths = (points.asLong() * 1_000 + total / 2) / total;
+        boolean needsQuotes = option.contains("%") || option.contains("\"");
+        String name = needsQuotes ? CanonicalJson.text(TextNode.valueOf(option)) : option;
+        return name + " " + tenths / 10 + "." + tenths % 10 + "% (" + points + ")";
     }
 
     /** Numbers all options if two are alike, since one signature would fit both. */

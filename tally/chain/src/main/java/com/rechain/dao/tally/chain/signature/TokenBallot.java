@@ -1,9 +1,14 @@
 package com.rechain.dao.tally.chain.signature;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.rechain.dao.tally.ballot.EncryptedChoice;
+import com.rechain.dao.tally.rules.SystemName;
 import com.rechain.dao.tally.rules.TokenRule;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * The ballot that wallets are asked to sign: a {@link TypedBallot} that also shows the chain, the
@@ -19,14 +24,46 @@ public final class TokenBallot {
     private final TypedBallot ballot;
     private final TokenRule rule;
     private final Instant startsAt;
+    private final List<String> wordings;
 
     public TokenBallot(TypedBallot ballot, TokenRule rule, Instant startsAt) {
+        this(ballot, rule, startsAt, List.of(ballot.choice()));
+    }
+
+    private TokenBallot(
+            TypedBallot ballot, TokenRule rule, Instant startsAt, List<String> wordings) {
+        this.wordings = wordings;
         this.ballot = ballot;
         this.rule = rule;
         this.startsAt = startsAt;
     }
 
-    /** The hash that is signed. */
+    /**
+     * The same ballot, whose {@link #hashes()} also cover its wording in percent if it splits a
+     * weight.
+     *
+     * @param choice a valid choice, as a receipt has it
+     */
+    public TokenBallot withShares(SystemName system, JsonNode choice, List<String> options) {
+        boolean isSplit =
+                (system == SystemName.WEIGHTED || system == SystemName.QUADRATIC)
+                        && choice.isObject()
+                        && !choice.has(EncryptedChoice.FIELD);
+        return isSplit
+                ? new TokenBallot(
+                        ballot,
+                        rule,
+                        startsAt,
+                        List.of(ChoiceWords.shares(choice, options), ballot.choice()))
+                : this;
+    }
+
+    /** The hash of each wording that may be signed, with the web app's first. */
+    public Stream<byte[]> hashes() {
+        return wordings.stream().map(words -> TYPE.hash(message().put("choice", words)));
+    }
+
+    /** The hash of {@link #typedData()}. */
     public byte[] hash() {
         return TYPE.hash(message());
     }

@@ -24,6 +24,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.UUID;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -61,6 +62,18 @@ class TokenBallotTest {
         assertThat(Hex.of(ballot.hash())).isEqualTo(vector.get("hash").asText());
         assertThat(Hex.of(ballot.withoutToken().hash()))
                 .isEqualTo(vector.get("hashWithoutToken").asText());
+    }
+
+    @Test
+    void aSplitBallotHasTheSharesOfItsVector() throws IOException {
+        for (String line : Files.readAllLines(Path.of("src/test/resources/shares.jsonl"))) {
+            JsonNode vector = StrictJson.parse(line).orElseThrow();
+            List<String> options =
+                    vector.get("choices").valueStream().map(JsonNode::asText).toList();
+
+            assertThat(ChoiceWords.shares(vector.get("choice"), options))
+                    .isEqualTo(vector.get("words").asText());
+        }
     }
 
     private static String words(JsonNode choice, JsonNode proposal) {

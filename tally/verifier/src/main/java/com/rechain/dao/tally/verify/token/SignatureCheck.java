@@ -26,6 +26,7 @@ import java.util.Objects;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * Checks that a holder's key has signed each ballot, and collects the ballots of contracts for a
@@ -59,7 +60,7 @@ final class SignatureCheck {
 
         /** Asks the contract about the hash of each type, and notes the one that it accepts. */
         boolean confirm(Predicate<byte[]> accepts) {
-            boolean coversTime = accepts.test(signed.ballot().hash());
+            boolean coversTime = signed.ballot().hashes().anyMatch(accepts);
             if (!coversTime && !accepts.test(signed.ballot().withoutToken().hash())) {
                 return false;
             }
@@ -163,9 +164,13 @@ final class SignatureCheck {
                         Fields.id(stored, "voterId"),
                         voter,
                         new TokenBallot(
-                                ballot,
-                                Objects.requireNonNull(vote.rules().token()),
-                                vote.frame().startsAt()),
+                                        ballot,
+                                        Objects.requireNonNull(vote.rules().token()),
+                                        vote.frame().startsAt())
+                                .withShares(
+                                        vote.rules().system(),
+                                        receipt.choice(),
+                                        vote.frame().choices()),
                         signature);
         if (block == null) {
             ofKeys.add(signed);
@@ -191,8 +196,12 @@ final class SignatureCheck {
         Signing second = first == Signing.KEY ? Signing.KEY_WITHOUT_TIME : Signing.KEY;
         for (Signing signing : List.of(first, second)) {
             TokenBallot ballot = signed.ballot();
-            byte[] hash = signing.coversTime() ? ballot.hash() : ballot.withoutToken().hash();
-            if (KeyRecovery.isSignedBy(signed.voter(), hash, signed.signature())) {
+            Stream<byte[]> hashes =
+                    signing.coversTime()
+                            ? ballot.hashes()
+                            : Stream.of(ballot.withoutToken().hash());
+            if (hashes.anyMatch(
+                    hash -> KeyRecovery.isSignedBy(signed.voter(), hash, signed.signature()))) {
                 signings.put(signed.voterId(), signing);
                 lastOfKey = signing;
                 return true;
