@@ -33,7 +33,7 @@ function isOtherLanguage(file: string): boolean {
 self.addEventListener("install", (event) => {
   const load = async () => {
     const cache = await caches.open(version);
-    const files = FILES.filter((file) => !isOtherLanguage(file));
+    const files = FILES.filter((file) => !isOtherLanguage(file) && !file.startsWith("/assets/safe-sdk-"));
     await cache.addAll(files.map((file) => (file === "/" ? page : file)));
     await self.skipWaiting();
   };

@@ -1,4 +1,4 @@
-import { useEffect, useErrorBoundary, useLayoutEffect, useRef } from "preact/hooks";
+import { useErrorBoundary, useLayoutEffect, useRef } from "preact/hooks";
 import { brand, LEGAL_PAGES } from "../brand";
 import { ErrorNotice } from "../components/loading/error-notice";
 import { ConfirmOutlet } from "../components/overlay/dialog";
@@ -61,12 +61,7 @@ function PageErrorBoundary({ Page, params, query }: NonNullable<typeof currentPa
 
 /** A progress line while the next page loads, shown after a delay. */
 function NavigationProgress() {
-  const line = useRef<HTMLDivElement>(null);
-  const moving = useStore(isNavigating);
-  useEffect(() => {
-    line.current?.toggleAttribute("data-moving", moving);
-  }, [moving]);
-  return <div ref={line} class="moving" aria-hidden="true" />;
+  return <div class="moving" data-moving={useStore(isNavigating) || undefined} aria-hidden="true" />;
 }
 
 function Footer() {

@@ -1,8 +1,9 @@
 import { useEffect } from "preact/hooks";
-import { type Account, account } from "../api/account/session";
+import { type Account, account, usesWallet } from "../api/account/session";
 import { signOut } from "../api/account/sign-out";
 import { lastRead } from "../api/notifications";
 import { useGet } from "../api/queries";
+import { lazy } from "../components/loading/lazy";
 import { useNearViewport } from "../components/loading/use-near-viewport";
 import { Menu } from "../components/overlay/menu";
 import { toast } from "../components/overlay/toast";
@@ -19,9 +20,12 @@ import { chooseTheme, type Theme, theme } from "./theme";
 
 const text = messages<typeof import("../i18n/common.en.json")>("common");
 
+const WalletStatus = lazy(() => import("./wallet-status"), ["wallet-questions"], null, "at-once");
+
 /** The header of every page: brand, spaces, notifications, language and theme, and the user's menu. */
 export function Header() {
   const user = useStore(account);
+  const hasWallet = useStore(usesWallet) || user?.wallet;
   return (
     <header class="header">
       <BrandLink />
@@ -39,6 +43,7 @@ export function Header() {
           </a>
         )}
       </div>
+      {hasWallet && <WalletStatus />}
     </header>
   );
 }

@@ -13,6 +13,8 @@ type Code =
   | "wallet-wrong-chain"
   | "wallet-other-address"
   | "wallet-other-message"
+  | "wallet-no-cookies"
+  | "wallet-cannot-sign"
   | "wallet-failed";
 
 /** `describeError` has a sentence for each code, so forms and buttons show it like an error of the API. */

@@ -1,26 +1,22 @@
 // The dialogs that come before the wallet's own. They are loaded only if there is something to ask.
-import { render } from "preact";
+import { type ComponentChildren, render } from "preact";
+import { api } from "../api/client";
 import { confirm, Dialog } from "../components/overlay/dialog";
 import { language } from "../i18n/language";
 import { loadMessages, messages } from "../i18n/messages";
+import { AppLinks } from "./app-links";
 import type { InstalledWallet } from "./discovery";
 
 const text = messages<typeof import("../i18n/wallet-questions.en.json")>("wallet-questions");
 
 /** Null if the person closes the dialog. */
-export async function chooseWallet(wallets: readonly InstalledWallet[]): Promise<InstalledWallet | null> {
+async function show<T>(title: "choose" | "apps", content: (answer: (value: T) => void) => ComponentChildren) {
   await loadMessages(["wallet-questions"], language());
   const outlet = document.body.appendChild(document.createElement("div"));
-  const chosen = await new Promise<InstalledWallet | null>((answer) =>
+  const chosen = await new Promise<T | null>((answer) =>
     render(
-      <Dialog title={text("choose")} onClose={() => answer(null)}>
-        <div class="stack tight">
-          {wallets.map((wallet) => (
-            <button key={wallet.id} type="button" class="button" dir="auto" onClick={() => answer(wallet)}>
-              {wallet.name}
-            </button>
-          ))}
-        </div>
+      <Dialog title={text(title)} onClose={() => answer(null)}>
+        <div class="stack tight">{content(answer)}</div>
       </Dialog>,
       outlet,
     ),
@@ -30,9 +26,39 @@ export async function chooseWallet(wallets: readonly InstalledWallet[]): Promise
   return chosen;
 }
 
-export async function confirmChain(chain: string): Promise<boolean> {
+export function chooseWallet(wallets: readonly InstalledWallet[]): Promise<InstalledWallet | null> {
+  return show<InstalledWallet>("choose", (answer) =>
+    wallets.map((wallet) => (
+      <button key={wallet.id} type="button" class="button" dir="auto" onClick={() => answer(wallet)}>
+        {wallet.name}
+      </button>
+    )),
+  );
+}
+
+export const offerApps = () => show("apps", () => <AppLinks />);
+
+export async function confirmChain(id: number, reason: "why" | "refused"): Promise<boolean> {
+  const [chain] = await Promise.all([chainName(id), loadMessages(["wallet-questions"], language())]);
+  return confirm({ title: text("chain"), body: text(`chain.${reason}`, { chain }), action: text("chain.switch") });
+}
+
+export async function confirmMissingChain(id: number, canAdd: boolean): Promise<boolean> {
+  const [chain] = await Promise.all([chainName(id), loadMessages(["wallet-questions"], language())]);
+  return confirm({
+    title: text("missing", { chain }),
+    body: !canAdd && text("missing.how", { id: `${id}` }),
+    action: text(canAdd ? "missing.add" : "missing.again", { chain }),
+  });
+}
+
+async function chainName(chainId: number): Promise<string> {
+  return (await api.get("/api/v1/chains")).data.items.find(({ id }) => id === chainId)?.name ?? `${chainId}`;
+}
+
+export async function confirmWeightless(): Promise<boolean> {
   await loadMessages(["wallet-questions"], language());
-  return confirm({ title: text("chain"), body: text("chain.why", { chain }), action: text("chain.switch") });
+  return confirm({ title: text("weightless"), body: text("weightless.why"), action: text("weightless.yes") });
 }
 
 /** Asks before a ballot is signed or sent that is not simply the next one of this browser. */

@@ -2,6 +2,7 @@ import { startSession } from "../api/account/session";
 import { api } from "../api/client";
 import { language } from "../i18n/language";
 import { WalletError } from "./provider";
+import { isInSafe, requestPartitionedCookies } from "./safe/frame";
 import { signMessage } from "./signing";
 import type { Wallet } from "./wallet";
 
@@ -10,6 +11,9 @@ const LAST_LINES = new RegExp(`\nNonce: [\\da-f]{8,256}\nIssued At: ${TIME}\nExp
 
 /** Signs in by EIP-4361, to the account that the wallet's address has on the chain `chainId`. */
 export async function signInWithWallet(wallet: Wallet, chainId: number): Promise<void> {
+  if (isInSafe && !requestPartitionedCookies()) {
+    throw new WalletError("wallet-no-cookies");
+  }
   const challenge = await api.post("/api/v1/auth/wallet/challenge", { body: { chainId, address: wallet.address } });
   const message = signInText(wallet.address, chainId, `${challenge.data.message}`);
   const signature = await signMessage(wallet, chainId, message);

@@ -1,25 +1,30 @@
 // Lets a wallet sign and send. Only the modules that build a message may import this: architecture.test.ts.
-import { api } from "../api/client";
+
 import { toHex } from "../crypto/sha256";
+import { knownChain } from "./known-chains";
 import { request, requestHex, WalletError } from "./provider";
+import { isInSafe } from "./safe/frame";
 import { currentChain, type Wallet } from "./wallet";
 
 /** The start of the code that EIP-7702 gives to an ordinary key, whose signature holds on every chain. */
 const KEY_WITH_CODE = "0xef0100";
+const KEY_SIGNATURE_LENGTH = 2 + 2 * 65;
 
 /** Signs a text (EIP-191) that will be checked on the chain `chainId`. */
 export async function signMessage(wallet: Wallet, chainId: number, message: string): Promise<string> {
-  await requireChainOfContract(wallet, chainId);
-  return requestHex(wallet.provider, "personal_sign", [
-    `0x${toHex(new TextEncoder().encode(message))}`,
-    wallet.address,
-  ]);
+  const params = [`0x${toHex(new TextEncoder().encode(message))}`, wallet.address];
+  return signFor(wallet, chainId, () => requestHex(wallet.provider, "personal_sign", params));
 }
 
 /** Signs typed data (EIP-712) that will be checked on the chain `chainId`. */
 export async function signTypedData(wallet: Wallet, chainId: number, typedData: object): Promise<string> {
-  await requireChainOfContract(wallet, chainId);
-  return requestHex(wallet.provider, "eth_signTypedData_v4", [wallet.address, JSON.stringify(typedData)]);
+  const params = [wallet.address, JSON.stringify(typedData)];
+  return signFor(wallet, chainId, () => requestHex(wallet.provider, "eth_signTypedData_v4", params)).catch(
+    (failure) => {
+      // Some wallets refuse a domain without a chain.
+      throw failure.code === "wallet-failed" ? new WalletError("wallet-cannot-sign") : failure;
+    },
+  );
 }
 
 /** Sends a call of a contract on the chain `chainId`. Returns the transaction's hash, before it is mined. */
@@ -32,30 +37,58 @@ export async function sendTransaction(
   return requestHex(wallet.provider, "eth_sendTransaction", [{ ...call, from: wallet.address, chainId: hex(chainId) }]);
 }
 
-/** A key signs alike on every chain. A contract's signature holds on one, which its owners must know before they sign. */
-async function requireChainOfContract(wallet: Wallet, chainId: number): Promise<void> {
+/** Most keys sign alike on every chain, so the wallet is asked to switch only if it turns out to need that. */
+async function signFor(wallet: Wallet, chainId: number, sign: () => Promise<string>): Promise<string> {
   if ((await currentChain(wallet)) === chainId) {
-    return;
+    return sign();
   }
-  // A wallet whose node is down can still sign.
-  const code = await requestHex(wallet.provider, "eth_getCode", [wallet.address, "latest"]).catch(() => "0x");
-  if (code === "0x" || code.toLowerCase().startsWith(KEY_WITH_CODE)) {
-    return;
+  let reason: "why" | "refused" = "why";
+  if (!(await isContract(wallet))) {
+    // Phantom refuses a sign-in that names another chain.
+    const signature = await sign().catch((failure) =>
+      failure.code === "wallet-failed" ? null : Promise.reject(failure),
+    );
+    // A longer signature is of a contract that has no code on this chain yet.
+    if (signature !== null && signature.length <= KEY_SIGNATURE_LENGTH) {
+      return signature;
+    }
+    reason = signature === null ? "refused" : "why";
   }
-  const [{ confirmChain }, { data }] = await Promise.all([import("./questions"), api.get("/api/v1/chains")]);
-  if (!(await confirmChain(data.items.find(({ id }) => id === chainId)?.name ?? `${chainId}`))) {
+  if (!(await (await import("./questions")).confirmChain(chainId, reason))) {
     throw new WalletError("wallet-wrong-chain");
   }
   await switchChain(wallet, chainId);
+  return sign();
 }
 
-async function switchChain(wallet: Wallet, chainId: number): Promise<void> {
-  if ((await currentChain(wallet)) !== chainId) {
-    await request(wallet.provider, "wallet_switchEthereumChain", [{ chainId: hex(chainId) }], "wallet-wrong-chain");
-    // On another chain, the same address can be another contract.
-    if ((await currentChain(wallet)) !== chainId) {
-      throw new WalletError("wallet-wrong-chain");
+async function isContract(wallet: Wallet): Promise<boolean> {
+  // A wallet whose node is down can still sign.
+  const code = await requestHex(wallet.provider, "eth_getCode", [wallet.address, "latest"]).catch(() => "0x");
+  return code !== "0x" && !code.toLowerCase().startsWith(KEY_WITH_CODE);
+}
+
+/** Selects the chain in the wallet, and offers to add it if that fails. */
+export async function switchChain(wallet: Wallet, chainId: number): Promise<void> {
+  const ask = (method: string, more = {}) =>
+    request(wallet.provider, method, [{ chainId: hex(chainId), ...more }], "wallet-wrong-chain");
+  const select = async () => (await currentChain(wallet)) === chainId || ask("wallet_switchEthereumChain");
+  // Wallets disagree on the error code for an unknown chain.
+  await select().catch(async (failure) => {
+    const known = isInSafe ? undefined : knownChain(chainId);
+    if (
+      failure.code !== "wallet-wrong-chain" ||
+      !(await (await import("./questions")).confirmMissingChain(chainId, !!known))
+    ) {
+      throw failure;
     }
+    if (known) {
+      await ask("wallet_addEthereumChain", known);
+    }
+    await select();
+  });
+  // On another chain, the same address can be another contract.
+  if ((await currentChain(wallet)) !== chainId) {
+    throw new WalletError("wallet-wrong-chain");
   }
 }
 

@@ -2,16 +2,17 @@
 import type { Schemas } from "../api/types";
 import { isAddress } from "../i18n/names";
 import { request, WalletError } from "./provider";
-import { sendTransaction } from "./signing";
+import { sendTransaction, switchChain } from "./signing";
 import { currentChain, type Wallet } from "./wallet";
 
 export type Token = NonNullable<Schemas["SpaceSettings"]["token"]>;
 
-export const ZERO_ADDRESS = `0x${"0".repeat(40)}`;
+const ZERO_ADDRESS = `0x${"0".repeat(40)}`;
 
-/** The selectors of `delegate(address)` and `delegates(address)`. */
+/** The selectors of `delegate(address)`, `delegates(address)` and `balanceOf(address)`. */
 const DELEGATE = "0x5c19a95c";
 const DELEGATES = "0x587cde1e";
+const BALANCE_OF = "0x70a08231";
 
 const call = (token: Token, selector: string, address: string) => ({
   to: token.contract,
@@ -23,6 +24,15 @@ export function canVote(token: Token, address: string): boolean {
   return ![ZERO_ADDRESS, token.contract, ...token.excluded].includes(address);
 }
 
+export const selectChain = (wallet: Wallet, token: Token) => switchChain(wallet, Number(token.chainId));
+
+/** Whether the wallet has no weight that a delegate could cast. False if it cannot tell. */
+export async function isWeightless(wallet: Wallet, token: Token): Promise<boolean> {
+  const word = `${await read(wallet, token, "eth_call", [call(token, BALANCE_OF, wallet.address), "latest"])}`;
+  const least = (BigInt(token.minimum) || 1n) * 10n ** (BigInt(token.decimals) - BigInt(token.weightDecimals));
+  return !canVote(token, wallet.address) || (/^0x[\da-f]{64}$/i.test(word) && BigInt(word) < least);
+}
+
 /** Returns the transaction's hash. */
 export async function sendDelegation(wallet: Wallet, token: Token, to: string): Promise<string> {
   // A longer text would put other words into the call than the page shows.
@@ -32,10 +42,12 @@ export async function sendDelegation(wallet: Wallet, token: Token, to: string): 
   return sendTransaction(wallet, Number(token.chainId), call(token, DELEGATE, to));
 }
 
-/** The wallet's delegate in the newest block; null if the wallet cannot tell. */
+/** The wallet's delegate in the newest block, or its own address if it has none; null if the wallet cannot tell. */
 export async function readDelegate(wallet: Wallet, token: Token): Promise<string | null> {
   const word = await read(wallet, token, "eth_call", [call(token, DELEGATES, wallet.address), "latest"]);
-  return typeof word === "string" && /^0x0{24}[\da-f]{40}$/i.test(word) ? `0x${word.slice(-40).toLowerCase()}` : null;
+  const delegate =
+    typeof word === "string" && /^0x0{24}[\da-f]{40}$/i.test(word) ? `0x${word.slice(-40).toLowerCase()}` : null;
+  return delegate === ZERO_ADDRESS ? wallet.address : delegate;
 }
 
 export async function hasFailed(wallet: Wallet, token: Token, hash: string): Promise<boolean> {

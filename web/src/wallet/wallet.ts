@@ -1,9 +1,11 @@
 // Connects a wallet. A refusal or failure rejects with a `WalletError`.
+import { usesWallet } from "../api/account/session";
 import { isAddress } from "../i18n/names";
 import { deviceStorage } from "../storage";
 import { Store } from "../store";
 import { type InstalledWallet, installedWallets } from "./discovery";
 import { type Provider, request, WalletError } from "./provider";
+import { isInSafe } from "./safe/frame";
 
 export interface Wallet {
   /** In lower case. */
@@ -22,18 +24,22 @@ let stopFollowing = () => {};
 function follow({ provider }: InstalledWallet, accounts: unknown): Wallet | null {
   const select = (list: unknown) => {
     const address: unknown = Array.isArray(list) && list[0];
-    connectedWallet.set(isAddress(address) ? { address: address.toLowerCase(), provider } : null);
+    const next = isAddress(address) ? { address: address.toLowerCase(), provider } : null;
+    if (next?.address !== connectedWallet.value?.address || provider !== connectedWallet.value?.provider) {
+      connectedWallet.set(next);
+    }
   };
   stopFollowing();
   provider.on?.("accountsChanged", select);
   stopFollowing = () => provider.removeListener?.("accountsChanged", select);
   select(accounts);
+  usesWallet.set(true);
   return connectedWallet.value;
 }
 
 /** Takes up the connection of an earlier visit, without a prompt. Null if there was none, or the wallet is locked. */
 export async function reconnect(): Promise<Wallet | null> {
-  const known = installedWallets().find(({ id }) => id === deviceStorage.getItem(WALLET_KEY));
+  const known = installedWallets().find(({ id }) => isInSafe || id === deviceStorage.getItem(WALLET_KEY));
   return known ? follow(known, await request(known.provider, "eth_accounts").catch(() => [])) : null;
 }
 
@@ -45,6 +51,7 @@ export async function connect(): Promise<Wallet> {
   }
   const installed = installedWallets();
   if (installed.length === 0) {
+    await (await import("./questions")).offerApps();
     throw new WalletError("no-wallet");
   }
   const chosen = installed.length === 1 ? installed[0] : await (await import("./questions")).chooseWallet(installed);

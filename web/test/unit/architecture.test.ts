@@ -83,6 +83,8 @@ it("lets only the modules that build a message ask a wallet to sign", () => {
 it.each([
   [/"(personal_|eth_sign|eth_send|eth_decrypt|wallet_(?!switchEthereumChain"))/, ["wallet/signing"]],
   [/\.request\(\{/, ["wallet/provider"]],
+  [/"@safe-global\//, ["wallet/safe/safe-sdk"]],
+  [/\bconnectSafe\(/, ["wallet/discovery", "wallet/safe/safe-sdk"]],
   [/\bnavigator\.credentials\b/, ["api/account/webauthn"]],
   [/\bprepareEncryption\(/, ["pages/proposal/vote/secret/voter", "secret/ballot"]],
   [/\bmakeDecryption\(/, ["secret/decryption", "trustee/open-totals"]],

@@ -25,6 +25,9 @@ const RENEW_MARGIN = 20_000;
 /** The account that is signed in; null for guests. */
 export const account = new Store<Account | null>(storedAccount());
 
+/** Whether to load the code that watches a wallet: one was connected here, or the page is in Safe's frame. */
+export const usesWallet = new Store(deviceStorage.getItem("wallet") !== null || globalThis.parent !== globalThis.self);
+
 let access: Access | null = null;
 let otherTabs: BroadcastChannel | undefined;
 try {

@@ -16,6 +16,7 @@ import { registerHref } from "../router";
 import MailSignIn from "./mail-sign-in";
 import { ProviderButtons } from "./provider-buttons";
 import { PasskeyButton, SecondFactorForm } from "./second-factor-form";
+import { type SignInOffers, useSignInOffers } from "./use-sign-in-offers";
 
 const text = messages<typeof import("../../i18n/sign-in.en.json")>("sign-in");
 
@@ -26,10 +27,14 @@ export function SignInDialog({ onClose }: { onClose(): void }) {
   const [isExpired, setExpired] = useState(false);
   const [isBlocked] = useState(isStorageBlocked);
   const hasMail = useGet("/api/v1/auth/login/mail").data?.offered ?? true;
+  const offers = useSignInOffers();
   const byMail = hasMail && !wantsPassword;
   const address = useRef("");
   // Signing in in another tab counts too.
   useEffect(() => account.watch((user) => user && onClose()), [onClose]);
+  if (offers === null) {
+    return null;
+  }
   const keepAddress = ({ target }: Event) => {
     if (target instanceof HTMLInputElement && (target.name === "email" || target.name === "name")) {
       address.current = target.value;
@@ -40,7 +45,7 @@ export function SignInDialog({ onClose }: { onClose(): void }) {
     setStep(null);
   };
   const otherWays = (
-    <OtherWays>
+    <OtherWays offers={offers}>
       {hasMail && (
         <button type="button" class="button" onClick={() => setWantsPassword(byMail)}>
           {text(byMail ? "by-password" : "by-mail")}
@@ -94,7 +99,7 @@ function PasswordForm({ address, onSecondStep }: { address: string; onSecondStep
   );
 }
 
-function OtherWays({ children }: { children: ComponentChildren }) {
+function OtherWays({ offers, children }: { offers: SignInOffers; children: ComponentChildren }) {
   useEffect(() => {
     const controller = new AbortController();
     startPasskeyAutofill(controller.signal).catch((problem: DisplayError) => toast(describeError(problem), "danger"));
@@ -104,7 +109,7 @@ function OtherWays({ children }: { children: ComponentChildren }) {
     <div class="other-ways">
       {children}
       {hasPasskeys() && <PasskeyButton ask={signInByPasskey} />}
-      <ProviderButtons />
+      <ProviderButtons {...offers} />
       <a href={registerHref()}>{text("register")}</a>
     </div>
   );

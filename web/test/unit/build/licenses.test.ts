@@ -6,9 +6,15 @@ import { dependencies } from "../../../package.json";
 const root = new URL("../../../", import.meta.url);
 const wordsOf = (path: string) => readFileSync(new URL(path, root), "utf8").trim().replace(/\s+/g, " ");
 
+/** For packages without a licence file: the start of the one in their repository. */
+const UNPACKED = {
+  "@safe-global/safe-apps-sdk":
+    "MIT License Copyright (c) 2018-2023 Safe Ecosystem Foundation Permission is hereby granted",
+};
+
 it.each(Object.keys(dependencies).filter((name) => name !== "esbuild"))("has the licence of %s", (name) => {
   const folder = `node_modules/${name}/`;
   const file = readdirSync(new URL(folder, root)).find((one) => /^licen[cs]e/i.test(one));
 
-  expect(wordsOf("public/licenses.txt")).toContain(wordsOf(folder + file));
+  expect(wordsOf("public/licenses.txt")).toContain(UNPACKED[name] ?? wordsOf(folder + file));
 });

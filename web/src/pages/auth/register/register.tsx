@@ -3,6 +3,7 @@ import { account } from "../../../api/account/session";
 import { Problem } from "../../../api/problem";
 import { useGet } from "../../../api/queries";
 import { ErrorNotice } from "../../../components/loading/error-notice";
+import { lazy } from "../../../components/loading/lazy";
 import { Skeleton } from "../../../components/loading/skeleton";
 import { Page } from "../../../components/page/page";
 import { messages } from "../../../i18n/messages";
@@ -14,6 +15,8 @@ import { type Registered, RegisterForm } from "./register-form";
 import { WelcomePage } from "./welcome-page";
 
 const text = messages<typeof import("../../../i18n/register.en.json")>("register");
+
+const WalletOffer = lazy(() => import("./wallet-offer"), ["sign-in"], null, "at-once");
 
 /**
  * The sign-up page. `?invitation=` is the token of an open link, whose space the user then joins. `?next=` is the page
@@ -67,7 +70,10 @@ export default function RegisterPage({ query }: PageProps) {
   }
   return user === null ? (
     <Page title={text("title")} narrow>
-      <RegisterForm create={create} />
+      <div class="stack">
+        <RegisterForm create={create} />
+        <WalletOffer />
+      </div>
     </Page>
   ) : (
     <Page title={text("signed-in", { name: user.displayName })} lead={text("signed-in.hint")} narrow>

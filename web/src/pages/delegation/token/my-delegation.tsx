@@ -1,12 +1,11 @@
 import { useEffect, useRef } from "preact/hooks";
-import { useGet } from "../../../api/queries";
 import type { Schemas } from "../../../api/types";
 import { ActionButton } from "../../../components/form/action-button";
 import { formatTime } from "../../../i18n/dates";
 import { formatDuration } from "../../../i18n/durations";
 import { messages } from "../../../i18n/messages";
 import { shortAddress } from "../../../i18n/names";
-import { type Token, ZERO_ADDRESS } from "../../../wallet/token-calls";
+import type { Token } from "../../../wallet/token-calls";
 import { connect } from "../../../wallet/wallet";
 import type { Delegation } from "./use-delegation";
 
@@ -19,16 +18,11 @@ interface Props {
 }
 
 /** Says who votes for the connected wallet and when a change takes effect, and takes a delegation back. */
-export function MyDelegation({ space, token, delegation: { holder, current, sent, delegate } }: Props) {
-  // The daily reading stands in for a wallet that is on another chain.
-  const read = useGet(holder && !current ? "/api/v1/spaces/{idOrSlug}/holders/{address}" : null, {
-    path: { idOrSlug: space.id, address: holder ?? "" },
-  }).data;
-  const to = current ?? (read && (read.delegate ?? holder));
-  const isOwn = (address: string | null) => address === holder || address === ZERO_ADDRESS;
+export function MyDelegation({ space, token, delegation }: Props) {
+  const { holder, current: to, readAt, skipped, sent, refresh, delegate } = delegation;
   const status = useRef<HTMLDivElement>(null);
   // The pressed button can be far below.
-  useEffect(() => void (sent?.hash && status.current?.focus()), [sent?.hash]);
+  useEffect(() => void ((sent?.hash || skipped) && status.current?.focus()), [sent?.hash, skipped]);
   return (
     <div class="card stack">
       {!holder && <p>{text("intro")}</p>}
@@ -41,7 +35,7 @@ export function MyDelegation({ space, token, delegation: { holder, current, sent
           to && (
             <p>
               <strong>
-                {isOwn(to)
+                {to === holder
                   ? text("own")
                   : text.with("given", {
                       name: (
@@ -51,10 +45,11 @@ export function MyDelegation({ space, token, delegation: { holder, current, sent
                       ),
                     })}
               </strong>{" "}
-              {read && text("as-of", { time: formatTime(new Date(read.block.time)) })}
+              {readAt && text("as-of", { time: formatTime(new Date(readAt)) })}
             </p>
           )
         )}
+        {skipped > 0 && <p>{text("unchanged")}</p>}
         <p>{text("effect", { lead: formatDuration(token.leadSeconds) })}</p>
       </div>
       <p class="quiet">{text("terms")}</p>
@@ -75,11 +70,18 @@ export function MyDelegation({ space, token, delegation: { holder, current, sent
           </ActionButton>
         </p>
       )}
-      {holder && !(current && isOwn(current)) && (
+      {holder && (to !== holder || readAt) && (
         <p class="row">
-          <ActionButton kind="small" onPress={() => delegate()}>
-            {text("take-back")}
-          </ActionButton>
+          {to && to !== holder && (
+            <ActionButton kind="small" onPress={() => delegate()}>
+              {text("take-back")}
+            </ActionButton>
+          )}
+          {(!to || readAt) && (
+            <ActionButton kind="small" onPress={refresh}>
+              {text("refresh")}
+            </ActionButton>
+          )}
         </p>
       )}
     </div>

@@ -46,7 +46,13 @@ export function useSigner(proposal: Schemas["Proposal"], isSignedIn: boolean): B
       return address !== undefined && new SignatureMemory(id, address).highest > storedRevision(address);
     },
     async connect(choice) {
-      const wallet = await connect();
+      const wallet = await connect().catch((failure) =>
+        failure.code === "no-wallet" ? null : Promise.reject(failure),
+      );
+      if (wallet === null) {
+        // The notice above the form says so already.
+        return null;
+      }
       const path = { id, address: wallet.address };
       const { data: holder } = await api.get("/api/v1/proposals/{id}/holders/{address}", { path });
       const voterId = await walletId(chainId, wallet.address);
