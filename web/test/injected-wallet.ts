@@ -18,6 +18,8 @@ interface Options {
   code?: string;
   /** The node that gets its transactions. Without one they are only listed in `prompts`. */
   node?: string;
+  /** Returns the result or the error of a request in which it differs from most wallets. */
+  quirk?(method: string, chainId: number): object | false;
 }
 
 export function testWallet({
@@ -26,6 +28,7 @@ export function testWallet({
   chainId = anvil.id,
   code = "0x",
   node,
+  quirk,
 }: Options = {}) {
   let isConnected = false;
   let isDeclining = false;
@@ -78,7 +81,10 @@ export function testWallet({
       }
     }
     const run = prompted[method] ?? silent[method];
-    return run ? { result: await run(...params) } : { error: { code: 4200, message: "Unsupported method." } };
+    return (
+      quirk?.(method, chainId) ||
+      (run ? { result: await run(...params) } : { error: { code: 4200, message: "Unsupported method." } })
+    );
   };
 
   const binding = `wallet${account.address}`;

@@ -1,4 +1,4 @@
-// The dialogs that come before the wallet's own. They are loaded only if there is something to ask.
+// The dialogs that come before the wallet's own. Their messages are loaded only if there is something to ask.
 import { type ComponentChildren, render } from "preact";
 import { api } from "../api/client";
 import { confirm, Dialog } from "../components/overlay/dialog";
@@ -7,11 +7,14 @@ import { loadMessages, messages } from "../i18n/messages";
 import { AppLinks } from "./app-links";
 import type { InstalledWallet } from "./discovery";
 
-const text = messages<typeof import("../i18n/wallet-questions.en.json")>("wallet-questions");
+async function loadText() {
+  await loadMessages(["wallet-questions"], language());
+  return messages<typeof import("../i18n/wallet-questions.en.json")>("wallet-questions");
+}
 
 /** Null if the person closes the dialog. */
 async function show<T>(title: "choose" | "apps", content: (answer: (value: T) => void) => ComponentChildren) {
-  await loadMessages(["wallet-questions"], language());
+  const text = await loadText();
   const outlet = document.body.appendChild(document.createElement("div"));
   const chosen = await new Promise<T | null>((answer) =>
     render(
@@ -39,12 +42,12 @@ export function chooseWallet(wallets: readonly InstalledWallet[]): Promise<Insta
 export const offerApps = () => show("apps", () => <AppLinks />);
 
 export async function confirmChain(id: number, reason: "why" | "refused"): Promise<boolean> {
-  const [chain] = await Promise.all([chainName(id), loadMessages(["wallet-questions"], language())]);
+  const [chain, text] = await Promise.all([chainName(id), loadText()]);
   return confirm({ title: text("chain"), body: text(`chain.${reason}`, { chain }), action: text("chain.switch") });
 }
 
 export async function confirmMissingChain(id: number, canAdd: boolean): Promise<boolean> {
-  const [chain] = await Promise.all([chainName(id), loadMessages(["wallet-questions"], language())]);
+  const [chain, text] = await Promise.all([chainName(id), loadText()]);
   return confirm({
     title: text("missing", { chain }),
     body: !canAdd && text("missing.how", { id: `${id}` }),
@@ -57,13 +60,13 @@ async function chainName(chainId: number): Promise<string> {
 }
 
 export async function confirmWeightless(): Promise<boolean> {
-  await loadMessages(["wallet-questions"], language());
+  const text = await loadText();
   return confirm({ title: text("weightless"), body: text("weightless.why"), action: text("weightless.yes") });
 }
 
 /** Asks before a ballot is signed or sent that is not simply the next one of this browser. */
 export async function confirmRevision(question: "earlier" | "elsewhere" | "only", revision: number): Promise<boolean> {
-  await loadMessages(["wallet-questions"], language());
+  const text = await loadText();
   return confirm({
     title: text(question),
     body: text(`${question}.why`, { revision }),

@@ -1,9 +1,11 @@
 // Lets a wallet sign the ballot that this page has built. Of two signed ballots the one with the higher revision counts,
 // so a new ballot gets a higher one than all that this browser has signed: docs/formats/token.md.
+
 import { api } from "../api/client";
 import type { Problem } from "../api/problem";
 import { canonicalJson } from "../crypto/canonical-json";
 import { WalletError } from "./provider";
+import { confirmRevision } from "./questions";
 import { canonicalChoice, canonicalReason, type ShownProposal, signedVoteOf } from "./shown-ballot";
 import { type RememberedBallot, SignatureMemory, type SignedBallot } from "./signature-memory";
 import { signTypedData } from "./signing";
@@ -41,7 +43,7 @@ export async function signBallot(
     refusal?.code === "invalid-signature" ? sign(wallet, memory, one.typed, one.ballot) : one.ballot;
 
   if (proposal.rules?.changeOfVote === "NONE" && last) {
-    return isLast || (await ask("only", highest)) ? again(last) : null;
+    return isLast || (await confirmRevision("only", highest)) ? again(last) : null;
   }
   const isRetry = isLast && highest > stored && (demanded ?? 0) <= highest;
   const revision = isRetry ? highest : Math.max(highest + 1, expected);
@@ -49,7 +51,7 @@ export async function signBallot(
   const missing = memory.all.filter((one) => revisionOf(one) >= expected && revisionOf(one) < revision);
   // A higher revision would also beat the ballots that the voter signs later on other devices.
   const question = revision > highest + 1 ? "elsewhere" : missing.length > 0 ? "earlier" : null;
-  if (question && !(await ask(question, revision))) {
+  if (question && !(await confirmRevision(question, revision))) {
     return null;
   }
   const signed = isRetry ? await again(last) : await sign(wallet, memory, typedAs(revision), ballot, highest);
@@ -112,10 +114,6 @@ function checkedRevision(named: unknown): number {
     throw new WalletError("wallet-other-message");
   }
   return named;
-}
-
-async function ask(question: "earlier" | "elsewhere" | "only", revision: number): Promise<boolean> {
-  return (await import("./questions")).confirmRevision(question, revision);
 }
 
 const contentOf = ({ choice, reason, encrypted }: MadeBallot) =>

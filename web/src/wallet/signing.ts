@@ -3,6 +3,7 @@
 import { toHex } from "../crypto/sha256";
 import { knownChain } from "./known-chains";
 import { request, requestHex, WalletError } from "./provider";
+import { confirmChain, confirmMissingChain } from "./questions";
 import { isInSafe } from "./safe/frame";
 import { currentChain, type Wallet } from "./wallet";
 
@@ -54,7 +55,7 @@ async function signFor(wallet: Wallet, chainId: number, sign: () => Promise<stri
     }
     reason = signature === null ? "refused" : "why";
   }
-  if (!(await (await import("./questions")).confirmChain(chainId, reason))) {
+  if (!(await confirmChain(chainId, reason))) {
     throw new WalletError("wallet-wrong-chain");
   }
   await switchChain(wallet, chainId);
@@ -75,10 +76,7 @@ export async function switchChain(wallet: Wallet, chainId: number): Promise<void
   // Wallets disagree on the error code for an unknown chain.
   await select().catch(async (failure) => {
     const known = isInSafe ? undefined : knownChain(chainId);
-    if (
-      failure.code !== "wallet-wrong-chain" ||
-      !(await (await import("./questions")).confirmMissingChain(chainId, !!known))
-    ) {
+    if (failure.code !== "wallet-wrong-chain" || !(await confirmMissingChain(chainId, !!known))) {
       throw failure;
     }
     if (known) {

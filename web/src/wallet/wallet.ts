@@ -1,10 +1,12 @@
 // Connects a wallet. A refusal or failure rejects with a `WalletError`.
+
 import { usesWallet } from "../api/account/session";
 import { isAddress } from "../i18n/names";
 import { deviceStorage } from "../storage";
 import { Store } from "../store";
 import { type InstalledWallet, installedWallets } from "./discovery";
 import { type Provider, request, WalletError } from "./provider";
+import { chooseWallet, offerApps } from "./questions";
 import { isInSafe } from "./safe/frame";
 
 export interface Wallet {
@@ -51,10 +53,10 @@ export async function connect(): Promise<Wallet> {
   }
   const installed = installedWallets();
   if (installed.length === 0) {
-    await (await import("./questions")).offerApps();
+    await offerApps();
     throw new WalletError("no-wallet");
   }
-  const chosen = installed.length === 1 ? installed[0] : await (await import("./questions")).chooseWallet(installed);
+  const chosen = installed.length === 1 ? installed[0] : await chooseWallet(installed);
   const wallet = chosen && follow(chosen, await request(chosen.provider, "eth_requestAccounts"));
   if (!wallet) {
     throw new WalletError("wallet-declined");

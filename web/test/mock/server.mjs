@@ -10,6 +10,7 @@ import { checkResponse, findRoute, isApi, parseRoute, violationsOf } from "./con
 import { createData } from "./data.mjs";
 import { COMMON_HEADERS, headersOfFile, UPLOAD_HEADERS } from "./headers.mjs";
 import { healthOf } from "./health.mjs";
+import { allowSafe } from "./safe-app.mjs";
 
 const here = fileURLToPath(new URL(".", import.meta.url));
 const DIST = join(here, "../../dist");
@@ -83,6 +84,9 @@ export async function startMock({ port = 0, site = DIST, beforePage = () => {}, 
   const server = createServer(async (request, response) => {
     const url = new URL(request.url, "http://localhost");
     response.setHeaders(new Headers(COMMON_HEADERS));
+    if (data.safeOrigin) {
+      allowSafe(data.safeOrigin, request, response);
+    }
     try {
       if (isApi(url.pathname)) {
         checkResponse(request.method, url.pathname, response, report);

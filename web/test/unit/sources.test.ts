@@ -85,7 +85,6 @@ function messagesBefore(file) {
   const isUser = (one) => needed(one).has(file);
   return [
     ...(isUser("shell/app.tsx") ? [ON_EVERY_PAGE] : []),
-    ...(isUser("shell/sign-in/sign-in-dialog.tsx") ? [["sign-in", ...ON_EVERY_PAGE]] : []),
     ...routes.filter((route) => isUser(route.file)).map(({ messages }) => [...messages, ...ON_EVERY_PAGE]),
     ...parts
       .filter(({ part }) => isUser(part))

@@ -1,11 +1,11 @@
 // Opens the sign-in dialog over the current page, on request or for any link to `#sign-in`.
-import type { ComponentType } from "preact";
-import { useEffect, useState } from "preact/hooks";
+import { useEffect } from "preact/hooks";
 import { account } from "../../api/account/session";
-import { language } from "../../i18n/language";
-import { loadMessages } from "../../i18n/messages";
+import { lazy } from "../../components/loading/lazy";
 import { Store, useStore } from "../../store";
 import { currentPage } from "../router";
+
+const SignInDialog = lazy(() => import("./sign-in-dialog"), ["sign-in"], null, "at-once");
 
 type Answer = (isSignedIn: boolean) => void;
 
@@ -29,17 +29,9 @@ document.addEventListener("click", (event) => {
 /** Renders the dialog, whose code is loaded on first use. */
 export function SignInOutlet() {
   const isAsked = useStore(pending) !== null;
-  const [Dialog, setDialog] = useState<ComponentType<{ onClose(): void }> | null>(null);
-  useEffect(() => {
-    if (isAsked && Dialog === null) {
-      void Promise.all([import("./sign-in-dialog"), loadMessages(["sign-in"], language())]).then(([file]) =>
-        setDialog(() => file.SignInDialog),
-      );
-    }
-  }, [isAsked, Dialog]);
   // A link in the dialog leads to another page, which it must not cover.
   useEffect(() => currentPage.watch(() => pending.value !== null && close()), []);
-  return isAsked && Dialog ? <Dialog onClose={close} /> : null;
+  return isAsked ? <SignInDialog onClose={close} /> : null;
 }
 
 function close(): void {

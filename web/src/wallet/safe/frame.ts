@@ -1,7 +1,7 @@
 // Tells whether the page runs as a Safe App, in a frame of Safe's web app.
 
 /** The gateway names it if the operator allows that frame. */
-export const safeOrigin = document.querySelector<HTMLMetaElement>('meta[name="safe-origin"]')?.content;
+export const safeOrigin = document.getElementById("safe-origin")?.getAttribute("content") ?? undefined;
 
 export const isInSafe = safeOrigin !== undefined && parent !== self;
 

@@ -1,10 +1,13 @@
 // The page builds, hashes and checks ballots as Java does. TokenBallotTest and ViemVectorTest read the same vectors.
 import { readFileSync } from "node:fs";
 import { hashTypedData, toBytes, toHex } from "viem";
+import { privateKeyToAccount } from "viem/accounts";
 import { describe, expect, it } from "vitest";
 import { hashOf, recoverAddress } from "../../../src/audit/verify/token-keys";
+import { checkSignatures } from "../../../src/audit/verify/token-signatures";
+import { sha256Hex } from "../../../src/crypto/sha256";
 import { canonicalChoice, canonicalReason, signedVoteOf } from "../../../src/wallet/shown-ballot";
-import { typedBallot, withoutToken } from "../../../src/wallet/typed-ballot";
+import { typedBallot, withoutToken, withShares } from "../../../src/wallet/typed-ballot";
 
 const vectors = (name) =>
   readFileSync(new URL(`../../../../tally/chain/src/test/resources/${name}.jsonl`, import.meta.url), "utf8")
@@ -19,6 +22,25 @@ it.each(vectors("token-ballots"))("words $message.choice", async ({ proposal, ch
   for (const hash of [hashTypedData, (typed) => toHex(hashOf(typed))]) {
     expect({ hash: hash(ballot), hashWithoutToken: hash(withoutToken(ballot)) }).toEqual(hashes);
   }
+});
+
+it.each(vectors("shares"))("words and verifies $words, and its JSON too", async ({ choices, choice, words }) => {
+  const key = privateKeyToAccount(`0x${"1".repeat(64)}`);
+  const voter = key.address.toLowerCase();
+  const vote = { ...(await signedVoteOf(vectors("token-ballots")[0].proposal)), system: "weighted", choices };
+  const plain = typedBallot(vote, { voter, choice, reason: null, revision: 1 });
+  const shares = withShares(plain, vote, choice);
+  const signingOf = async (typed) => {
+    const signature = await key.signTypedData(typed);
+    const receipt = { choice, revision: 1, signatureHash: await sha256Hex(toBytes(signature)) };
+    const archive = { lines: () => [JSON.stringify({ voterId: "a", signature, reason: null, receipt })] };
+    return (
+      await checkSignatures(archive, { vote, frozenAt: 0n }, new Map([["a", { address: voter }]]), { require() {} })
+    ).get("a");
+  };
+
+  expect(shares.message.choice).toBe(words);
+  expect(await Promise.all([shares, plain, withoutToken(shares)].map(signingOf))).toEqual(["KEY", "KEY", undefined]);
 });
 
 it.each([

@@ -1,8 +1,10 @@
 // Sends the delegation of the connected wallet, and follows it until the chain has it.
+
 import { useCallback, useEffect, useState } from "preact/hooks";
 import { useGet } from "../../../api/queries";
 import { usePolling } from "../../../components/loading/use-polling";
 import { useStore } from "../../../store";
+import { confirmWeightless } from "../../../wallet/questions";
 import {
   hasFailed,
   isWeightless,
@@ -75,10 +77,7 @@ export function useDelegation(token: Token, spaceId: string): Delegation {
       setSeen({ of: sender.address, delegate: pending ? newest : to, failed: null });
       setLast(pending ? last : null);
       setSkipped(skipped + 1);
-    } else if (
-      !(await isWeightless(sender, token)) ||
-      (await (await import("../../../wallet/questions")).confirmWeightless())
-    ) {
+    } else if (!(await isWeightless(sender, token)) || (await confirmWeightless())) {
       setLast({ from: sender.address, to, hash: await sendDelegation(sender, token, to) });
       setSkipped(0);
     }

@@ -21,7 +21,9 @@ public record SafeApp(String origin) {
     /** The files of the app, whose document names the origin to take messages from. */
     Map<String, byte[]> addTo(Map<String, byte[]> contents) {
         SiteFiles files = new SiteFiles(contents);
-        String tag = "  <meta name=\"safe-origin\" content=\"%s\">\n".formatted(origin);
+        String tag =
+                "  <meta id=\"safe-origin\" name=\"safe-origin\" content=\"%s\">\n"
+                        .formatted(origin);
         files.change(WebApp.DOCUMENT, page -> page.replace("</head>", tag + "</head>"));
         // Browsers keep the document and its policy until the worker changes.
         files.change(WebApp.WORKER, code -> code + "\n// " + origin);

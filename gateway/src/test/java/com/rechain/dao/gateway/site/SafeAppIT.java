@@ -49,7 +49,7 @@ class SafeAppIT {
 
         assertThat(header(page, POLICY)).contains("frame-ancestors " + ORIGIN + "; script-src");
         assertThat(header(page, CORS)).isEmpty();
-        assertThat(page.body()).contains("<meta name=\"safe-origin\" content=\"" + ORIGIN + "\">");
+        assertThat(page.body()).contains("<meta id=\"safe-origin\"", "content=\"" + ORIGIN + "\">");
         assertThat(ALLOWING.get("/worker.js").body()).contains(ORIGIN);
         assertThat(header(ALLOWING.get("/docs"), POLICY)).contains("frame-ancestors 'none'");
     }
