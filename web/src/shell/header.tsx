@@ -4,7 +4,6 @@ import { signOut } from "../api/account/sign-out";
 import { lastRead } from "../api/notifications";
 import { useGet } from "../api/queries";
 import { lazy } from "../components/loading/lazy";
-import { useNearViewport } from "../components/loading/use-near-viewport";
 import { Menu } from "../components/overlay/menu";
 import { toast } from "../components/overlay/toast";
 import { Avatar } from "../components/picture/avatar";
@@ -71,33 +70,41 @@ function PersonMenu({ user }: { user: Account }) {
       label={text("me", { name: user.displayName })}
       button={<Avatar id={user.id} name={user.displayName} picture={user.avatar} />}
     >
-      <li class="menu-head">
-        <strong dir="auto">{user.displayName}</strong>
-        <span class="quiet" dir="auto">
-          @{user.handle}
-        </span>
-      </li>
-      <li>
-        <a href="/me">{text("my-votes")}</a>
-      </li>
-      <li>
-        <a href="/me/settings">{text("my-settings")}</a>
-      </li>
-      <li>
-        <button type="button" onClick={leave}>
-          {text("sign-out")}
-        </button>
-      </li>
-      <OperatorItem />
+      {() => (
+        <>
+          <li class="menu-head">
+            <strong dir="auto">{user.displayName}</strong>
+            <span class="quiet" dir="auto">
+              @{user.handle}
+            </span>
+          </li>
+          <li>
+            <a href="/me">{text("my-votes")}</a>
+          </li>
+          <li>
+            <a href="/me/settings">{text("my-settings")}</a>
+          </li>
+          <li>
+            <button type="button" onClick={leave}>
+              {text("sign-out")}
+            </button>
+          </li>
+          <OperatorItem />
+        </>
+      )}
     </Menu>
   );
 }
 
 /** Asks the server whether the user is an operator, once the menu is opened. */
 function OperatorItem() {
-  const [root, isNear] = useNearViewport<HTMLLIElement>();
-  const { data } = useGet(isNear ? "/api/v1/operator/operators" : null);
-  return <li ref={root}>{data && <a href="/operator">{text("operator")}</a>}</li>;
+  return (
+    useGet("/api/v1/operator/operators").data && (
+      <li>
+        <a href="/operator">{text("operator")}</a>
+      </li>
+    )
+  );
 }
 
 const THEMES: readonly Theme[] = ["auto", "light", "dark"];

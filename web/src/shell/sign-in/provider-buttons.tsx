@@ -8,15 +8,15 @@ const text = messages<typeof import("../../i18n/sign-in.en.json")>("sign-in");
 
 /** The buttons that sign in with the OpenID Connect provider and with a wallet, if the platform offers that. */
 export function ProviderButtons(offers: SignInOffers) {
-  const { provider } = offers;
+  const { oidc } = offers;
   return (
     <>
-      {provider?.offered && (
+      {oidc?.offered && (
         <ActionButton kind="wide" onPress={goToProvider}>
-          {text("provider", { name: provider.name ?? "" })}
+          {text("provider", { name: oidc.name ?? "" })}
         </ActionButton>
       )}
-      {provider?.wallets && <WalletButtons {...offers} />}
+      {oidc?.wallets && <WalletButtons {...offers} />}
     </>
   );
 }

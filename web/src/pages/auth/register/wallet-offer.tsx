@@ -4,7 +4,7 @@ import { WalletButtons } from "../../../shell/sign-in/wallet-buttons";
 /** Offers a wallet in place of the form. Its first sign-in creates the account. */
 export default function WalletOffer() {
   const offers = useSignInOffers();
-  return offers?.provider?.wallets ? (
+  return offers?.oidc?.wallets ? (
     <div class="other-ways">
       <WalletButtons {...offers} />
     </div>
