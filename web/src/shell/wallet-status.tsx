@@ -14,6 +14,8 @@ import { connectedWallet, reconnect, type Wallet } from "../wallet/wallet";
 
 const text = messages<typeof import("../i18n/wallet-questions.en.json")>("wallet-questions");
 
+const short = (address: string) => <bdi>{shortAddress(address)}</bdi>;
+
 /** The wallet's address in the header, or a warning if the session belongs to another address. */
 export default function WalletStatus() {
   const signedIn = useStore(account)?.wallet;
@@ -28,7 +30,7 @@ export default function WalletStatus() {
   const address = (selected ?? signedIn)?.address;
   return address ? (
     <span class="header-address quiet" title={address}>
-      <bdi>{shortAddress(address)}</bdi>
+      {short(address)}
     </span>
   ) : null;
 }
@@ -52,7 +54,7 @@ function OtherAddressNotice({ selected, address, chainId }: { selected: Wallet; 
           </ActionButton>
         }
       >
-        {text("other", { selected: shortAddress(selected.address), address: shortAddress(address) })}
+        <p>{text.with("other", { selected: short(selected.address), address: short(address) })}</p>
       </Notice>
     </div>
   );

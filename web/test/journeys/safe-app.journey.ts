@@ -39,17 +39,15 @@ it("a link opens a vote in Safe, which alone loads the SDK, and the Safe votes",
   expect(await page.frames()[1].evaluate(hasSdk)).toBe(true);
 });
 
-it("a Safe signs in, stays signed in, and has no session outside the frame", async () => {
-  const { page, app } = await openInSafe("/me/settings/sign-in");
-  await app.getByRole("banner").getByRole("link", { name: "Sign in" }).click();
+it("a Safe signs in, and can renew its session only inside the frame", async () => {
+  const { page, app } = await openInSafe("/register");
+  const renew = async () => (await fetch("/api/v1/auth/refresh", { method: "POST" })).status;
   await press(app, "Use wallet");
-  await app.getByRole("button", { name: "Add an address" }).waitFor();
+  await app.getByRole("banner").getByRole("link", { name: "Sign in" }).waitFor({ state: "detached" });
 
-  await page.reload();
-  await app.getByRole("button", { name: "Add an address" }).waitFor();
-
+  expect(await page.frames()[1].evaluate(renew)).toBe(200);
   await page.goto("/");
-  expect(await page.evaluate(async () => (await fetch("/api/v1/auth/refresh", { method: "POST" })).status)).toBe(401);
+  expect(await page.evaluate(renew)).toBe(401);
 });
 
 it("a Safe that signs on the chain gives the empty signature once that is executed", async () => {

@@ -7,7 +7,7 @@ const root = new URL("../../../", import.meta.url);
 const wordsOf = (path: string) => readFileSync(new URL(path, root), "utf8").trim().replace(/\s+/g, " ");
 
 /** For packages without a licence file: the start of the one in their repository. */
-const UNPACKED = {
+const UNPACKED: Record<string, string> = {
   "@safe-global/safe-apps-sdk":
     "MIT License Copyright (c) 2018-2023 Safe Ecosystem Foundation Permission is hereby granted",
 };
