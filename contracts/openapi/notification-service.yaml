@@ -70,6 +70,26 @@ components:
       format: date-time
       examples:
       - 2022-03-10T16:15:50Z
+    MailQueue:
+      type: object
+      required:
+      - waiting
+      - oldestAt
+      - paused
+      properties:
+        waiting:
+          type: integer
+          format: int64
+          description: How many mails are not sent yet
+        oldestAt:
+          description: When the oldest of them was queued
+          anyOf:
+          - $ref: "#/components/schemas/Instant"
+            type: string
+          - type: "null"
+        paused:
+          type: boolean
+          description: Whether the mail server is unreachable or refuses mail
     MissingVoter:
       type: object
       required:
@@ -1014,6 +1034,7 @@ components:
 tags:
 - name: meetings
 - name: notifications
+- name: operators
 - name: turnout
 - name: webhooks
 paths:
@@ -1269,6 +1290,34 @@ paths:
           $ref: "#/components/responses/NotFound"
         default:
           $ref: "#/components/responses/OtherError"
+  /api/v1/operator/mail:
+    get:
+      summary: The state of the mail queue
+      description: For operators.
+      operationId: getMailQueue
+      tags:
+      - operators
+      responses:
+        "200":
+          description: OK
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/MailQueue"
+        "400":
+          $ref: "#/components/responses/MalformedRequest"
+        "401":
+          $ref: "#/components/responses/Unauthenticated"
+        "403":
+          $ref: "#/components/responses/Forbidden"
+          description: "forbidden: I am not an operator"
+        "503":
+          $ref: "#/components/responses/Unavailable"
+          description: "unavailable: the operators cannot be looked up"
+        default:
+          $ref: "#/components/responses/OtherError"
+      security:
+      - accessToken: []
   /api/v1/proposals/{id}/turnout:
     get:
       summary: "How many have voted, and when the others can be reminded"

@@ -62,3 +62,15 @@
 - statement: GROUP BY delegate_id ORDER BY received DESC, delegate_id LIMIT
   finding: filesort at token_holding
   because: The sums of delegates are sorted once for each reading and rule, and then kept in memory.
+- statement: "FROM space s LEFT JOIN space_listing l ON"
+  finding: filesort at
+  because: Sorts the public spaces by a computed rank, or by their next count. The first page is cached, and counting runs once a minute.
+- statement: "FROM space s LEFT JOIN space_listing l ON"
+  finding: full scan of
+  because: Needs all public spaces. If most spaces are public, a full scan is the fastest plan.
+- statement: "AND state = 'ACTIVE' LIMIT 10000) m"
+  finding: full scan of <derived
+  because: Reads at most 10,000 members of one space, in the background.
+- statement: "(SELECT COUNT(*) FROM space)"
+  finding: full scan of
+  because: Counts all spaces and accounts on the replica, when an operator opens the overview.

@@ -33,9 +33,9 @@ const path = Object.keys(pages).find((one) =>
   new RegExp(`^${one.replace(/:\w+/g, "[^/]+")}/?$`).test(location.pathname),
 );
 
-// Prefetch the proposal or space for guests; `api/client.ts` uses the response. Members need a token first.
+// Prefetch the showcase, proposal or space for guests; `api/client.ts` uses the response. Members need a token first.
 const key = location.pathname.split("/")[2];
-const apiPath = { "/p/:id": `proposals/${key}`, "/s/:slug": `spaces/${key}/overview` }[path ?? ""];
+const apiPath = { "/": "showcase", "/p/:id": `proposals/${key}`, "/s/:slug": `spaces/${key}/overview` }[path ?? ""];
 if (apiPath !== undefined && stored("account") === null) {
   const address = `/api/v1/${apiPath}`;
   globalThis.earlyFetch = { address, response: fetch(address, { headers: { Accept: "application/json" } }) };

@@ -67,7 +67,8 @@ const routes: Route[] = [
     load: () => import("./pages/account/notifications/notification-settings"),
     messages: ["account", "notification-settings", "settings"],
   },
-  { path: "/operator", load: () => import("./pages/operator/accounts"), messages: ["account", "operator"] },
+  { path: "/operator", load: () => import("./pages/operator/overview"), messages: ["account", "operator"] },
+  { path: "/operator/accounts", load: () => import("./pages/operator/accounts"), messages: ["account", "operator"] },
   {
     path: "/operator/audit-log",
     load: () => import("./pages/operator/audit-log"),

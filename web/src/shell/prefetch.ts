@@ -52,6 +52,7 @@ function loadPage(ask: (query: { unread: true | undefined }) => Promise<{ data: 
 
 export async function prefetchStart(): Promise<void> {
   if (account.value === null) {
+    await prefetch("/api/v1/showcase");
     return;
   }
   const part = loadPage((query) => api.get("/api/v1/pages/start", { query }));

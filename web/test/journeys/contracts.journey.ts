@@ -19,9 +19,9 @@ it("notices a field of the mock that the page ignores", async () => {
 });
 
 it("notices an answer that a journey fakes", async () => {
-  const before = (page) => page.route("**/proposals?*", (route) => route.fulfill({ json: { items: [] } }));
+  const before = (page) => page.route("**/api/v1/showcase", (route) => route.fulfill({ json: { spaces: [] } }));
 
   const page = await open("/", { before });
 
-  await expectOnly(page, "GET /api/v1/proposals 200: nextCursor is missing");
+  await expectOnly(page, "GET /api/v1/showcase 200: singleOrganisation is missing");
 });

@@ -16,7 +16,7 @@ describe("the start page", () => {
     const page = await open("/", { colorScheme });
 
     await heading(page, "Decide together, and see that it was fair");
-    await page.getByText("Closes in 2 hours").waitFor();
+    await page.getByRole("link", { name: "Check the result" }).waitFor();
     expect(await page.title()).toBe("Decide together, and see that it was fair · REChain DAO");
     await expectAccessible(page);
   });
@@ -78,29 +78,20 @@ describe("the start page", () => {
     await expectAccessible(page);
   });
 
-  it("has no empty list when no public vote is open", async () => {
+  it("names the space of a decided vote, and does not call a vetoed one accepted", async () => {
     const page = await open("/", {
-      before: (one) => one.route("**/proposals?*", (route) => route.fulfill({ json: { items: [], nextCursor: null } })),
+      as: "ada",
+      before: (one) =>
+        one.route(/pages\/start|vote-overview/, async (route) => {
+          const json = await (await route.fetch()).json();
+          (json.votes ?? json).voted.find(({ title }) => title.startsWith("Plant forty")).stoppedAs = "VETOED";
+          await route.fulfill({ json });
+        }),
     });
 
-    await page.getByRole("link", { name: "Find a space" }).waitFor();
-    await expect.poll(() => page.locator("main section").count()).toBe(0);
-    await expectAccessible(page);
-  });
-
-  it("keeps the place of what is being loaded", async () => {
-    let go = () => {};
-    const asked = new Promise<void>((done) => {
-      go = done;
-    });
-    const page = await open("/", {
-      before: (one) => one.route("**/proposals?*", (route) => asked.then(() => route.continue())),
-    });
-
-    await page.getByRole("status", { name: "Loading" }).waitFor();
-    await expectAccessible(page);
-    go();
-    await page.locator(".vote-card").first().waitFor();
+    const card = page.locator(".vote-card", { hasText: "Plant forty" });
+    await card.getByText("Harbour Collective").waitFor();
+    await card.getByText("Rejected").waitFor();
   });
 
   it.each([undefined, "ada"])("does not jump on a phone while it is loaded (%s)", async (as) => {
@@ -117,7 +108,7 @@ describe("the start page", () => {
       },
     });
 
-    await page.locator(".vote-card").first().waitFor();
+    await page.locator(".vote-card, .hero-sides").first().waitFor();
     await page.getByText("Harbour Collective").first().waitFor();
     expect(await layoutShift(page)).toBeLessThan(0.01);
   });
@@ -126,7 +117,7 @@ describe("the start page", () => {
     let isDown = true;
     const page = await open("/", {
       before: (one) =>
-        one.route("**/proposals?*", (route) =>
+        one.route("**/api/v1/showcase", (route) =>
           isDown
             ? route.fulfill({
                 status: 503,
@@ -141,7 +132,7 @@ describe("the start page", () => {
     await page.getByText(/We try again in \d second/).waitFor();
     await expectAccessible(page);
     isDown = false;
-    await page.locator(".vote-card").first().waitFor();
+    await page.locator(".space-card").first().waitFor();
   });
 
   it("shows a thousand votes page by page", async () => {

@@ -10,9 +10,14 @@ it("an operator suspends an account and restores it", async () => {
   const page = await open("/", { as: "ada" });
   await page.getByRole("button", { name: "Ada Okafor: your menu" }).click();
   await page.getByRole("link", { name: "The platform" }).click();
+  await page.getByText("Check the mail server").waitFor();
+  await page.getByText("Latest block").waitFor();
+  await expectAccessible(page);
+  await page.getByRole("link", { name: "Accounts", exact: true }).first().click();
   await page.getByLabel("Handle, e-mail or id").fill("oscar@example.org");
   await page.keyboard.press("Enter");
   await expect.poll(() => page.locator("main tbody tr").count()).toBe(1);
+  await button(page, "Actions for Oscar Novak").click();
   await button(page, "Suspend Oscar Novak").click();
   await page.getByLabel("Why?").fill("Sells watches.");
   await expectAccessible(page);
@@ -26,6 +31,7 @@ it("an operator suspends an account and restores it", async () => {
 
 it("an operator closes, opens and limits a space", async () => {
   const page = await open("/operator/spaces", { as: "ada" });
+  await button(page, "Actions for Open Maps Guild").click();
   await button(page, "Close Open Maps Guild").click();
   await page.getByLabel("Why?").fill("Sells watches.");
   await page.getByRole("dialog").getByRole("button", { name: "Close", exact: true }).last().click();
@@ -72,7 +78,13 @@ it("others read why these pages are closed to them", async () => {
 
 it.each(["de", "ar"])("the pages fit on the smallest phone in %s", async (locale) => {
   const page = await open("/operator", { as: "ada", locale, viewport: { width: 320, height: 640 } });
-  for (const path of ["/operator", "/operator/spaces", "/operator/audit-log", "/operator/operators"]) {
+  for (const path of [
+    "/operator",
+    "/operator/accounts",
+    "/operator/spaces",
+    "/operator/audit-log",
+    "/operator/operators",
+  ]) {
     await page.goto(path);
     await page.waitForLoadState("networkidle");
     await expectAccessible(page);

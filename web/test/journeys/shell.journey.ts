@@ -138,12 +138,12 @@ it.each([undefined, "ada"])("can be read without a connection (%s)", async (as) 
   await page.evaluate(() => navigator.serviceWorker.ready);
   // The worker sees the requests of the second visit.
   await page.reload();
-  await page.locator(".vote-card").first().waitFor();
+  await page.locator(".vote-card, .space-card").first().waitFor();
   await page.context().setOffline(true);
   await page.reload();
 
   await page.getByText("You are offline.").waitFor();
   await page.getByText("Last updated just now.").waitFor();
-  await page.locator(".vote-card").first().waitFor();
+  await page.locator(".vote-card, .space-card").first().waitFor();
   await expectAccessible(page);
 });

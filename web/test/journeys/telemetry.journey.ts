@@ -43,7 +43,7 @@ it("tells how the pages felt when the person leaves, by template and not by addr
           layoutShift: expect.any(Number),
         },
       ],
-      calls: expect.arrayContaining([{ path: "/api/v1/proposals", outcome: "ANSWERED", millis: expect.any(Number) }]),
+      calls: expect.arrayContaining([{ path: "/api/v1/chains", outcome: "ANSWERED", millis: expect.any(Number) }]),
       errors: [],
     },
   ]);

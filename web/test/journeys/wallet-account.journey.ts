@@ -45,8 +45,8 @@ it("a holder signs in on one of two chains, and is offered no other way in", asy
   await page.getByRole("link", { name: "My data" }).click();
   await page.getByText("Your ballots still count, and still show").waitFor();
 
-  const operator = await open(`/operator?id=${wallet.address}`, { as: "ada" });
-  await operator.getByRole("cell", { name: wallet.address, exact: true }).waitFor();
+  const operator = await open(`/operator/accounts?id=${wallet.address}`, { as: "ada" });
+  await operator.getByRole("rowheader", { name: wallet.address }).waitFor();
   expect(await operator.locator("main tbody tr").count()).toBe(1);
 });
 

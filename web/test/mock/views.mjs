@@ -8,7 +8,7 @@ const pick =
 export const accountView = ({ weight, ...account }) => account;
 export const publicAccountView = pick("id", "handle", "displayName", "avatar", "status", "createdAt", "wallet");
 
-export const spaceView = ({ timeZone, closedAt, ...space }) => ({
+export const spaceView = ({ timeZone, closedAt, placement, ...space }) => ({
   joinWithoutWeight: false,
   weightDecimals: 0,
   weightUnit: null,
@@ -17,6 +17,7 @@ export const spaceView = ({ timeZone, closedAt, ...space }) => ({
 export const offeredSpaceView = ({ id, slug, name, about, logo }) => ({ id, slug, name, about, ...(logo && { logo }) });
 export const platformSpaceView = pick(
   ...["id", "slug", "name", "visibility", "members", "closed", "closedReason", "closedAt", "createdAt"],
+  ...["placement", "official", "token"],
 );
 
 export const proposalView = ({ votes, signers, failedAt, ticked, ...proposal }) => proposal;

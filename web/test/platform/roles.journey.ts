@@ -102,8 +102,12 @@ it("an auditor without an account counts a result again", async () => {
 
 it("an operator suspends an account, restores it, and finds both in the audit log", async () => {
   const page = await open("/operator", { as: "nora" });
+  await page.getByRole("heading", { name: "Mail", exact: true }).waitFor();
+  await page.getByRole("link", { name: "Accounts", exact: true }).first().click();
   await page.getByLabel("Handle, e-mail or id").fill("wren");
   await page.keyboard.press("Enter");
+  await expect.poll(() => page.locator("main tbody tr").count()).toBe(1);
+  await button(page, "Actions for Wren Gallagher").click();
   await button(page, "Suspend Wren Gallagher").click();
   await page.getByLabel("Why?").fill("Sells watches.");
   await page.getByRole("dialog").getByRole("button", { name: "Suspend" }).click();

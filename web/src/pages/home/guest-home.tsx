@@ -1,54 +1,66 @@
-import { useSpaceName } from "../../api/lookups";
 import { useGet } from "../../api/queries";
-import type { Schemas } from "../../api/types";
-import { Await } from "../../components/loading/await";
-import { Skeleton } from "../../components/loading/skeleton";
-import { Page, Section } from "../../components/page/page";
-import { VoteCard } from "../../connected/vote-card";
+import { brand } from "../../brand";
+import { ErrorNotice } from "../../components/loading/error-notice";
+import { lazy } from "../../components/loading/lazy";
+import { Page } from "../../components/page/page";
+import { SignInLink } from "../../components/page/sign-in-link";
 import { messages } from "../../i18n/messages";
-import { HeroIllustration } from "./hero-illustration";
+import { startHref, WaysIn } from "./ways-in";
 
 const text = messages<typeof import("../../i18n/home.en.json")>("home");
+const LatestResult = lazy(() => import("./latest-result"), ["showcase"], null, "at-once");
+const ShownSpaces = lazy(() => import("./shown-spaces"), ["showcase", "spaces"], null, "at-once");
+const OpenVotes = lazy(() => import("./open-votes"), ["showcase"], null, "at-once");
 
-/** The start page for guests: an introduction and the open public votes. */
+/** The start page for guests. It presents the product, or the organisation that the installation belongs to. */
 export function GuestHome() {
-  const open = useGet("/api/v1/proposals", { query: { state: "ACTIVE", sort: "endsAt", limit: 6 } });
-  return (
+  const { data, problem, reload } = useGet("/api/v1/showcase");
+  const result = (
+    <div class="hero-result">
+      {problem ? <ErrorNotice problem={problem} reload={reload} /> : data && <LatestResult {...data} />}
+    </div>
+  );
+  const [first] = data?.spaces ?? [];
+  return data?.singleOrganisation ? (
+    <div class="welcome" key="organisation">
+      <Page
+        title={first?.name ?? brand.name}
+        lead={<bdi>{first?.about || text("members-sign-in")}</bdi>}
+        actions={
+          <>
+            <SignInLink />
+            {first && (
+              <a class="button" href={`/s/${first.slug}`}>
+                {text("all-votes")}
+              </a>
+            )}
+          </>
+        }
+      >
+        {result}
+        {first && <OpenVotes spaceId={first.id} />}
+      </Page>
+    </div>
+  ) : (
     <div class="welcome">
-      <Page title={text("guest.title")} lead={text("guest.lead")} actions={<HeroIllustration />}>
-        <p class="row">
-          <a class="button primary" href="/register">
-            {text("guest.begin")}
-          </a>
-          <a class="button" href="/spaces">
-            {text("find-space")}
-          </a>
-        </p>
-        {open.data?.items.length !== 0 && (
-          <Section title={text("guest.open")}>
-            <Await of={open} fallback={<Skeleton rows={6} lines={3} />}>
-              {({ items }) => <PublicVotes votes={items} />}
-            </Await>
-          </Section>
-        )}
+      <Page
+        title={text("guest.title")}
+        lead={text("guest.lead")}
+        actions={
+          <>
+            <a class="button primary" href={startHref("vote")}>
+              {text("vote.start")}
+            </a>
+            <a class="button" href="/spaces">
+              {text("find-space")}
+            </a>
+          </>
+        }
+      >
+        {result}
+        <WaysIn />
+        {data && first && <ShownSpaces spaces={data.spaces} />}
       </Page>
     </div>
   );
-}
-
-function PublicVotes({ votes }: { votes: readonly Schemas["ProposalSummary"][] }) {
-  return (
-    <ul class="cards two">
-      {votes.map((vote) => (
-        <li key={vote.id}>
-          <PublicVote vote={vote} />
-        </li>
-      ))}
-    </ul>
-  );
-}
-
-function PublicVote({ vote }: { vote: Schemas["ProposalSummary"] }) {
-  const space = useSpaceName(vote.spaceId);
-  return <VoteCard id={vote.id} title={vote.title} space={space} state={vote.state} hidesState endsAt={vote.endsAt} />;
 }

@@ -4,7 +4,7 @@ import type { Schemas } from "../../api/types";
 import { EmptyState } from "../../components/list/empty-state";
 import { PagedList } from "../../components/list/paged-list";
 import { lazy } from "../../components/loading/lazy";
-import { Page, Section } from "../../components/page/page";
+import { Section } from "../../components/page/page";
 import { VoteCard } from "../../connected/vote-card";
 import { messages } from "../../i18n/messages";
 
@@ -14,7 +14,7 @@ const MeetingVoteCard = lazy(() => import("../../connected/meeting-vote-card"), 
 const IneligibleVotes = lazy(() => import("./ineligible-votes"), ["eligibility"], null);
 
 /** The start page for members: votes that wait for them, open votes they have cast, and recent results. */
-export function MemberHome() {
+export default function MemberHome() {
   const overview = useGet("/api/v1/users/me/vote-overview");
   const { data } = overview;
   const pending = usePages({ ...overview, data: data?.pending ?? null }, "/api/v1/users/me/pending-votes");
@@ -23,24 +23,22 @@ export function MemberHome() {
 
   const summaryOf = (id: string) => data?.summaries.find(({ proposalId }) => proposalId === id) ?? null;
   return (
-    <Page title={text("title")}>
-      <div class="columns">
-        <div>
-          {meetings?.[0] && <MyMeetings meetings={meetings} />}
-          {pending.data?.length === 0 ? (
-            !meetings?.[0] && <NothingPending />
-          ) : (
-            <Section title={text("pending")}>
-              <PagedList of={pending} keyOf={(vote) => vote.proposalId} lines={3} empty={null}>
-                {(vote) => <PendingVoteCard vote={vote} summary={summaryOf(vote.proposalId)} />}
-              </PagedList>
-            </Section>
-          )}
-          {ineligibleVotes?.[0] && <IneligibleVotes votes={ineligibleVotes} />}
-        </div>
-        <div>{data && <VotedSections votes={data.voted} summaryOf={summaryOf} />}</div>
+    <div class="columns">
+      <div>
+        {meetings?.[0] && <MyMeetings meetings={meetings} />}
+        {pending.data?.length === 0 ? (
+          !meetings?.[0] && <NothingPending />
+        ) : (
+          <Section title={text("pending")}>
+            <PagedList of={pending} keyOf={(vote) => vote.proposalId} lines={3} empty={null}>
+              {(vote) => <PendingVoteCard vote={vote} summary={summaryOf(vote.proposalId)} />}
+            </PagedList>
+          </Section>
+        )}
+        {ineligibleVotes?.[0] && <IneligibleVotes votes={ineligibleVotes} />}
       </div>
-    </Page>
+      <div>{data && <VotedSections votes={data.voted} summaryOf={summaryOf} />}</div>
+    </div>
   );
 }
 
@@ -111,18 +109,30 @@ function VoteList({ votes, summaryOf }: VotesProps) {
       {votes.map((vote) => (
         <li key={vote.proposalId}>
           {vote.meeting ? (
-            <MeetingVoteCard id={vote.proposalId} vote={vote} among={votes} />
-          ) : (
-            <VoteCard
-              {...vote}
+            <MeetingVoteCard
               id={vote.proposalId}
-              system={summaryOf(vote.proposalId)?.system}
-              hidesState={vote.state === "ACTIVE"}
-              summary={summaryOf(vote.proposalId)}
+              vote={{ ...vote, state: vote.stoppedAs ?? vote.state }}
+              among={votes}
             />
+          ) : (
+            <CastVoteCard vote={vote} summary={summaryOf(vote.proposalId)} />
           )}
         </li>
       ))}
     </ul>
+  );
+}
+
+function CastVoteCard({ vote, summary }: { vote: Schemas["MyVote"]; summary: Schemas["VoteSummary"] | null }) {
+  return (
+    <VoteCard
+      {...vote}
+      id={vote.proposalId}
+      space={useSpaceName(vote.spaceId)}
+      state={vote.stoppedAs ?? vote.state}
+      system={summary?.system}
+      hidesState={vote.state === "ACTIVE"}
+      summary={summary}
+    />
   );
 }

@@ -11,6 +11,7 @@ import { Person } from "../../components/picture/avatar";
 import { Badge } from "../../components/text/badge";
 import { formatDate } from "../../i18n/dates";
 import { messages } from "../../i18n/messages";
+import { RowActions } from "./row-actions";
 
 const text = messages<typeof import("../../i18n/operator.en.json")>("operator");
 
@@ -29,11 +30,7 @@ export function AccountRow({ account: loaded }: { account: Schemas["PlatformAcco
   };
   const remarks =
     status === "ACTIVE" ? (
-      account.wallet ? (
-        <code dir="ltr">{account.wallet.address}</code>
-      ) : (
-        !emailConfirmed && text("unconfirmed")
-      )
+      text(account.wallet || emailConfirmed ? "ACTIVE" : "unconfirmed")
     ) : (
       <>
         <Badge tone="danger">{text(status)}</Badge> <bdi>{suspension?.reason}</bdi>
@@ -43,12 +40,13 @@ export function AccountRow({ account: loaded }: { account: Schemas["PlatformAcco
     <PersonRow
       person={
         <>
-          <Person id={id} name={name} picture={avatar} /> <bdi class="quiet small">@{handle}</bdi>
+          <Person id={id} name={name} picture={avatar} />{" "}
+          <bdi class="quiet small">{account.wallet?.address ?? `@${handle}`}</bdi>
         </>
       }
       cells={[remarks, text("in-spaces", { count: spaces }), formatDate(new Date(createdAt))]}
       actions={
-        <>
+        <RowActions name={name}>
           {status === "ACTIVE" && (
             <FormButton
               label={text("suspend")}
@@ -71,7 +69,7 @@ export function AccountRow({ account: loaded }: { account: Schemas["PlatformAcco
           <a class="button small" href={`/operator/audit-log?userId=${id}`} aria-label={text("history.of", { name })}>
             {text("history")}
           </a>
-        </>
+        </RowActions>
       }
     />
   );

@@ -16,12 +16,12 @@ type Status = Schemas["AccountStatus"];
 
 /** The operators' page that lists and searches all accounts. */
 export default function AccountsPage({ query }: PageProps) {
-  return <OperatorLayout part="accounts">{() => <AccountList start={query.get("id") ?? ""} />}</OperatorLayout>;
+  return <OperatorLayout part="accounts">{() => <AccountList query={query} />}</OperatorLayout>;
 }
 
-function AccountList({ start }: { start: string }) {
-  const [search, setSearch] = useState(start);
-  const [status, setStatus] = useState<Status | "">("");
+function AccountList({ query }: Pick<PageProps, "query">) {
+  const [search, setSearch] = useState(query.get("id") ?? "");
+  const [status, setStatus] = useState<Status | "">(query.get("status") === "SUSPENDED" ? "SUSPENDED" : "");
   const accounts = useList("/api/v1/operator/accounts", {
     query: { ...toAccountFilter(search), status: status || undefined },
   });

@@ -20,6 +20,7 @@ const KINDS = [
   "SPACE_CLOSED",
   "SPACE_REOPENED",
   "LIMITS_CHANGED",
+  "LISTING_CHANGED",
   "ROLE_CHANGED",
   "OPERATOR_APPOINTED",
   "OPERATOR_DISMISSED",
@@ -84,6 +85,7 @@ function AuditEntryCard({ entry }: { entry: Schemas["AuditEntry"] }) {
       </p>
       {reason && <blockquote dir="auto">{reason}</blockquote>}
       {kind === "LIMITS_CHANGED" && <LimitChanges details={details} />}
+      {kind === "LISTING_CHANGED" && <p>{text.find(details["placement"] ?? `official.${details["official"]}`)}</p>}
       <div class="facts">
         <Time at={recordedAt} />
       </div>

@@ -15,7 +15,8 @@ import type { Loaded } from "../../loaded";
 const text = messages<typeof import("../../i18n/operator.en.json")>("operator");
 
 const PARTS = [
-  ["accounts", "/operator"],
+  ["overview", "/operator"],
+  ["accounts", "/operator/accounts"],
   ["spaces", "/operator/spaces"],
   ["log", "/operator/audit-log"],
   ["operators", "/operator/operators"],

@@ -3,10 +3,11 @@ import { useList } from "../../api/queries";
 import { EmptyState } from "../../components/list/empty-state";
 import { FilterSelect } from "../../components/list/filter-select";
 import { PagedList } from "../../components/list/paged-list";
+import { PeopleTable } from "../../components/list/people-table";
 import { SearchField } from "../../components/list/search-field";
 import { messages } from "../../i18n/messages";
 import { OperatorLayout } from "./layout";
-import { OperatorSpaceCard } from "./space-card";
+import { SpaceRow } from "./space-row";
 
 const text = messages<typeof import("../../i18n/operator.en.json")>("operator");
 
@@ -31,8 +32,15 @@ function SpaceList() {
           <option value="true">{text("spaces.closed")}</option>
         </FilterSelect>
       </div>
-      <PagedList of={spaces} keyOf={({ id }) => id} empty={<EmptyState icon="search" title={text("spaces.none")} />}>
-        {(space) => <OperatorSpaceCard space={space} />}
+      <PagedList
+        of={spaces}
+        frame={(rows) => (
+          <PeopleTable columns={[text("status"), text("limits.members"), text("created"), ""]}>{rows}</PeopleTable>
+        )}
+        keyOf={({ id }) => id}
+        empty={<EmptyState icon="search" title={text("spaces.none")} />}
+      >
+        {(space) => <SpaceRow space={space} reload={spaces.reload} />}
       </PagedList>
     </>
   );

@@ -22,7 +22,7 @@ const text = messages<typeof import("../../i18n/spaces.en.json")>("spaces");
 export default function SpaceDirectoryPage({ query }: PageProps) {
   const user = useStore(account);
   const [{ q }, filter] = useUrlFilters(query, ["q"]);
-  const found = usePreviousWhileLoading(useList("/api/v1/spaces", { query: { q: q || undefined } }));
+  const found = usePreviousWhileLoading(useList("/api/v1/spaces", { query: { q: q || undefined, ranked: true } }));
   const mine = useList(user && "/api/v1/users/me/spaces");
   const invitations = useGet(user && "/api/v1/users/me/invitations");
   const others = useOtherSpaces(found, mine, user === null);

@@ -1,9 +1,12 @@
-// A space in a list: logo, name, description, and how to join.
 import type { ComponentChildren } from "preact";
 import type { Schemas } from "../../api/types";
+import { Avatar } from "../../components/picture/avatar";
 import { Badge } from "../../components/text/badge";
 import { SpaceLogo } from "../../files/space-banner";
+import { formatDate } from "../../i18n/dates";
 import { messages } from "../../i18n/messages";
+import { shortAddress } from "../../i18n/names";
+import { OfficialBadge } from "./official-badge";
 
 const text = messages<typeof import("../../i18n/spaces.en.json")>("spaces");
 
@@ -13,13 +16,25 @@ interface Props {
   children?: ComponentChildren;
 }
 
+/** A space in a list, with the facts that tell it from a copy: web address, token, size and age. */
 export function SpaceCard({ space, children }: Props) {
+  const { id, slug, name, token, members } = space;
   return (
-    <div class="card">
-      <SpaceLogo space={space} />
-      <h3 dir="auto">
-        <a href={`/s/${space.slug}`}>{space.name}</a>
-      </h3>
+    <div class="card space-card">
+      <div class="space-card-head">
+        {space.logo ? <SpaceLogo space={space} /> : <Avatar id={id} name={name} />}
+        <div>
+          <h3>
+            <a href={`/s/${slug}`} dir="auto">
+              {name}
+            </a>
+          </h3>
+          <bdi class="quiet small" dir="ltr">
+            /s/{slug}
+          </bdi>
+        </div>
+        <OfficialBadge space={space} />
+      </div>
       {space.about && (
         <p class="two-lines" dir="auto">
           {space.about}
@@ -27,7 +42,14 @@ export function SpaceCard({ space, children }: Props) {
       )}
       <div class="facts">
         {space.closed && <Badge>{text("closed")}</Badge>}
-        {children ?? (!space.closed && <span>{text(`joining.${space.joining}`)}</span>)}
+        {token && (
+          <span title={token.contract}>
+            <bdi>{space.weightUnit}</bdi> <bdi dir="ltr">{shortAddress(token.contract)}</bdi>
+          </span>
+        )}
+        {members !== undefined && <span>{text(token ? "followers" : "members", { count: members })}</span>}
+        <span>{text("since", { date: formatDate(new Date(space.createdAt)) })}</span>
+        {children ?? (!space.closed && !token && <span>{text(`joining.${space.joining}`)}</span>)}
       </div>
     </div>
   );

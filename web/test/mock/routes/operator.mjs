@@ -71,7 +71,13 @@ export default (data) => {
   });
   const account = ({ userId }) => accountOf(data.people.find(({ id }) => id === userId));
   const spaceOf = (space) =>
-    platformSpaceView({ members: data.members.get(space.id).length, closedAt: null, ...space });
+    platformSpaceView({
+      members: data.members.get(space.id).length,
+      closedAt: null,
+      placement: "BY_SIZE",
+      official: false,
+      ...space,
+    });
   const space = ({ spaceId }) => data.spaces.find(({ id }) => id === spaceId);
   const limits = ({ spaceId }, response) => {
     const { version, ...own } = data.limits;
@@ -152,6 +158,17 @@ export default (data) => {
       data.limits = { version: data.limits.version + 1, ...none, ...asked.body };
       return limits(asked.params, asked.response);
     },
+    [`PUT ${ROOT}/spaces/{spaceId}/listing`]: (asked) =>
+      operating(asked) && spaceOf(Object.assign(space(asked.params), asked.body)),
+    [`GET ${ROOT}/overview`]: (asked) =>
+      operating(asked) && {
+        activeAccounts: data.people.length - data.suspensions.size,
+        suspendedAccounts: data.suspensions.size,
+        spaces: data.spaces.length,
+        publicSpaces: data.spaces.filter(({ visibility }) => visibility === "PUBLIC").length,
+        chains: [{ id: 1, name: "Ethereum", latestBlockAt: data.at(0) }],
+      },
+    [`GET ${ROOT}/mail`]: (asked) => operating(asked) && { waiting: 3, oldestAt: data.at(-1), paused: true },
     [`GET ${ROOT}/audit-log`]: (asked) => {
       operating(asked);
       const wanted = [...asked.query].filter(([name]) => ["kind", "userId", "spaceId", "actorId"].includes(name));

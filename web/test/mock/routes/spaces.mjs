@@ -34,6 +34,12 @@ export default (data) => {
       setAt: isFirst ? null : data.at(-2000),
     };
   };
+  const levelOf = ({ placement }) => ["FEATURED", "ORGANISATION"].indexOf(placement) + 1;
+  const ranked = (spaces) =>
+    spaces
+      .map((one) => ({ ...one, members: data.members.get(one.id)?.length ?? 0 }))
+      .sort((a, b) => levelOf(b) - levelOf(a) || b.members - a.members)
+      .map(spaceView);
   const tagOf = ({ id }) => `"${data.settings.get(id).length}"`;
   return {
     "GET /api/v1/space-templates": () => ({
@@ -43,7 +49,13 @@ export default (data) => {
       const q = foldName(query.get("q") ?? "");
       const found = data.spaces.filter(({ name, visibility }) => visibility === "PUBLIC" && foldName(name).includes(q));
       const token = query.get("token")?.toLowerCase();
-      return pageOf(found.filter((one) => !token || one.token?.contract.toLowerCase() === token).map(spaceView), query);
+      const fitting = found.filter((one) => !token || one.token?.contract.toLowerCase() === token);
+      return pageOf(query.get("ranked") ? ranked(fitting) : fitting.map(spaceView), query);
+    },
+    "GET /api/v1/showcase": () => {
+      const level = Math.max(...data.spaces.map(levelOf));
+      const shown = data.spaces.filter((one) => one.visibility === "PUBLIC" && !one.closed && levelOf(one) === level);
+      return { spaces: ranked(shown).slice(0, 6), singleOrganisation: level === 2 };
     },
     "POST /api/v1/spaces": (asked) => {
       const me = signedIn(asked);

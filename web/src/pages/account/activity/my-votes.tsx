@@ -43,7 +43,7 @@ function MyVoteCard({ vote }: { vote: Schemas["MyVote"] }) {
         id={vote.proposalId}
         title={vote.title}
         space={useSpaceName(vote.spaceId)}
-        state={vote.state}
+        state={vote.stoppedAs ?? vote.state}
         endsAt={vote.endsAt}
       >
         {isEncrypted(vote.choice) || isPaper(vote.choice) ? (

@@ -27,7 +27,10 @@ export default function CreateSpacePage() {
 }
 
 function CreateSpaceForm() {
-  const [draft] = useState(() => readDraft<FormValues>(DRAFT) ?? {});
+  const [draft] = useState<FormValues>(() => ({
+    ...readDraft<FormValues>(DRAFT),
+    ...(location.search === "?for=token" && { template: "TOKEN_COMMUNITY" }),
+  }));
   const [joining, setJoining] = useState((draft["joining"] ?? "REQUEST") as Schemas["Joining"]);
   const [template, setTemplate] = useState(draft["template"]);
   // A visibility that the founder chose on an earlier visit stays, whatever the template suggests.
@@ -40,7 +43,7 @@ function CreateSpaceForm() {
   const createSpace = useCreateSpace();
   const send = async (values: FormValues) => {
     const space = await createSpace(values);
-    await navigate(`/s/${space.slug}/begin`, { replace: true });
+    await navigate(`/s/${space.slug}/begin${location.search}`, { replace: true });
   };
   return (
     <Page title={text("title")} narrow>

@@ -16,6 +16,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 
@@ -94,7 +95,24 @@ final class LocalDemo {
         } catch (IllegalStateException | UncheckedIOException e) {
             throw failure(e);
         }
-        return () -> begin("demo data", () -> beginWithMail(data), workspace.demoMarker(), console);
+        return () ->
+                begin(
+                        "demo data",
+                        () -> featured(beginWithMail(data), data, data.slugs()),
+                        workspace.demoMarker(),
+                        console);
+    }
+
+    /** Features the spaces that exist now, and the others after {@code rest} has created them. */
+    private Runnable featured(Runnable rest, DemoData data, List<String> slugs) {
+        if (operator().isEmpty()) {
+            return rest;
+        }
+        data.feature(slugs);
+        return () -> {
+            rest.run();
+            data.feature(slugs);
+        };
     }
 
     /** The addresses come second, because notification-service is still starting. */
@@ -109,9 +127,11 @@ final class LocalDemo {
         if (!wanted || Files.exists(workspace.tokenDemoMarker())) {
             return () -> {};
         }
+        DemoData data = new DemoData(script, URI.create(url), Clock.systemUTC());
+        TokenDemo token = new TokenDemo(URI.create(url), DemoHolders.TOKEN);
         return begin(
                 "token community",
-                new TokenDemo(URI.create(url), DemoHolders.TOKEN)::begin,
+                () -> featured(token.begin(), data, List.of(TokenDemo.slug())),
                 workspace.tokenDemoMarker(),
                 console);
     }

@@ -1,6 +1,7 @@
 package com.rechain.dao.devstack.demo;
 
 import com.rechain.dao.devstack.client.ApiClient;
+import com.rechain.dao.devstack.client.Reply;
 import com.rechain.dao.devstack.launch.Parallel;
 import java.net.URI;
 import java.time.Clock;
@@ -38,6 +39,29 @@ public final class DemoData {
         script.signIn()
                 .handles()
                 .forEach(new DemoAddresses(people, ApiClient.of(mailCatcher))::confirm);
+    }
+
+    /** Lets the demo's operator put those of the spaces on the start page that are public. */
+    public void feature(List<String> slugs) {
+        ApiClient operator = people.get(script.signIn().operator()).api();
+        for (String slug : slugs) {
+            Reply space = operator.get("/api/v1/spaces/" + slug);
+            if (space.json().path("visibility").asText().equals("PUBLIC")) {
+                operator.put(
+                                "/api/v1/operator/spaces/" + space.text("id") + "/listing",
+                                Map.of(
+                                        "placement",
+                                        "FEATURED",
+                                        "official",
+                                        space.json().has("token")))
+                        .orFail();
+            }
+        }
+    }
+
+    /** The addresses of the demo's spaces. */
+    public List<String> slugs() {
+        return script.spaces().stream().map(SpaceScript::slug).toList();
     }
 
     /** Creates everything, and returns when the short votes have a result. */

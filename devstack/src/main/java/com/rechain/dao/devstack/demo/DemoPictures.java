@@ -14,7 +14,7 @@ import java.util.regex.Pattern;
  * Uploads the pictures of a space. The platform is up before media-service, so it gets some time.
  * If a picture cannot be uploaded even then, the demo does without pictures.
  */
-final class DemoPictures {
+public final class DemoPictures {
     /** With a pause of a second between two. */
     private static final int ATTEMPTS = 30;
 
@@ -23,7 +23,7 @@ final class DemoPictures {
     private final String spaceId;
     private boolean refused;
 
-    DemoPictures(String spaceId) {
+    public DemoPictures(String spaceId) {
         this.spaceId = spaceId;
     }
 
@@ -60,7 +60,7 @@ final class DemoPictures {
     }
 
     /** Uploads a drawing, and returns its key; empty if media-service does not take it. */
-    Optional<String> key(String fileName, ApiClient member) {
+    public Optional<String> key(String fileName, ApiClient member) {
         return upload(fileName, member).map(file -> file.text("key"));
     }
 

@@ -47,6 +47,7 @@ public final class PublicRoutes {
                         plain("/api/v1/users/**", USER),
                         readOnly("/api/v1/users/me/data", USER).with(Priority.EXPORT),
                         plain("/api/v1/operator/**", USER),
+                        readOnly("/api/v1/operator/mail", NOTIFICATION).unshared(),
                         plain("/api/v1/links/*", USER).unshared(),
                         urgent("/api/v1/ballot-links", USER),
                         urgent("/api/v1/meeting-links", USER),
@@ -56,6 +57,7 @@ public final class PublicRoutes {
                         plain("/invitation-links/*", USER).unshared(),
                         // Where the sign-in provider sends people back to.
                         plain("/sign-in/callback", USER).unshared(),
+                        readOnly("/api/v1/showcase", USER),
                         readOnly("/api/v1/space-templates", USER),
                         plain("/api/v1/chains/**", USER),
                         plain("/api/v1/invitation-links/**", USER).unshared(),

@@ -18,6 +18,8 @@ import javax.imageio.stream.MemoryCacheImageOutputStream;
 public enum Drawing {
     /** A boat under sail. */
     HARBOUR_LOGO(512, 512, HarbourViews::logo),
+    /** The moon over the tide. */
+    TIDE_LOGO(512, 512, HarbourViews::tide),
     /** The harbour in the evening. */
     HARBOUR_COVER(1_600, 500, HarbourViews::cover),
     /** The harbour from above, with four numbered places. */

@@ -32,6 +32,18 @@ final class HarbourViews {
         }
     }
 
+    static void tide(Graphics2D canvas) {
+        canvas.setPaint(new GradientPaint(0, 0, new Color(0x2b2a6b), 0, 320, new Color(0x6a5acd)));
+        canvas.fillRect(0, 0, 512, 512);
+        canvas.setColor(SAIL);
+        canvas.fill(new Ellipse2D.Double(136, 120, 240, 240));
+        canvas.setColor(new Color(0x1b8a9c));
+        canvas.fillRect(0, 300, 512, 212);
+        for (int row = 0; row < 3; row++) {
+            wave(canvas, 512, 350 + 52 * row, 128, row % 2 * 64.0);
+        }
+    }
+
     static void cover(Graphics2D canvas) {
         canvas.setPaint(new GradientPaint(0, 0, new Color(0x35597a), 0, 320, SUN));
         canvas.fillRect(0, 0, 1_600, 320);

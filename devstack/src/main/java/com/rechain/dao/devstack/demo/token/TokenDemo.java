@@ -6,6 +6,8 @@ import com.rechain.dao.devstack.chain.Signer;
 import com.rechain.dao.devstack.client.ApiClient;
 import com.rechain.dao.devstack.client.Reply;
 import com.rechain.dao.devstack.client.SignedIn;
+import com.rechain.dao.devstack.demo.DemoPictures;
+import com.rechain.dao.devstack.demo.picture.Drawing;
 import com.rechain.dao.devstack.demo.token.TokenScript.Ballot;
 import com.rechain.dao.devstack.demo.token.TokenScript.Vote;
 import com.rechain.dao.devstack.launch.Await;
@@ -94,6 +96,11 @@ public final class TokenDemo {
                         now.plus(Duration.parse(vote.lasts())).plus(Duration.between(begun, now)));
             }
         }
+        new DemoPictures(space)
+                .key(Drawing.TIDE_LOGO.fileName(), founder)
+                .ifPresent(key ->
+                        founder.update("PATCH", "/api/v1/spaces/" + space, _ -> Map.of("logo", key))
+                                .orFail());
     }
 
     private void hold(Vote vote, ApiClient author, String space, Instant end) {

@@ -175,12 +175,18 @@ public class MailQueue {
         }
     }
 
+    MailQueueView state() {
+        MailRows.Waiting now = primary.call(rows::waiting);
+        return new MailQueueView(
+                now.number(), now.oldest(), now.number() > 0 && primary.call(gate::isPaused));
+    }
+
     @Scheduled(every = "15s")
     void measure() {
-        MailRows.Waiting now = primary.call(rows::waiting);
-        waiting.set(now.number());
-        paused.set(now.number() > 0 && primary.call(gate::isPaused) ? 1 : 0);
-        Instant oldest = now.oldest();
+        MailQueueView now = state();
+        waiting.set(now.waiting());
+        paused.set(now.paused() ? 1 : 0);
+        Instant oldest = now.oldestAt();
         oldestAgeSeconds.set(
                 oldest == null ? 0 : Duration.between(oldest, clock.instant()).toSeconds());
     }

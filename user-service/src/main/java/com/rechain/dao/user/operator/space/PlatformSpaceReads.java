@@ -6,6 +6,8 @@ import com.rechain.dao.platform.storage.replica.ReplicaReads;
 import com.rechain.dao.platform.storage.sql.Columns;
 import com.rechain.dao.platform.storage.sql.Sql;
 import com.rechain.dao.user.shared.text.NameSearch;
+import com.rechain.dao.user.spaces.space.lookup.Placement;
+import com.rechain.dao.user.spaces.space.lookup.SpaceToken;
 import com.rechain.dao.user.spaces.space.lookup.Visibility;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.sql.ResultSet;
@@ -21,6 +23,8 @@ class PlatformSpaceReads {
     private static final String SELECT =
             """
             SELECT s.id, s.slug, s.name, s.visibility, s.closed_reason, s.closed_at, s.created_at,
+                s.official, s.token_chain_id, s.token_contract,
+                (SELECT l.placement FROM space_listing l WHERE l.space_id = s.id) AS placement,
                 (SELECT COUNT(*) FROM membership m WHERE m.space_id = s.id AND m.state = 'ACTIVE') AS members
             FROM space s\
             """;
@@ -77,6 +81,9 @@ class PlatformSpaceReads {
                 closedReason != null,
                 closedReason,
                 Columns.instantOrNull(row, "closed_at"),
-                Columns.instant(row, "created_at"));
+                Columns.instant(row, "created_at"),
+                Placement.of(row.getInt("placement")),
+                row.getBoolean("official"),
+                SpaceToken.read(row));
     }
 }

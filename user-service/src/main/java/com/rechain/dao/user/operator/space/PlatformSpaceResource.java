@@ -31,7 +31,7 @@ import org.eclipse.microprofile.openapi.annotations.responses.APIResponseSchema;
 import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 import org.jspecify.annotations.Nullable;
 
-/** Lets operators find, close and reopen spaces over HTTP. */
+/** Lets operators find, feature, close and reopen spaces over HTTP. */
 @Path("/api/v1/operator/spaces")
 @Tag(name = "operators")
 @Authenticated
@@ -41,11 +41,17 @@ import org.jspecify.annotations.Nullable;
 public class PlatformSpaceResource {
     private final PlatformSpaceReads reads;
     private final SpaceClosing closing;
+    private final ListingService listings;
     private final OperatorAccess access;
 
-    PlatformSpaceResource(PlatformSpaceReads reads, SpaceClosing closing, OperatorAccess access) {
+    PlatformSpaceResource(
+            PlatformSpaceReads reads,
+            SpaceClosing closing,
+            ListingService listings,
+            OperatorAccess access) {
         this.reads = reads;
         this.closing = closing;
+        this.listings = listings;
         this.access = access;
     }
 
@@ -115,6 +121,23 @@ public class PlatformSpaceResource {
     @Problems("precondition-failed: an owner has changed the space just now. Try again")
     public Response reopen(@PathParam("spaceId") UUID spaceId) {
         closing.reopen(access.require(), spaceId);
+        return present(spaceId);
+    }
+
+    @PUT
+    @Path("/{spaceId}/listing")
+    @Operation(
+            operationId = "setSpaceListing",
+            summary = "Feature a space, or mark it as official",
+            description =
+                    "For operators. A token has one official space, and the platform one ORGANISATION: the previous one loses its mark.")
+    @APIResponseSchema(PlatformSpaceView.class)
+    @Problems("not-found")
+    @Problems("precondition-failed: an owner has changed the space just now. Try again")
+    public Response setListing(
+            @PathParam("spaceId") UUID spaceId, @NotNull @Valid ListingRequest request) {
+        UUID operatorId = access.require();
+        reads.find(spaceId).ifPresent(space -> listings.set(operatorId, space, request));
         return present(spaceId);
     }
 

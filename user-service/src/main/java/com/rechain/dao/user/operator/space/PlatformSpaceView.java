@@ -1,5 +1,8 @@
 package com.rechain.dao.user.operator.space;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.rechain.dao.user.spaces.space.lookup.Placement;
+import com.rechain.dao.user.spaces.space.lookup.SpaceToken;
 import com.rechain.dao.user.spaces.space.lookup.Visibility;
 import java.time.Instant;
 import java.util.UUID;
@@ -17,4 +20,7 @@ public record PlatformSpaceView(
         boolean closed,
         @Schema(examples = "Sells watches.") @Nullable String closedReason,
         @Nullable Instant closedAt,
-        Instant createdAt) {}
+        Instant createdAt,
+        Placement placement,
+        boolean official,
+        @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable SpaceToken token) {}

@@ -10,6 +10,8 @@ public enum AuditKind {
     SPACE_REOPENED,
     /** An operator has changed the limits of a space. */
     LIMITS_CHANGED,
+    /** An operator has changed the placement of a space, or its official mark. */
+    LISTING_CHANGED,
     /** A member of a space has got another role. */
     ROLE_CHANGED
 }

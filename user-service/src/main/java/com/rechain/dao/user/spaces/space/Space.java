@@ -75,6 +75,9 @@ public class Space {
     @Column(name = "token_contract")
     private @Nullable String tokenContract;
 
+    @Column(name = "official")
+    private boolean official;
+
     @Column(name = "closed_reason")
     private @Nullable String closedReason;
 
@@ -150,6 +153,16 @@ public class Space {
         updatedAt = now;
     }
 
+    /** Returns whether the mark has changed. */
+    boolean markOfficial(boolean marked, Instant now) {
+        if (official == marked) {
+            return false;
+        }
+        official = marked;
+        updatedAt = now;
+        return true;
+    }
+
     boolean isClosed() {
         return closedAt != null;
     }
@@ -182,6 +195,8 @@ public class Space {
                 tokenChainId == null || tokenContract == null
                         ? null
                         : new SpaceToken(tokenChainId, tokenContract),
+                official ? true : null,
+                null,
                 createdAt,
                 updatedAt,
                 version);

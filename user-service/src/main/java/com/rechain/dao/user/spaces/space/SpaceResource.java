@@ -12,6 +12,7 @@ import com.rechain.dao.platform.openapi.Problems;
 import com.rechain.dao.platform.problem.PlatformProblem;
 import com.rechain.dao.platform.storage.idempotency.IdempotencyKeys;
 import com.rechain.dao.platform.storage.idempotency.IdempotentRequest;
+import com.rechain.dao.user.chain.Addresses;
 import com.rechain.dao.user.shared.text.NameSearch;
 import com.rechain.dao.user.shared.web.NotFound;
 import com.rechain.dao.user.shared.web.UserProblem;
@@ -23,7 +24,9 @@ import com.rechain.dao.user.spaces.space.founding.CreateSpaceRequest;
 import com.rechain.dao.user.spaces.space.founding.Founding;
 import com.rechain.dao.user.spaces.space.founding.NewSpace;
 import com.rechain.dao.user.spaces.space.founding.SpaceCreateOutcome;
+import com.rechain.dao.user.spaces.space.lookup.DirectoryReads;
 import com.rechain.dao.user.spaces.space.lookup.PublicSpaceCache;
+import com.rechain.dao.user.spaces.space.lookup.SpaceFilter;
 import com.rechain.dao.user.spaces.space.lookup.SpaceKey;
 import com.rechain.dao.user.spaces.space.lookup.SpaceReads;
 import com.rechain.dao.user.spaces.space.lookup.SpaceView;
@@ -62,6 +65,7 @@ import org.jspecify.annotations.Nullable;
 public class SpaceResource {
     private final SpaceService spaces;
     private final SpaceReads reads;
+    private final DirectoryReads directory;
     private final PublicSpaceCache cache;
     private final ConditionalResponses responses;
     private final IdempotencyKeys keys;
@@ -71,6 +75,7 @@ public class SpaceResource {
     SpaceResource(
             SpaceService spaces,
             SpaceReads reads,
+            DirectoryReads directory,
             PublicSpaceCache cache,
             ConditionalResponses responses,
             IdempotencyKeys keys,
@@ -78,6 +83,7 @@ public class SpaceResource {
             Founding founding) {
         this.spaces = spaces;
         this.reads = reads;
+        this.directory = directory;
         this.cache = cache;
         this.responses = responses;
         this.keys = keys;
@@ -92,7 +98,7 @@ public class SpaceResource {
     @GET
     @Operation(
             operationId = "listSpaces",
-            summary = "The public spaces, newest first",
+            summary = "The public spaces, newest first or by rank",
             description = "With q, only those whose name contains it.")
     @APIResponseSchema(value = SpacePage.class, responseDescription = "One page")
     @APIResponse(
@@ -102,17 +108,29 @@ public class SpaceResource {
             @Parameter(description = "A part of the name. Case and accents do not matter.")
                     @QueryParam("q")
                     @Nullable String q,
+            @Parameter(description = "Only the spaces of the token with this address, on any chain")
+                    @QueryParam("token")
+                    @Nullable String token,
+            @Parameter(description = "Lists the operator's choice first, then the largest")
+                    @QueryParam("ranked")
+                    @Nullable Boolean ranked,
             @QueryParam("limit") @Nullable Integer limit,
             @QueryParam("cursor") @Nullable String cursor,
             @HeaderParam(HttpHeaders.IF_NONE_MATCH) @Nullable String known) {
         int size = PageLimit.of(limit);
-        NameSearch search = NameSearch.of(q);
-        if (search == null && cursor == null && size == PageLimit.DEFAULT) {
+        boolean byRank = Boolean.TRUE.equals(ranked);
+        SpaceFilter filter =
+                new SpaceFilter(
+                        NameSearch.of(q), token == null ? null : Addresses.require("token", token));
+        if (filter.equals(SpaceFilter.ALL) && cursor == null && size == PageLimit.DEFAULT) {
             return responses
-                    .shared(cache.firstPage(), known, List.of(PublicSpaceCache.LIST))
+                    .shared(cache.firstPage(byRank), known, List.of(PublicSpaceCache.LIST))
                     .build();
         }
-        return Response.ok(reads.list(search, size, cursor))
+        return Response.ok(
+                        byRank
+                                ? directory.list(filter, size, cursor)
+                                : reads.list(filter, size, cursor))
                 .header(HttpHeaders.CACHE_CONTROL, Caching.FOR_EVERYONE)
                 .header(ConditionalResponses.CACHE_TAG, PublicSpaceCache.LIST)
                 .build();

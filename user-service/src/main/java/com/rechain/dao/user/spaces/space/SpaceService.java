@@ -141,6 +141,17 @@ public class SpaceService {
         return true;
     }
 
+    /** Sets or removes the mark of the official space; returns false if nothing changes. */
+    @Transactional(TxType.MANDATORY)
+    public boolean markOfficial(UUID id, boolean official) {
+        Space space = spaces.findById(id);
+        boolean changed = space.markOfficial(official, clock.instant());
+        if (changed) {
+            announceChange(space);
+        }
+        return changed;
+    }
+
     /** The space, read from the primary. */
     @Transactional
     public Optional<SpaceView> find(SpaceKey key) {

@@ -15,6 +15,7 @@ import com.rechain.dao.voting.box.BoxPublished;
 import com.rechain.dao.voting.box.MeetingLogOrder;
 import com.rechain.dao.voting.box.VoteChanges;
 import com.rechain.dao.voting.box.proposal.ProposalCanceled;
+import com.rechain.dao.voting.box.proposal.ProposalVetoed;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.MeterRegistry;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -31,6 +32,7 @@ import java.util.UUID;
 public class ProposalEventHandler implements EventHandler {
     private static final String PUBLISHED = "proposal.published.v1";
     private static final String CANCELED = "proposal.canceled.v1";
+    private static final String VETOED = "proposal.vetoed.v1";
 
     private final Primary primary;
     private final MeetingLogOrder order;
@@ -56,7 +58,7 @@ public class ProposalEventHandler implements EventHandler {
 
     @Override
     public Set<String> types() {
-        return Set.of(PUBLISHED, CANCELED);
+        return Set.of(PUBLISHED, CANCELED, VETOED);
     }
 
     /**
@@ -82,11 +84,15 @@ public class ProposalEventHandler implements EventHandler {
             Box box = box(published);
             primary.call(connection -> BoxCreation.store(connection, box, published));
             boxes.fire(new BoxPublished(box, published.weightDecimals()));
+        } else if (event.type().equals(VETOED)) {
+            UUID proposalId = payloads.read(event, ProposalVetoed.class).proposalId();
+            primary.call(c -> StopRows.mark(c, proposalId, "VETOED"));
         } else {
             ProposalCanceled canceled = payloads.read(event, ProposalCanceled.class);
             UUID proposalId = canceled.proposalId();
             primary.call(connection ->
                     BoxCancellation.cancel(connection, proposalId, canceled.canceledBy()));
+            primary.call(c -> StopRows.mark(c, proposalId, "CANCELED"));
             invalidations.afterCommit(List.of(VoteChanges.tag(proposalId)));
         }
     }

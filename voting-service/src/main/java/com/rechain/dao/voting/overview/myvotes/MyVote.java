@@ -20,6 +20,11 @@ public record MyVote(
                 String choiceText,
         @Schema(description = "When you first voted on it") Instant firstCastAt,
         @Schema(ref = "VoteState") String state,
+        @Schema(
+                        description = "Present if the proposal was stopped after its result",
+                        enumeration = {"VETOED", "CANCELED"})
+                @JsonInclude(JsonInclude.Include.NON_NULL)
+                @Nullable String stoppedAs,
         Instant endsAt,
         @Schema(description = "Its place in a meeting. Missing in other votes.")
                 @JsonInclude(JsonInclude.Include.NON_NULL)

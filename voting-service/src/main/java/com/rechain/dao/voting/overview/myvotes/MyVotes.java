@@ -31,7 +31,7 @@ public class MyVotes {
     private static final String CAST =
             """
             SELECT ballot.proposal_id, box.space_id, box.title, ballot.choice, ballot.cast_at,
-                box.state, box.outcome, box.starts_at, box.ends_at
+                box.state, box.outcome, box.starts_at, box.ends_at, box.stopped_as
             FROM ballot STRAIGHT_JOIN box ON box.proposal_id = ballot.proposal_id
             WHERE ballot.voter_id = ? AND NOT box.rehearsal AND ballot.cast_at <= ?
                 AND (ballot.cast_at < ? OR ballot.proposal_id < ?)
@@ -58,7 +58,8 @@ public class MyVotes {
             UUID spaceId,
             @Nullable String title,
             String choice,
-            Instant firstCastAt) {
+            Instant firstCastAt,
+            @Nullable String stoppedAs) {
 
         UUID proposalId() {
             return box.proposalId();
@@ -119,6 +120,7 @@ public class MyVotes {
                 found.map(box -> ChoiceText.of(box, cast.choice())).orElse(cast.choice()),
                 cast.firstCastAt(),
                 cast.box().nameAt(now),
+                cast.stoppedAs(),
                 cast.box().endsAt(),
                 found.map(Box::meeting).orElse(null));
     }
@@ -134,6 +136,7 @@ public class MyVotes {
                 Columns.id(row, 2),
                 row.getString(3),
                 row.getString(4),
-                Columns.instant(row, 5));
+                Columns.instant(row, 5),
+                row.getString(10));
     }
 }

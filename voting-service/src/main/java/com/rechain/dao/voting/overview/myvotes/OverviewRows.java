@@ -36,7 +36,7 @@ record OverviewRows(List<OpenVote> open, List<Cast> cast) {
                 entry.own_weight + entry.received_weight - entry.overridden_weight,
                 electorate.weight_decimals, electorate.weight_unit, box.has_invitees,
                 IF(entry.own_weight + entry.received_weight > entry.overridden_weight, 1, 0),
-                electorate.block_hash, ballot.choice, ballot.cast_at, box.state, box.outcome
+                electorate.block_hash, ballot.choice, ballot.cast_at, box.state, box.outcome, box.stopped_as
             FROM box FORCE INDEX (ix_box_state_space_ends_at)
             STRAIGHT_JOIN electorate ON electorate.proposal_id = box.proposal_id
             LEFT JOIN electorate_entry entry ON entry.proposal_id = box.proposal_id AND entry.voter_id = ?
@@ -51,7 +51,7 @@ record OverviewRows(List<OpenVote> open, List<Cast> cast) {
              LIMIT ?)
             UNION ALL
             (SELECT ballot.proposal_id, box.space_id, box.title, box.starts_at, box.ends_at,
-                NULL, NULL, NULL, NULL, NULL, NULL, ballot.choice, ballot.cast_at, box.state, box.outcome
+                NULL, NULL, NULL, NULL, NULL, NULL, ballot.choice, ballot.cast_at, box.state, box.outcome, box.stopped_as
             FROM ballot FORCE INDEX (ix_ballot_voter_cast_at) STRAIGHT_JOIN box ON box.proposal_id = ballot.proposal_id
             WHERE ballot.voter_id = ? AND NOT box.rehearsal ORDER BY ballot.cast_at DESC, ballot.proposal_id DESC LIMIT ?)\
             """;
@@ -105,6 +105,7 @@ record OverviewRows(List<OpenVote> open, List<Cast> cast) {
                 Columns.id(row, 2),
                 row.getString(3),
                 row.getString(12),
-                Columns.instant(row, 13));
+                Columns.instant(row, 13),
+                row.getString(16));
     }
 }

@@ -342,6 +342,24 @@ class MyVotesIT {
     }
 
     @Test
+    void aProposalThatWasStoppedAfterItsResultSaysSo() {
+        FakeSpace space = users.aSpace();
+        VoterClient voter = VoterClient.of(space.aMember(1));
+        for (String type : List.of("proposal.vetoed.v1", "proposal.canceled.v1")) {
+            Proposal vote = votes.open(Proposal.running(space.id()));
+            voter.cast(vote, 1).then().statusCode(201);
+            ledger.tamper(
+                    "UPDATE box SET state = 'CLOSED', outcome = 'SUCCEEDED' WHERE proposal_id = ?",
+                    vote.id());
+            votes.dispatch(type, vote.id(), "{\"proposalId\":\"%s\"}".formatted(vote.id()));
+        }
+
+        List<String> stopped = List.of("CANCELED", "VETOED");
+        Votes.await(() -> stopped.equals(voter.with().get(VOTES).path("items.stoppedAs")));
+        voter.with().get(OVERVIEW).then().body("voted.stoppedAs", equalTo(stopped));
+    }
+
+    @Test
     void onlySignedInPeopleHaveVotes() {
         given().get(PENDING).then().statusCode(401);
         given().get(VOTES).then().statusCode(401);

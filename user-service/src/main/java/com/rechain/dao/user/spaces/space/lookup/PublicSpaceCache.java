@@ -5,7 +5,6 @@ import com.rechain.dao.platform.cache.response.PreparedResponse;
 import com.rechain.dao.platform.cache.response.ResponseCache;
 import com.rechain.dao.platform.cache.response.ResponseCacheFactory;
 import com.rechain.dao.platform.cache.spec.Tags;
-import com.rechain.dao.platform.http.paging.Page;
 import com.rechain.dao.platform.http.paging.PageLimit;
 import com.rechain.dao.platform.storage.replica.Versioned;
 import io.quarkus.runtime.Startup;
@@ -15,10 +14,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 
-/**
- * Caches, as ready responses, the spaces that are not private and the list of the newest public
- * ones.
- */
+/** Caches, as ready responses, the spaces that are not private and the lists of public ones. */
 @Startup
 @ApplicationScoped
 public class PublicSpaceCache {
@@ -27,14 +23,18 @@ public class PublicSpaceCache {
     private static final long MAX_BYTES = 8L << 20;
     private static final int WARMED = 100;
     public static final String LIST = "spaces";
-    private static final String FIRST_PAGE = "newest";
+    private static final String NEWEST = "newest";
+    private static final String RANKED = "ranked";
+    private static final String SHOWCASE = "showcase";
 
     private final ResponseCache<SpaceKey> spaces;
     private final ResponseCache<String> lists;
     private final ResponseCacheFactory responses;
     private final SpaceReads reads;
+    private final DirectoryReads directory;
 
-    PublicSpaceCache(ResponseCacheFactory responses, SpaceReads reads) {
+    PublicSpaceCache(ResponseCacheFactory responses, SpaceReads reads, DirectoryReads directory) {
+        this.directory = directory;
         this.responses = responses;
         this.reads = reads;
         spaces =
@@ -53,16 +53,15 @@ public class PublicSpaceCache {
                                 .build());
         lists =
                 responses.create(
-                        ResponseCacheFactory.<String>named(
-                                        "space-lists", "the newest public spaces")
-                                .keyedBy("always " + FIRST_PAGE, text -> text)
+                        ResponseCacheFactory.<String>named("space-lists", "the first public spaces")
+                                .keyedBy("newest, ranked or showcase", text -> text)
                                 .living(TTL)
                                 .upTo(MAX_BYTES)
                                 .taggedBy(_ -> List.of(LIST))
                                 .purgingAtTheEdge(LIST)
-                                .loadedBy((_, required) -> loadFirstPage(required))
+                                .loadedBy(this::loadList)
                                 .oldWithoutPrimary()
-                                .warmed(1)
+                                .warmed(3)
                                 .build());
     }
 
@@ -80,8 +79,12 @@ public class PublicSpaceCache {
         return key instanceof SpaceKey.Invalid() ? Optional.empty() : spaces.find(key);
     }
 
-    public PreparedResponse firstPage() {
-        return lists.find(FIRST_PAGE).orElseThrow();
+    public PreparedResponse firstPage(boolean ranked) {
+        return lists.find(ranked ? RANKED : NEWEST).orElseThrow();
+    }
+
+    public PreparedResponse showcase() {
+        return lists.find(SHOWCASE).orElseThrow();
     }
 
     private static String tag(SpaceKey key) {
@@ -93,8 +96,13 @@ public class PublicSpaceCache {
         return new Versioned<>(space.version(), space.value().map(this::response));
     }
 
-    private Versioned<Optional<PreparedResponse>> loadFirstPage(long required) {
-        Versioned<Page<SpaceView>> page = reads.list(required, null, PageLimit.DEFAULT, null);
+    private Versioned<Optional<PreparedResponse>> loadList(String key, long required) {
+        Versioned<?> page =
+                switch (key) {
+                    case RANKED -> directory.firstPage(required);
+                    case SHOWCASE -> directory.showcase(required);
+                    default -> reads.list(required, SpaceFilter.ALL, PageLimit.DEFAULT, null);
+                };
         return new Versioned<>(
                 page.version(),
                 Optional.of(responses.forEveryone(PreparedResponse.EVERYWHERE, page.value())));

@@ -7,7 +7,6 @@ import com.rechain.dao.platform.storage.replica.Versioned;
 import com.rechain.dao.platform.storage.replica.freshness.Freshness;
 import com.rechain.dao.platform.storage.sql.Columns;
 import com.rechain.dao.platform.storage.sql.Sql;
-import com.rechain.dao.user.shared.text.NameSearch;
 import com.rechain.dao.user.spaces.template.Joining;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.sql.ResultSet;
@@ -44,23 +43,16 @@ public class SpaceReads {
         this.freshness = freshness;
     }
 
-    /**
-     * A page of the public spaces, newest first.
-     *
-     * @param search null for spaces with any name
-     */
-    public Page<SpaceView> list(@Nullable NameSearch search, int limit, @Nullable String cursor) {
-        return list(freshness.required(), search, limit, cursor).value();
+    /** A page of the public spaces, newest first. */
+    public Page<SpaceView> list(SpaceFilter filter, int limit, @Nullable String cursor) {
+        return list(freshness.required(), filter, limit, cursor).value();
     }
 
     /** The same, showing every commit up to {@code required}. */
     Versioned<Page<SpaceView>> list(
-            long required, @Nullable NameSearch search, int limit, @Nullable String cursor) {
+            long required, SpaceFilter filter, int limit, @Nullable String cursor) {
         UUID before = Cursor.before(cursor);
-        Sql list = Sql.of(LIST).with(before);
-        if (search != null) {
-            list.add(search.condition("name"));
-        }
+        Sql list = filter.addTo(Sql.of(LIST).with(before));
         list.add(" ORDER BY id DESC LIMIT ?", limit + 1);
         return reads.read(
                 required,
@@ -97,6 +89,10 @@ public class SpaceReads {
 
     /** Reads a whole row of the table. */
     public static SpaceView view(ResultSet row) throws SQLException {
+        return withMembers(row, null);
+    }
+
+    static SpaceView withMembers(ResultSet row, @Nullable Integer members) throws SQLException {
         String closedReason = row.getString("closed_reason");
         return new SpaceView(
                 Columns.id(row, "id"),
@@ -115,6 +111,8 @@ public class SpaceReads {
                 row.getInt("weight_decimals"),
                 row.getString("weight_unit"),
                 SpaceToken.read(row),
+                row.getBoolean("official") ? true : null,
+                members,
                 Columns.instant(row, "created_at"),
                 Columns.instant(row, "updated_at"),
                 row.getLong("version"));

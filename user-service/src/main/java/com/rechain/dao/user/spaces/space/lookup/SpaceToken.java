@@ -11,7 +11,7 @@ public record SpaceToken(
         @Schema(examples = "1") long chainId,
         @Schema(examples = Addresses.EXAMPLE) String contract) {
 
-    static @Nullable SpaceToken read(ResultSet row) throws SQLException {
+    public static @Nullable SpaceToken read(ResultSet row) throws SQLException {
         String contract = row.getString("token_contract");
         return contract == null ? null : new SpaceToken(row.getLong("token_chain_id"), contract);
     }

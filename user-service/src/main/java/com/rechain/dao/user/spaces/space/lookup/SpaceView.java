@@ -56,6 +56,14 @@ public record SpaceView(
         @Schema(description = "Only in a space whose weights come from a token")
                 @JsonInclude(JsonInclude.Include.NON_NULL)
                 @Nullable SpaceToken token,
+        @Schema(
+                        description =
+                                "Present if an operator has marked it as the official space of its token")
+                @JsonInclude(JsonInclude.Include.NON_NULL)
+                @Nullable Boolean official,
+        @Schema(description = "How many members it had at the last count. Only in lists by rank")
+                @JsonInclude(JsonInclude.Include.NON_NULL)
+                @Nullable Integer members,
         Instant createdAt,
         Instant updatedAt,
         @JsonIgnore long version) {

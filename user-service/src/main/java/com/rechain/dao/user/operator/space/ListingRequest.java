@@ -1,0 +1,13 @@
+package com.rechain.dao.user.operator.space;
+
+import com.rechain.dao.user.spaces.space.lookup.Placement;
+import jakarta.validation.constraints.NotNull;
+import org.eclipse.microprofile.openapi.annotations.media.Schema;
+
+/** How an operator wants a space to be listed. */
+@Schema(name = "ListingRequest")
+public record ListingRequest(
+        @NotNull Placement placement,
+        @Schema(description = "Whether it is the official space of its token", examples = "false")
+                @NotNull
+                Boolean official) {}

@@ -1,0 +1,103 @@
+package com.rechain.dao.user.operator.space;
+
+import com.rechain.dao.platform.cache.Invalidations;
+import com.rechain.dao.platform.problem.PlatformProblem;
+import com.rechain.dao.platform.problem.ProblemException;
+import com.rechain.dao.platform.storage.sql.Primary;
+import com.rechain.dao.platform.storage.sql.Sql;
+import com.rechain.dao.user.shared.audit.AuditKind;
+import com.rechain.dao.user.shared.audit.AuditLog;
+import com.rechain.dao.user.spaces.space.SpaceService;
+import com.rechain.dao.user.spaces.space.SpaceSizes;
+import com.rechain.dao.user.spaces.space.lookup.Placement;
+import com.rechain.dao.user.spaces.space.lookup.PublicSpaceCache;
+import com.rechain.dao.user.spaces.space.lookup.SpaceToken;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.transaction.Transactional;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+
+/** Places spaces on the start page, and marks the official space of a token. */
+@ApplicationScoped
+class ListingService {
+    private static final String OF_TOKEN =
+            "SELECT id FROM space WHERE token_contract = ? AND token_chain_id = ? FOR UPDATE";
+    private static final String OTHER_ORGANISATIONS =
+            "SELECT space_id FROM space_listing WHERE placement = 2 AND space_id <> ? FOR UPDATE";
+    private static final String PLACE =
+            "UPDATE space_listing SET placement = ? WHERE space_id = ? AND placement <> ?";
+
+    private final SpaceService spaces;
+    private final SpaceSizes sizes;
+    private final Primary primary;
+    private final Invalidations invalidations;
+    private final AuditLog log;
+
+    ListingService(
+            SpaceService spaces,
+            SpaceSizes sizes,
+            Primary primary,
+            Invalidations invalidations,
+            AuditLog log) {
+        this.spaces = spaces;
+        this.sizes = sizes;
+        this.primary = primary;
+        this.invalidations = invalidations;
+        this.log = log;
+    }
+
+    /** The official mark and the placement as organisation move here from any other space. */
+    @Transactional
+    void set(UUID operatorId, PlatformSpaceView space, ListingRequest request) {
+        if (request.official()) {
+            spacesOf(space.token()).forEach(id -> mark(operatorId, id, id.equals(space.id())));
+        } else {
+            mark(operatorId, space.id(), false);
+        }
+        if (request.placement() == Placement.ORGANISATION) {
+            primary.call(Sql.of(OTHER_ORGANISATIONS).with(space.id())::ids)
+                    .forEach(id -> place(operatorId, id, Placement.BY_SIZE));
+        }
+        // Counting creates the row of a new space.
+        sizes.count(space.id());
+        place(operatorId, space.id(), request.placement());
+        invalidations.afterCommit(List.of(PublicSpaceCache.LIST));
+    }
+
+    private List<UUID> spacesOf(@Nullable SpaceToken token) {
+        if (token == null) {
+            throw new ProblemException(
+                    PlatformProblem.MALFORMED_REQUEST
+                            .with("Only a space with a token can be official.")
+                            .because(
+                                    "official",
+                                    "token",
+                                    "must be false for a space without a token"));
+        }
+        return primary.call(Sql.of(OF_TOKEN).with(token.contract(), token.chainId())::ids);
+    }
+
+    private void mark(UUID operatorId, UUID spaceId, boolean official) {
+        if (spaces.markOfficial(spaceId, official)) {
+            audit(operatorId, spaceId, Map.of("official", String.valueOf(official)));
+        }
+    }
+
+    private void place(UUID operatorId, UUID spaceId, Placement placement) {
+        Sql update = Sql.of(PLACE).with(placement.level(), spaceId, placement.level());
+        if (primary.call(update::update) == 1) {
+            audit(operatorId, spaceId, Map.of("placement", placement.name()));
+        }
+    }
+
+    private void audit(UUID operatorId, UUID spaceId, Map<String, String> details) {
+        log.add(
+                AuditKind.LISTING_CHANGED,
+                operatorId,
+                AuditLog.Subject.space(spaceId),
+                null,
+                details);
+    }
+}

@@ -1,0 +1,18 @@
+package com.rechain.dao.voting.box.intake;
+
+import com.rechain.dao.platform.storage.sql.Sql;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.UUID;
+
+/** The SQL that notes a veto or cancellation after the result. The result stays. */
+final class StopRows {
+    private static final String MARK =
+            "UPDATE box SET stopped_as = ? WHERE proposal_id = ? AND state = 'CLOSED'";
+
+    private StopRows() {}
+
+    static int mark(Connection connection, UUID proposalId, String state) throws SQLException {
+        return Sql.of(MARK).with(state, proposalId).update(connection);
+    }
+}

@@ -1,0 +1,82 @@
+import { useGet } from "../../api/queries";
+import type { Schemas } from "../../api/types";
+import { Avatar } from "../../components/picture/avatar";
+import { Icon } from "../../components/picture/icon";
+import { ProgressBar } from "../../components/picture/progress-bar";
+import { StateBadge } from "../../components/text/badge";
+import { choiceName } from "../../i18n/choice-name";
+import { messages } from "../../i18n/messages";
+import { formatWeight, type WeightScale } from "../../i18n/weights";
+
+const text = messages<typeof import("../../i18n/showcase.en.json")>("showcase");
+const SIDES = [
+  ["For", "good"],
+  ["Against", "danger"],
+  ["Abstain", "quiet"],
+] as const;
+
+/** The latest accepted proposal of the first space that has one. A new platform shows a labelled example. */
+export default function LatestResult({ spaces: [space, ...others], singleOrganisation }: Schemas["Showcase"]) {
+  const accepted = useGet(space ? "/api/v1/proposals" : null, {
+    query: { spaceId: space?.id, stage: "ACCEPTED", sort: "-endsAt", limit: 20 },
+  });
+  // A meeting may have repeated its vote.
+  const vote = accepted.data?.items.find(({ system, meeting }) => system === "basic" && !meeting);
+  const { data, problem } = useGet(vote ? "/api/v1/proposals/{id}/result" : null, { path: { id: vote?.id ?? "" } });
+  if (!space) {
+    return singleOrganisation ? null : <Example />;
+  }
+  if (!vote || !data || data.result.sealed) {
+    const isMissing = vote ? (data ?? problem) : (accepted.data ?? accepted.problem);
+    return isMissing && <LatestResult spaces={others} singleOrganisation={singleOrganisation} />;
+  }
+  const { scores, cast } = data.result;
+  return (
+    <div class="card">
+      <p class="hero-source">
+        <Avatar id={space.id} name={space.name} picture={space.logo} />
+        <bdi>{space.name}</bdi>
+        <StateBadge state={vote.state} system={vote.system} />
+      </p>
+      <h2 dir="auto">
+        <a href={`/p/${vote.id}`}>{vote.title}</a>
+      </h2>
+      <Sides scores={scores.map(({ score }) => score)} total={cast.weight} scale={space} />
+      <p class="hero-check">
+        <span>{text("recount")}</span>
+        <a class="button small" href={`/p/${vote.id}/check`}>
+          <Icon name="search" />
+          {text("check")}
+        </a>
+      </p>
+    </div>
+  );
+}
+
+function Example() {
+  return (
+    <div class="card">
+      <p class="hero-source">
+        <bdi>{text("example")}</bdi>
+        <StateBadge state="COMPLETED" system="basic" />
+      </p>
+      <h2>{text("example.title")}</h2>
+      <Sides scores={["34", "9", "3"]} total="46" scale={{}} />
+      <p class="hero-check">{text("recount")}</p>
+    </div>
+  );
+}
+
+function Sides({ scores, total, scale }: { scores: readonly string[]; total: string; scale: WeightScale }) {
+  return (
+    <ul class="hero-sides">
+      {SIDES.slice(0, scores.length).map(([label, tone], i) => (
+        <li key={label}>
+          {choiceName(label)}
+          <bdi>{formatWeight(scores[i] ?? "0", scale)}</bdi>
+          <ProgressBar label={choiceName(label)} part={scores[i] ?? "0"} whole={total} tone={tone} />
+        </li>
+      ))}
+    </ul>
+  );
+}
