@@ -68,9 +68,6 @@
 - statement: "FROM space s LEFT JOIN space_listing l ON"
   finding: full scan of
   because: Needs all public spaces. If most spaces are public, a full scan is the fastest plan.
-- statement: "AND state = 'ACTIVE' LIMIT 10000) m"
-  finding: full scan of <derived
-  because: Reads at most 10,000 members of one space, in the background.
 - statement: "(SELECT COUNT(*) FROM space)"
   finding: full scan of
   because: Counts all spaces and accounts on the replica, when an operator opens the overview.

@@ -2,7 +2,7 @@
 import { expect, it } from "vitest";
 import { giveToken } from "../mock/community.mjs";
 import { expectAccessible, journey } from "./harness";
-import { layoutShift, watchLayoutShifts } from "./layout-checks";
+import { largeTextDefects, layoutShift, watchLayoutShifts } from "./layout-checks";
 
 const { open, mock } = journey();
 const link = (page, name: string) => page.locator("main").getByRole("link", { name, exact: true }).first();
@@ -43,9 +43,17 @@ it.each([360, 1280])("shows a result that can be checked, without a shift at %i 
   const page = await open("/", { viewport: { width, height: 900 }, before: watchLayoutShifts });
   await link(page, "Check the result").waitFor();
   await page.locator(".space-card").first().waitFor();
+  expect(await page.locator(".hero-sides bdi").first().textContent()).toMatch(/[1-9]/);
   expect(await layoutShift(page)).toBeLessThan(0.01);
   await link(page, "Check the result").click();
   await page.waitForURL(/\/p\/.+\/check$/);
+});
+
+it.each(["de", "ar"])("fits the smallest phone and bears large text in %s", async (locale) => {
+  const page = await open("/", { locale, viewport: { width: 320, height: 640 } });
+  await page.locator(".hero-sides").waitFor();
+  await expectAccessible(page);
+  expect(await largeTextDefects(page)).toEqual([]);
 });
 
 it("shows a labelled example on a new platform, and no way for tokens without a chain", async () => {

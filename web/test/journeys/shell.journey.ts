@@ -97,7 +97,7 @@ it("changes language and colours, and remembers both", async () => {
   const page = await open("/");
   await page.getByRole("button", { name: "Language and colours" }).click();
   await page.getByRole("button", { name: "العربية" }).click();
-  await page.getByRole("heading", { name: "تصويتات مفتوحة" }).waitFor();
+  await page.getByRole("heading", { name: "من يقرر هنا" }).waitFor();
   await page.getByRole("button", { name: "اللغة والألوان" }).click();
   await page.getByRole("button", { name: "داكن" }).click();
 

@@ -1,3 +1,4 @@
+import type { JSX } from "preact";
 import { useGet } from "../../api/queries";
 import type { Schemas } from "../../api/types";
 import { Avatar } from "../../components/picture/avatar";
@@ -9,6 +10,8 @@ import { messages } from "../../i18n/messages";
 import { formatWeight, type WeightScale } from "../../i18n/weights";
 
 const text = messages<typeof import("../../i18n/showcase.en.json")>("showcase");
+const MIN_BALLOTS = 3;
+const MAX_TRIED = 5;
 const SIDES = [
   ["For", "good"],
   ["Against", "danger"],
@@ -20,15 +23,33 @@ export default function LatestResult({ spaces: [space, ...others], singleOrganis
   const accepted = useGet(space ? "/api/v1/proposals" : null, {
     query: { spaceId: space?.id, stage: "ACCEPTED", sort: "-endsAt", limit: 20 },
   });
-  // A meeting may have repeated its vote.
-  const vote = accepted.data?.items.find(({ system, meeting }) => system === "basic" && !meeting);
-  const { data, problem } = useGet(vote ? "/api/v1/proposals/{id}/result" : null, { path: { id: vote?.id ?? "" } });
   if (!space) {
     return singleOrganisation ? null : <Example />;
   }
-  if (!vote || !data || data.result.sealed) {
-    const isMissing = vote ? (data ?? problem) : (accepted.data ?? accepted.problem);
-    return isMissing && <LatestResult spaces={others} singleOrganisation={singleOrganisation} />;
+  // A meeting may have repeated its vote.
+  const votes = accepted.data?.items.filter(({ system, meeting }) => system === "basic" && !meeting) ?? [];
+  const fallback = <LatestResult spaces={others} singleOrganisation={singleOrganisation} />;
+  return (
+    (accepted.data ?? accepted.problem) && (
+      <FirstResult space={space} votes={votes.slice(0, MAX_TRIED)} fallback={fallback} />
+    )
+  );
+}
+
+interface Props {
+  space: Schemas["Space"];
+  votes: readonly Schemas["ProposalSummary"][];
+  fallback: JSX.Element;
+}
+
+/** Skips results whose numbers are secret, and those with so few ballots that they may be trials. */
+function FirstResult({ space, votes: [vote, ...older], fallback }: Props) {
+  const { data, problem } = useGet(vote ? "/api/v1/proposals/{id}/result" : null, { path: { id: vote?.id ?? "" } });
+  if (!vote || problem) {
+    return fallback;
+  }
+  if (!data || data.result.sealed || Number(data.result.cast.ballots) < MIN_BALLOTS) {
+    return data && <FirstResult space={space} votes={older} fallback={fallback} />;
   }
   const { scores, cast } = data.result;
   return (
