@@ -43,7 +43,7 @@ export function WelcomePage({ registered, offer, token, next }: Props) {
             </a>
           ) : (
             <a class="button primary" href={next ?? "/spaces/new"}>
-              {text(next === null || next.startsWith("/spaces/new") ? "found-space" : "go-on")}
+              {text(next === null || next.startsWith("/spaces/new?for=") ? "found-space" : "go-on")}
             </a>
           )}
           {!space && next === null && (
