@@ -103,7 +103,7 @@ it("changes language and colours, and remembers both", async () => {
 
   await page.reload();
 
-  await page.getByRole("heading", { name: "تصويتات مفتوحة" }).waitFor();
+  await page.getByRole("heading", { name: "من يقرر هنا" }).waitFor();
   expect(await page.locator("html").getAttribute("data-theme")).toBe("dark");
   await expectAccessible(page);
 });
