@@ -56,7 +56,7 @@ function FirstResult({ space, votes: [vote, ...older], fallback }: Props) {
     <div class="card">
       <p class="hero-source">
         <Avatar id={space.id} name={space.name} picture={space.logo} />
-        <bdi>{space.name}</bdi>
+        <bdi dir="auto">{space.name}</bdi>
         <StateBadge state={vote.state} system={vote.system} />
       </p>
       <h2 dir="auto">
