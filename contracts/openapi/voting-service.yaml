@@ -1545,6 +1545,21 @@ components:
         decryption:
           type: string
           description: "The partial decryption of Belenios 3.3.0, byte for byte"
+    DelegateBallot:
+      type: object
+      required:
+      - choiceText
+      - reason
+      description: "Missing in a secret vote, and while ballots are hidden"
+      properties:
+        choiceText:
+          type: string
+          examples:
+          - Against
+        reason:
+          type:
+          - string
+          - "null"
     Desk:
       type: object
       required:
@@ -2211,6 +2226,8 @@ components:
           - $ref: "#/components/schemas/Unlisted"
             type: string
           - type: "null"
+        delegateBallot:
+          $ref: "#/components/schemas/DelegateBallot"
     IneligibleReason:
       type: string
       enum:
@@ -2931,6 +2948,8 @@ components:
           type:
           - string
           - "null"
+        participation:
+          $ref: "#/components/schemas/Participation"
     PaperCount:
       type: object
       required:
@@ -2996,6 +3015,22 @@ components:
       enum:
       - PAPER
       - HANDS
+    Participation:
+      type: object
+      required:
+      - voted
+      - eligible
+      description: Counts the last 20 closed votes of a token space. Only on the first
+        page
+      properties:
+        voted:
+          type: integer
+          format: int32
+          description: The votes in which the address has cast a ballot
+        eligible:
+          type: integer
+          format: int32
+          description: The votes in which it could
     PendingVote:
       type: object
       required:
@@ -3036,6 +3071,10 @@ components:
           examples:
           - shares
           description: What the weight is called
+        delegateVoted:
+          type: boolean
+          description: True if my delegate has a visible ballot in this vote of token
+            holders
     ProxyConfirmationRequest:
       type: object
       required:
@@ -6825,6 +6864,13 @@ paths:
       parameters:
       - $ref: "#/components/parameters/Id"
       - $ref: "#/components/parameters/Cursor"
+      - description: Sorts a vote of token holders by weight. A ballot that loses
+          weight between two pages can appear twice
+        name: largestFirst
+        in: query
+        schema:
+          type: boolean
+          default: false
       - $ref: "#/components/parameters/Limit"
       responses:
         "200":

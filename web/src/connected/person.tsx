@@ -2,13 +2,12 @@
 
 import { usePerson } from "../api/lookups";
 import { Person } from "../components/picture/avatar";
-import { isAddress, shortAddress } from "../i18n/names";
+import { shortAddress } from "../i18n/names";
 
-/** Avatar and name. A holder's `address` comes first: most have no account, and anyone can choose any name. */
+/** Avatar and name. `address` names a holder without an account; the name of a wallet's account has it already. */
 export function PersonById({ id, address }: { id: string; address?: string | null | undefined }) {
   const person = usePerson(id);
-  const chosen = person?.displayName ?? null;
-  const name = address && chosen && !isAddress(chosen) ? `${shortAddress(address)} · ${chosen}` : (address ?? chosen);
+  const name = (!person?.wallet && address) || person?.displayName || null;
   return <Person id={id} name={name} picture={person?.avatar} />;
 }
 

@@ -6,6 +6,8 @@ import { formatNumber } from "./numbers";
 export interface WeightScale {
   weightDecimals?: number | null | undefined;
   weightUnit?: string | null | undefined;
+  /** Rounds amounts from 10,000: "823K". Only for pages that also lead to the exact amount. */
+  short?: boolean;
 }
 
 /** The stored weight that is displayed as 1. */
@@ -25,11 +27,15 @@ export function withUnit(amount: string, { weightUnit }: WeightScale): string {
 /** The same without the unit. The parts are formatted apart, because older browsers round long decimals. */
 export function formatAmount(weight: bigint | string, scale: WeightScale): string {
   const one = unitWeight(scale);
+  const whole = BigInt(weight) / one;
+  if (scale.short && whole > 9999) {
+    return intlFormatter("NumberFormat", { notation: "compact" }).format(whole);
+  }
   const rest = String(one + (BigInt(weight) % one))
     .slice(1)
     .replace(/0+$/, "");
   const digits = rest.replace(/\d/g, (digit) => formatNumber(digit));
-  return formatNumber(BigInt(weight) / one) + (rest && decimalSeparator() + digits);
+  return formatNumber(whole) + (rest && decimalSeparator() + digits);
 }
 
 export function decimalSeparator(): string {

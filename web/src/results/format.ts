@@ -1,9 +1,11 @@
 // Formats the exact scores and shares of a result.
+
 import type { Rules } from "../count/model";
 import { Ratio } from "../count/ratio";
 import { messages } from "../i18n/messages";
 import { formatShare } from "../i18n/numbers";
 import { formatAmount, unitWeight, type WeightScale, withUnit } from "../i18n/weights";
+import type { TallyViewModel } from "./view-model";
 
 const text = messages<typeof import("../i18n/result.en.json")>("result");
 
@@ -11,7 +13,7 @@ const text = messages<typeof import("../i18n/result.en.json")>("result");
 export function formatScore(value: Ratio, scale: WeightScale, minDecimals = 1): string {
   const weightDecimals = Math.max(minDecimals, scale.weightDecimals ?? 0);
   const rounded = value.times(Ratio.of(unitWeight({ weightDecimals }), unitWeight(scale))).toDecimal(0);
-  return formatAmount(rounded, { weightDecimals });
+  return formatAmount(rounded, { ...scale, weightDecimals });
 }
 
 export function formatScoreWithUnit(value: Ratio, scale: WeightScale): string {
@@ -37,4 +39,22 @@ export function formatMajority({ approval }: Rules): string | null {
   return name === "1/2" || share.numerator === 0n
     ? null
     : (text.find(`majority.${name}`) ?? text("majority", { share: formatRatioShare(share, Ratio.of(1n)) }));
+}
+
+/** Gives a token vote short amounts, unless rounding would make a score look equal to another, or to a threshold. */
+export function withShortAmounts(model: TallyViewModel): TallyViewModel {
+  const shorten = (scale: WeightScale) => ({ ...scale, short: true });
+  const isLarge = (value: Ratio) =>
+    formatScore(value, shorten(model.scoreScale)) !== formatScore(value, model.scoreScale);
+  if (!model.rules.token || !model.scores.some(({ value }) => isLarge(value))) {
+    return model;
+  }
+  const values = [
+    ...model.scores.map(({ value }) => value),
+    ...model.thresholds.filter(({ holds }) => !holds).flatMap(({ measured, needed }) => [measured, Ratio.of(needed)]),
+  ];
+  const distinct = (scale: WeightScale) => new Set(values.map((value) => formatScore(value, scale))).size;
+  return distinct(shorten(model.scoreScale)) < distinct(model.scoreScale)
+    ? model
+    : { ...model, scale: shorten(model.scale), scoreScale: shorten(model.scoreScale) };
 }

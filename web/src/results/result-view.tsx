@@ -1,4 +1,5 @@
 // Shows the result of a vote: who won and why, a chart for its voting system, and the numbers.
+
 import type { Schemas } from "../api/types";
 import { Disclosure } from "../components/page/disclosure";
 import { Icon } from "../components/picture/icon";
@@ -9,6 +10,7 @@ import { BudgetChart } from "./charts/budget-chart";
 import { PairwiseChart } from "./charts/pairwise-chart";
 import { RoundsChart } from "./charts/rounds-chart";
 import { ScoreChart } from "./charts/score-chart";
+import { withShortAmounts } from "./format";
 import { decidesNothing, summarizeResult } from "./result-summary";
 import { ResultTable } from "./result-table";
 import { isAsked, ThresholdList } from "./threshold-list";
@@ -29,8 +31,10 @@ interface Props {
 
 export function ResultView({ result, rules, decidedBy, scale = {}, paper, hall }: Props) {
   const model = modelOfResult(result, rules, scale);
-  const { headline, why } = summarizeResult(result, decidedBy, model);
-  const turnout = describeTurnout(result, model, paper, hall);
+  // The table has the exact amounts. Rounds can turn on differences that the final scores do not show.
+  const shown = result.pairs || result.rounds || result.sealed ? model : withShortAmounts(model);
+  const { headline, why } = summarizeResult(result, decidedBy, shown);
+  const turnout = describeTurnout(result, shown, paper, hall);
   const hasTable = !result.pairs && !result.sealed;
   const isEmpty = decidesNothing(result);
   const isGood = !isEmpty && (result.outcome === "SUCCEEDED" || result.outcome === "SURVEY_DONE");
@@ -43,14 +47,15 @@ export function ResultView({ result, rules, decidedBy, scale = {}, paper, hall }
           <p>{why}</p>
         </div>
       </div>
-      {!result.sealed && !isEmpty && <ResultChart result={result} model={model} />}
+      {!result.sealed && !isEmpty && <ResultChart result={result} model={shown} />}
       <p class={turnout.details ? undefined : "quiet small"}>{turnout.sentence}</p>
       {(hasTable || turnout.details || model.thresholds.some(isAsked)) && (
         <Disclosure title={text("numbers")}>
           {() => (
             <>
               {turnout.details && <p class="quiet small">{turnout.details}</p>}
-              <ThresholdList thresholds={model.thresholds} />
+              {shown !== model && <p class="quiet small">{describeTurnout(result, model).sentence}</p>}
+              <ThresholdList thresholds={model.thresholds} ofToken={!!rules.token} />
               {hasTable && <ResultTable model={model} result={result} />}
             </>
           )}

@@ -18,23 +18,31 @@ export function isAsked({ needed, comparison }: ThresholdStatus): boolean {
 }
 
 /** What was measured, what is needed, and whether it is reached, in words. */
-export function describeThreshold(one: ThresholdStatus) {
+export function describeThreshold(one: ThresholdStatus, ofToken = false) {
   // Reaching a veto or an objection threshold stops the proposal.
   const stops = one.name === "veto" || one.base === "AGAINST";
+  const key = `measure.${measureOf(one)}` as const;
+  const values = { measured: formatScoreWithUnit(one.measured, one.scale) };
   return {
-    measured: text(`measure.${measureOf(one)}`, { measured: formatScoreWithUnit(one.measured, one.scale) }),
+    measured: (ofToken && text.find(`${key}.token`, values)) || text(key, values),
     needed: text(stops ? "needed.to-stop" : "needed", { least: formatRequired(one) }),
     reached: text(one.holds ? "reached" : "missed"),
     isGood: one.holds !== stops,
   };
 }
 
-export function ThresholdList({ thresholds }: { thresholds: readonly ThresholdStatus[] }) {
+export function ThresholdList({
+  thresholds,
+  ofToken = false,
+}: {
+  thresholds: readonly ThresholdStatus[];
+  ofToken?: boolean;
+}) {
   const asked = thresholds.filter(isAsked);
   return asked.length === 0 ? null : (
     <ul class="needed">
       {asked.map((one) => {
-        const { measured, needed, reached, isGood } = describeThreshold(one);
+        const { measured, needed, reached, isGood } = describeThreshold(one, ofToken);
         return (
           <li key={one.name}>
             <SideIcon tone={isGood ? "for" : "against"} icon={one.holds ? "check" : "close"} />

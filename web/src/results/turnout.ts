@@ -44,18 +44,21 @@ export function describeTurnout(
     : { sentence: numbers, details: "" };
 }
 
-function ofAllVoters({ cast, eligible }: ResultDocument, { scale }: TallyViewModel): string {
+function ofAllVoters({ cast, eligible }: ResultDocument, { scale, rules }: TallyViewModel): string {
   const unit = unitWeight(scale);
   const isOneEach =
     BigInt(cast.weight) === BigInt(cast.ballots) * unit &&
     BigInt(eligible.weight) === BigInt(eligible.voters) * unit &&
     !eligible.proxyBallots;
-  return text(isOneEach ? "turnout.plain" : scale.weightUnit ? "turnout.unit" : "turnout", {
-    count: Number(cast.ballots) - Number(eligible.proxyBallots ?? 0),
-    voters: BigInt(eligible.voters),
-    votes: formatAmount(cast.weight, scale),
-    all: formatWeight(eligible.weight, scale),
-  });
+  return text(
+    rules.token ? "turnout.token" : isOneEach ? "turnout.plain" : scale.weightUnit ? "turnout.unit" : "turnout",
+    {
+      count: Number(cast.ballots) - Number(eligible.proxyBallots ?? 0),
+      voters: BigInt(eligible.voters),
+      votes: formatAmount(cast.weight, scale),
+      all: formatWeight(eligible.weight, scale),
+    },
+  );
 }
 
 /** A member who is represented counts as having voted. If their number is unknown, it gives the weight instead. */

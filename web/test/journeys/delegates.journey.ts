@@ -79,7 +79,7 @@ describe("a holder who is not signed in", () => {
     await page.getByText("A delegate votes with your weight").waitFor();
     await page.getByRole("button", { name: "Show my delegate" }).waitFor();
     expect(await page.getByText("Take my delegation back").count()).toBe(0);
-    await page.locator('.people .avatar [data-name="wallet"]').waitFor();
+    await page.locator(".people .avatar svg").waitFor();
     await press(page, "Delegate to 0xdddd…dddd");
 
     await status(page, "Waiting for the chain");
@@ -134,8 +134,14 @@ describe("a holder who is not signed in", () => {
     await expectAccessible(page);
 
     const { people } = mock().data;
-    people.push({ ...people[0], id: walletIdOf(TOKEN.chainId, DELEGATE), handle: "dora", displayName: "Dora" });
+    people.push({
+      ...people[0],
+      id: walletIdOf(TOKEN.chainId, DELEGATE),
+      handle: "dora",
+      displayName: "0xdddd…dddd · Dora",
+      wallet: { chainId: TOKEN.chainId, address: DELEGATE },
+    });
     await page.reload();
-    await page.getByRole("heading", { name: "Dora · 0xdddd…dddd" }).waitFor();
+    await page.getByRole("heading", { name: "0xdddd…dddd · Dora" }).waitFor();
   });
 });

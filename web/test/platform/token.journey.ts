@@ -106,7 +106,7 @@ it("founds, delegates, votes and checks", async () => {
   await first.sees("Your vote weighs 360.5 OAR with delegations. Your own: 20 OAR.");
 
   await known.page.goto(`/p/${id}#vote`);
-  await known.sees(`Your delegate is ${short(delegate)}.`);
+  await known.sees(`Your delegate ${short(delegate)} voted: For`);
   await expectAccessible(known.page);
   expect(await vote(known, "Abstain")).toBe(3);
   await known.page.reload();

@@ -1,6 +1,5 @@
 // A person's avatar, alone or with their name.
-import { isAddress, shortAddress } from "../../i18n/names";
-import { Icon } from "./icon";
+import { shortAddress } from "../../i18n/names";
 
 /** As many colours as the style sheet has for avatars. */
 const COLOURS = 6;
@@ -14,11 +13,17 @@ interface Props {
   size?: "small" | "large";
 }
 
-/** The picture, over initials or a wallet in a colour that follows from the id. It is hidden from screen readers. */
+/** The picture, over initials or a wallet's pattern. Colour and pattern follow from the id. Screen readers skip it. */
 export function Avatar({ id, name, picture, size = "small" }: Props) {
   return (
     <span class={`avatar ${size} tone-${colourOf(id)}`} aria-hidden="true">
-      {name?.startsWith("0x") ? <Icon name="wallet" /> : initials(name ?? "")}
+      {id[14] === "8" ? (
+        <svg viewBox="0 0 9 8" aria-hidden="true">
+          <path d={id.slice(-8).replace(/./g, mirroredCells)} />
+        </svg>
+      ) : (
+        initials(name ?? "")
+      )}
       {picture && <img alt="" loading="lazy" width="56" height="56" src={`/images/${picture}-400`} />}
     </span>
   );
@@ -29,7 +34,7 @@ export function Person({ id, name, picture, size = "small" }: Props) {
   return (
     <span class="person">
       <Avatar id={id} name={name} picture={picture} size={size} />
-      <span class={name === null ? "name unknown" : "name"} dir="auto" title={isAddress(name) ? name : undefined}>
+      <span class={name === null ? "name unknown" : "name"} dir="auto" title={name ?? undefined}>
         {shortAddress(name ?? "\u00a0")}
       </span>
     </span>
@@ -42,6 +47,12 @@ export function initials(name: string): string {
   const letters = [names[0], names.length > 1 ? names.at(-1) : ""].map((part) => [...(part ?? "")][0] ?? "");
   const short = letters.join("").toLocaleUpperCase();
   return /^[\p{Script=Latin}\p{Script=Cyrillic}\p{Script=Greek}]+$/u.test(short) ? short : (letters[0] ?? "");
+}
+
+/** Two cells of a 5 × 5 pattern. Only the id of a wallet has version 8, and it is a hash of the whole address. */
+function mirroredCells(digit: string): string {
+  const cell = Number(`0x${digit}`);
+  return `M${4 - (cell % 3)} ${2 + (cell % 5)}h1m${(cell % 3) * 2 - 1} 0h1`;
 }
 
 function colourOf(id: string): number {

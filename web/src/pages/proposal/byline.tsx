@@ -10,17 +10,37 @@ import { messages } from "../../i18n/messages";
 
 const text = messages<typeof import("../../i18n/proposal.en.json")>("proposal");
 
-/** The line below a proposal's title: state, time left, author and labels. */
-export function ProposalByline({ proposal }: { proposal: Schemas["Proposal"] }) {
+interface Props {
+  proposal: Schemas["Proposal"];
+  admins?: readonly string[] | undefined;
+}
+
+/**
+ * The line below a proposal's title: state, time left, author and labels.
+ * The mark of an admin stands before the picture, where no name can imitate it.
+ */
+export function ProposalByline({ proposal, admins }: Props) {
   const { labels, authorId } = proposal;
   const author = usePerson(authorId);
+  const person = <Person id={authorId} name={author?.displayName ?? null} picture={author?.avatar} />;
   return (
     <div class="proposal-facts">
       <ProposalState proposal={proposal} />
       <Deadline proposal={proposal} />
       <span class="written-by">
         {text.with("by", {
-          name: <Person id={authorId} name={author?.displayName ?? null} picture={author?.avatar} />,
+          name: (
+            <>
+              {admins?.includes(authorId) && <Badge tone="info">{text("admin")}</Badge>}
+              {author?.wallet ? (
+                <a class="person" href={`/u/${author.handle}`}>
+                  {person}
+                </a>
+              ) : (
+                person
+              )}
+            </>
+          ),
         })}
       </span>
       {labels.map((label) => (

@@ -11,6 +11,8 @@ import type { Viewer } from "./stop-actions";
 
 export interface ProposalContext extends Viewer {
   isAuthor: boolean;
+  /** The ids of the owners and admins of a token space. */
+  admins: readonly string[] | undefined;
   canPropose: boolean;
   /** Joins an open token space, whose holders come to a vote without having done so; null in other spaces. */
   follow: (() => Promise<void>) | null;
@@ -38,6 +40,7 @@ export function useProposalContext(
     role: member?.role,
     member: isKnown ? member : undefined,
     isAuthor: id === authorId,
+    admins: data?.admins ?? undefined,
     canPropose: !!settings && isAtLeast(member?.role, settings.proposing.role),
     follow:
       data?.space.token && data.space.joining === "OPEN"

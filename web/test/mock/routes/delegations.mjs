@@ -43,15 +43,27 @@ export default (data) => {
   const ofMembers = ({ id }) =>
     data.people.map((one) => ({ userId: one.id, edges: received(id, one.id).filter((edge) => edge.amount !== "0") }));
   const ofHolders = ({ token }) =>
-    [...Map.groupBy(data.delegatingHolders, ({ delegate }) => delegate)].map(([address, holders]) => ({
+    [
+      ...Map.groupBy(
+        data.delegatingHolders.filter(({ delegate }) => delegate),
+        ({ delegate }) => delegate,
+      ),
+    ].map(([address, holders]) => ({
       userId: walletIdOf(token.chainId, address),
       address,
       edges: holders.map(({ weight }) => ({ amount: weight })),
     }));
+  const profileOf = ({ userId, address, received }) => ({
+    weight: String(
+      BigInt(received) + BigInt(data.delegatingHolders.find((one) => one.address === address)?.weight ?? 0),
+    ),
+    statement: data.people.find(({ id }) => id === userId)?.statement,
+  });
   const ranking = (space) =>
     (space.token ? ofHolders(space) : ofMembers(space))
       .filter(({ edges }) => edges.length > 0)
       .map(({ edges, ...who }) => ({ ...who, delegators: edges.length, received: sum(edges) }))
+      .map((one) => (space.token ? { ...one, ...profileOf(one) } : one))
       .sort((a, b) => Number(b.received) - Number(a.received));
   return {
     [`GET ${SPACE}/delegates`]: (asked) => ({ items: pageOf(ranking(spaceOf(data, asked)), asked.query).items }),

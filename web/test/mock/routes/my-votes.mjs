@@ -21,6 +21,7 @@ export default (data) => {
             startsAt,
             endsAt,
             weight: me.weight,
+            ...(data.standings.get(me.wallet?.address)?.delegateBallot && { delegateVoted: true }),
           })),
         asked.query,
       );
@@ -37,7 +38,10 @@ export default (data) => {
         const vote = { proposalId: id, title, state: voteState({ state }), endsAt, weightDecimals, weightUnit };
         return { ...vote, choice, choiceText: choices[choice - 1] ?? choices[0], reason, weight, firstCastAt: castAt };
       });
-      return pageOf(items, query);
+      const closed = data.proposals.filter((one) => one.spaceId === query.get("spaceId") && one.state === "COMPLETED");
+      const participation = { voted: closed.filter(({ id }) => ballots.has(id)).length, eligible: closed.length };
+      const hasToken = data.spaces.find(({ id }) => id === query.get("spaceId"))?.token;
+      return { ...pageOf(items, query), ...(hasToken && { participation }) };
     },
     "GET /api/v1/users/me/votes": (asked) => {
       const ballots = ballotsOf(signedIn(asked));

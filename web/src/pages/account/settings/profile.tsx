@@ -4,7 +4,7 @@ import { api } from "../../../api/client";
 import { Problem } from "../../../api/problem";
 import { useGet } from "../../../api/queries";
 import type { Schemas } from "../../../api/types";
-import { ChoiceGroup, Field, Select } from "../../../components/form/field";
+import { ChoiceGroup, Field, Select, TextArea } from "../../../components/form/field";
 import { Form } from "../../../components/form/form";
 import { TimeZoneOptions } from "../../../components/form/time-zone-options";
 import { Await } from "../../../components/loading/await";
@@ -15,6 +15,7 @@ import { Avatar } from "../../../components/picture/avatar";
 import { PictureField } from "../../../files/picture-field";
 import { isLanguage, LANGUAGES, language } from "../../../i18n/language";
 import { messages } from "../../../i18n/messages";
+import { shortAddress } from "../../../i18n/names";
 import { chooseLanguage } from "../../../shell/choose-language";
 import { chooseTheme, type Theme, theme } from "../../../shell/theme";
 import { useStore } from "../../../store";
@@ -71,10 +72,15 @@ function ProfileForm({ me, etag, onChange }: Props) {
     }
     onChange();
   };
-  const send = async ({ displayName = "", locale = "", timeZone = "" }) => {
+  const send = async ({ displayName = "", locale = "", timeZone = "", statement = "" }) => {
     // The form has only the language. The region of the account stays unless that changes.
     const tag = me.locale?.startsWith(`${locale}-`) ? me.locale : locale;
-    await change({ displayName: displayName.trim(), locale: tag, timeZone });
+    await change({
+      displayName: displayName.trim() || (me.wallet?.address ?? ""),
+      locale: tag,
+      timeZone,
+      ...(me.wallet && { statement }),
+    });
     toast(text("saved"));
     if (isLanguage(locale) && locale !== language()) {
       await chooseLanguage(locale);
@@ -85,7 +91,7 @@ function ProfileForm({ me, etag, onChange }: Props) {
     <>
       <p class="profile">
         <span>
-          <strong dir="auto">{me.displayName}</strong>
+          <strong dir="auto">{shortAddress(me.displayName)}</strong>
           <span class="quiet" dir="ltr">
             @{me.handle}
           </span>
@@ -104,10 +110,18 @@ function ProfileForm({ me, etag, onChange }: Props) {
           name="displayName"
           label={text("name")}
           autocomplete="name"
-          defaultValue={me.displayName}
-          maxLength={100}
-          required
+          defaultValue={me.wallet ? me.displayName.replace(/^0x\S+( · )?/, "") : me.displayName}
+          maxLength={me.wallet ? 86 : 100}
+          required={!me.wallet}
         />
+        {me.wallet && (
+          <TextArea
+            name="statement"
+            label={text("statement.wallet")}
+            defaultValue={me.statement ?? ""}
+            maxLength={1000}
+          />
+        )}
         <Select name="locale" label={text("language")}>
           {Object.entries(LANGUAGES).map(([code, name]) => (
             <option key={code} value={code} lang={code} selected={code === spoken}>

@@ -1,5 +1,5 @@
 // Validates a handle, and derives one from a display name.
-import { slugify } from "../../../i18n/names";
+import { slugify } from "../../../i18n/slugify";
 
 const MAX_LENGTH = 32;
 const PATTERN = /^[a-z0-9_-]{3,32}$/;

@@ -35,9 +35,8 @@ export default function DelegateProfilePage({ params: { slug = "", who = "" } }:
     </a>
   );
   const address = isId ? person?.wallet?.address : who;
-  // Anyone can choose any name, so a wallet is named by its address too.
-  const names = [!isAddress(person?.displayName) && person?.displayName, isAddress(address) && shortAddress(address)];
-  const title = names.filter(Boolean).join(" · ") || text("title");
+  const name = !person?.wallet && isAddress(address) ? address : person?.displayName;
+  const title = shortAddress(name ?? text("title"));
   return (
     <Page title={title} above={back ?? "\u00a0"} narrow>
       <Await of={overview} fallback={<Skeleton rows={6} lines={3} />}>

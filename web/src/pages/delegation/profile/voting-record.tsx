@@ -1,5 +1,5 @@
 import type { ComponentChildren } from "preact";
-import { useGet, useList } from "../../../api/queries";
+import { useGet, usePages } from "../../../api/queries";
 import type { Schemas } from "../../../api/types";
 import { PagedList } from "../../../components/list/paged-list";
 import { Section } from "../../../components/page/page";
@@ -18,18 +18,31 @@ interface Props {
   children: ComponentChildren;
 }
 
-/** The weight that a person receives in a space, and their visible ballots with reasons. */
+/** A person's statement, weight and participation in a space, and their visible ballots with reasons. */
 export function VotingRecord({ space, userId, children }: Props) {
   const delegate = useGet("/api/v1/spaces/{idOrSlug}/delegates/{userId}", {
     path: { idOrSlug: space.id, userId },
   }).data;
-  const ballots = useList("/api/v1/voters/{voterId}/ballots", {
-    path: { voterId: userId },
-    query: { spaceId: space.id },
-  });
+  const request = { path: { voterId: userId }, query: { spaceId: space.id } };
+  const first = useGet("/api/v1/voters/{voterId}/ballots", request);
+  const ballots = usePages(first, "/api/v1/voters/{voterId}/ballots", request);
+  const participation = first.data?.participation;
   return (
     <>
       <div class="stack">
+        {delegate?.statement && (
+          <blockquote class="delegate-statement" dir="auto">
+            {delegate.statement}
+          </blockquote>
+        )}
+        {space.token && (
+          <p class="row">
+            <strong>
+              {delegate?.weight ? text("total", { weight: formatWeight(delegate.weight, space) }) : "\u00a0"}
+            </strong>
+            {participation && <strong>{text("participation", participation)}</strong>}
+          </p>
+        )}
         <p>
           {delegate
             ? text(space.token ? "received.token" : "received", {

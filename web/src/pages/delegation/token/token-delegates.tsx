@@ -1,5 +1,4 @@
 import { api } from "../../../api/client";
-import { usePerson } from "../../../api/lookups";
 import { useGet } from "../../../api/queries";
 import type { Schemas } from "../../../api/types";
 import { ActionButton } from "../../../components/form/action-button";
@@ -10,7 +9,7 @@ import { PeopleTable, PersonRow } from "../../../components/list/people-table";
 import { Await } from "../../../components/loading/await";
 import { Skeleton } from "../../../components/loading/skeleton";
 import { Section } from "../../../components/page/page";
-import { Person } from "../../../components/picture/avatar";
+import { PersonById } from "../../../connected/person";
 import { withoutChainPrefix } from "../../../i18n/chain-prefix";
 import type { DisplayError } from "../../../i18n/errors";
 import { messages } from "../../../i18n/messages";
@@ -49,28 +48,37 @@ export default function TokenDelegates({ space, token }: Props) {
                   <p class="quiet">{text("none")}</p>
                 ) : (
                   <PeopleTable columns={[text("holders"), text("weight"), ""]}>
-                    {items.map(
-                      ({ userId, address, delegators, received }) =>
-                        address && (
-                          <PersonRow
-                            key={userId}
-                            person={<DelegateLink slug={space.slug} id={userId} address={address} />}
-                            cells={[formatNumber(delegators), formatWeight(received, space)]}
-                            actions={
-                              address !== delegation.current &&
-                              canVote(token, address) && (
-                                <ActionButton
-                                  kind="small"
-                                  ariaLabel={text("delegate.to", { name: shortAddress(address) })}
-                                  onPress={() => delegation.delegate(address)}
-                                >
-                                  {text("delegate")}
-                                </ActionButton>
-                              )
-                            }
-                          />
-                        ),
-                    )}
+                    {[...items]
+                      .sort((a, b) => Number(b.weight) - Number(a.weight))
+                      .map(
+                        ({ userId, address, delegators, received, weight }) =>
+                          address && (
+                            <PersonRow
+                              key={userId}
+                              person={
+                                <a class="profile-link" href={`/s/${space.slug}/delegates/${address}`}>
+                                  <PersonById id={userId} address={address} />
+                                </a>
+                              }
+                              cells={[
+                                formatNumber(delegators),
+                                formatWeight(weight ?? received, { ...space, short: true }),
+                              ]}
+                              actions={
+                                address !== delegation.current &&
+                                canVote(token, address) && (
+                                  <ActionButton
+                                    kind="small"
+                                    ariaLabel={text("delegate.to", { name: shortAddress(address) })}
+                                    onPress={() => delegation.delegate(address)}
+                                  >
+                                    {text("delegate")}
+                                  </ActionButton>
+                                )
+                              }
+                            />
+                          ),
+                      )}
                   </PeopleTable>
                 )
               }
@@ -86,17 +94,6 @@ export default function TokenDelegates({ space, token }: Props) {
         </div>
       </div>
     </div>
-  );
-}
-
-/** The address comes first, because anyone can choose any name. */
-function DelegateLink({ slug, id, address }: { slug: string; id: string; address: string }) {
-  const person = usePerson(id);
-  const name = person && !isAddress(person.displayName) ? `${shortAddress(address)} · ${person.displayName}` : address;
-  return (
-    <a href={`/s/${slug}/delegates/${address}`}>
-      <Person id={id} name={name} picture={person?.avatar} />
-    </a>
   );
 }
 

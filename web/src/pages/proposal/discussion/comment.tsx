@@ -1,8 +1,10 @@
 // One comment, with its author, its reply button and its menu.
+
 import { useEffect, useRef, useState } from "preact/hooks";
 import { usePerson } from "../../../api/lookups";
 import type { Schemas } from "../../../api/types";
 import { Person } from "../../../components/picture/avatar";
+import { Badge } from "../../../components/text/badge";
 import Markdown from "../../../components/text/markdown";
 import { RelativeTime } from "../../../components/text/time";
 import { PersonName } from "../../../connected/person";
@@ -43,6 +45,7 @@ export function CommentView({ comment, to, context, canWrite, onReply, onChange 
   return (
     <div class="comment" id={`comment-${id}`} ref={root} tabIndex={-1}>
       <div class="comment-head">
+        {context.admins?.includes(authorId) && <Badge tone="info">{text("admin")}</Badge>}
         <Person id={authorId} name={author} picture={person?.avatar} />
         <span class="quiet small">
           <RelativeTime at={createdAt} />

@@ -1,8 +1,10 @@
 // What a holder reads before signing: their weight, or why they have none, and what a wallet must know.
+
 import { useGet } from "../../../api/queries";
 import type { Schemas } from "../../../api/types";
 import { Notice } from "../../../components/page/notice";
 import { Icon } from "../../../components/picture/icon";
+import { choiceName } from "../../../i18n/choice-name";
 import { intlFormatter } from "../../../i18n/intl-cache";
 import { messages } from "../../../i18n/messages";
 import { shortAddress } from "../../../i18n/names";
@@ -16,13 +18,33 @@ interface Props {
 }
 
 export function HolderWeight({ proposal, holder, hasVoted }: Props & { hasVoted: boolean }) {
-  const { weight, ownWeight, delegate } = holder;
+  const { weight, ownWeight, delegate, delegateBallot } = holder;
   const amounts = { weight: formatWeight(weight, proposal), own: formatWeight(ownWeight, proposal) };
   return (
-    <p>
-      {text(weight === ownWeight ? "weight" : "weight.received", amounts)}{" "}
-      {delegate && !hasVoted && text("weight.given", { address: shortAddress(delegate) })}
-    </p>
+    <>
+      {!hasVoted && <DelegateBallot holder={holder} />}
+      <p>
+        {text(weight === ownWeight ? "weight" : "weight.received", amounts)}{" "}
+        {delegate && !hasVoted && !delegateBallot && text("weight.given", { address: shortAddress(delegate) })}
+      </p>
+    </>
+  );
+}
+
+/** How the delegate has voted with the holder's weight, and why. */
+function DelegateBallot({ holder: { delegate, delegateBallot } }: Pick<Props, "holder">) {
+  if (!delegate || !delegateBallot) {
+    return null;
+  }
+  const choice = <strong dir="auto">{choiceName(delegateBallot.choiceText) || "–"}</strong>;
+  return (
+    <Notice icon="people">
+      <p>
+        {text.with("delegate.voted", { address: <bdi class="short-address">{shortAddress(delegate)}</bdi>, choice })}
+      </p>
+      {delegateBallot.reason && <blockquote dir="auto">{delegateBallot.reason}</blockquote>}
+      <p>{text("delegate.overrule")}</p>
+    </Notice>
   );
 }
 

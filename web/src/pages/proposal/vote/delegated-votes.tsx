@@ -18,7 +18,10 @@ export default function DelegatedVotes({ proposal }: { proposal: Schemas["Propos
     path: { idOrSlug: spaceId },
     query: { proposalId: runoffOf ?? id, limit: MAX_DELEGATES, topic: undefined },
   });
-  const ballots = useGet("/api/v1/proposals/{id}/ballots", { path: { id }, query: { limit: 100, cursor: undefined } });
+  const ballots = useGet("/api/v1/proposals/{id}/ballots", {
+    path: { id },
+    query: { limit: 100, largestFirst: !!proposal.rules?.token || undefined },
+  });
   return (
     <Await of={delegates} fallback={null}>
       {({ items }) =>

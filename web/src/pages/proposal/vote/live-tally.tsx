@@ -1,4 +1,5 @@
 // The live tally of a running vote, with its thresholds.
+
 import { useEffect, useRef, useState } from "preact/hooks";
 import type { useLiveTally } from "../../../api/live-tally";
 import type { Schemas } from "../../../api/types";
@@ -8,11 +9,13 @@ import { RelativeTime } from "../../../components/text/time";
 import { choiceName } from "../../../i18n/choice-name";
 import { messages } from "../../../i18n/messages";
 import { ScoreChart } from "../../../results/charts/score-chart";
+import { withShortAmounts } from "../../../results/format";
 import { describeThreshold, ThresholdList } from "../../../results/threshold-list";
 import { modelOfTally } from "../../../results/view-model";
 import { ballotSpecOf, isSealed } from "./ballot-spec";
 
 const text = messages<typeof import("../../../i18n/vote.en.json")>("vote");
+const resultText = messages<typeof import("../../../i18n/result.en.json")>("result");
 /** Announce changes at most this often. */
 const ANNOUNCE_INTERVAL = 30_000;
 /** An older tally says how old it is. */
@@ -25,6 +28,7 @@ interface Props {
 
 export function LiveTally({ proposal, live: { tally, problem } }: Props) {
   const { system, rules } = ballotSpecOf(proposal);
+  const [isExact, setExact] = useState(false);
   if (isSealed(proposal)) {
     return <p class="quiet folds">{text("standing.hidden")}</p>;
   }
@@ -32,6 +36,7 @@ export function LiveTally({ proposal, live: { tally, problem } }: Props) {
     return problem && <ErrorNotice problem={problem} />;
   }
   const model = { ...modelOfTally(tally, system, rules, proposal), withdrawn: proposal.withdrawn };
+  const short = withShortAmounts(model);
   // The chart of for and against marks the majority itself.
   const open = model.thresholds.filter(
     (one) => !(system === "basic" && one.name === "approval") && (!one.holds || !describeThreshold(one).isGood),
@@ -42,11 +47,20 @@ export function LiveTally({ proposal, live: { tally, problem } }: Props) {
       {tally.ballots > 0 && (
         <Section title={text("standing")}>
           <div class="card stack">
-            <ScoreChart model={model} />
-            <ThresholdList thresholds={open} />
+            <ScoreChart model={isExact ? model : short} />
+            <ThresholdList thresholds={open} ofToken={!!rules.token} />
             <p class="quiet small">
               {text("standing.ballots", { count: tally.ballots })}
               {isStale && <> · {text.with("standing.as-of", { when: <RelativeTime at={tally.asOf} /> })}</>}
+              {short !== model && (
+                <>
+                  {" "}
+                  ·{" "}
+                  <button type="button" class="link" aria-pressed={isExact} onClick={() => setExact(!isExact)}>
+                    {resultText("exact")}
+                  </button>
+                </>
+              )}
             </p>
           </div>
         </Section>

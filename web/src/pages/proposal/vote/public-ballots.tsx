@@ -14,7 +14,11 @@ const text = messages<typeof import("../../../i18n/vote.en.json")>("vote");
 
 /** Lists the public ballots of a vote: voter, weight, choice and reason. */
 export default function PublicBallots({ proposal }: { proposal: Schemas["Proposal"] }) {
-  const ballots = useList("/api/v1/proposals/{id}/ballots", { path: { id: proposal.id } });
+  const ofToken = !!proposal.rules?.token;
+  const ballots = useList("/api/v1/proposals/{id}/ballots", {
+    path: { id: proposal.id },
+    query: { largestFirst: ofToken || undefined },
+  });
   const slug = useVoter().space?.slug;
   const spec = ballotSpecOf(proposal);
   const columns = [text("weight"), ...(spec.rules.secret ? [] : [text("choice")])];
@@ -27,6 +31,12 @@ export default function PublicBallots({ proposal }: { proposal: Schemas["Proposa
     >
       {({ voterId, address, choice, weight, reason, castAt, castBy }) => {
         const person = <PersonById id={voterId} address={address} />;
+        // The profile behind the name has the exact weight, except that of a secret ballot.
+        const amount = (
+          <span title={formatWeight(weight, proposal)}>
+            {formatWeight(weight, { ...proposal, short: ofToken && !spec.rules.secret })}
+          </span>
+        );
         const ballot = (
           <div class="public-ballot">
             <ChoiceSummary {...spec} choice={choice} />
@@ -37,8 +47,16 @@ export default function PublicBallots({ proposal }: { proposal: Schemas["Proposa
         );
         return (
           <PersonRow
-            person={address && slug ? <a href={`/s/${slug}/delegates/${address}`}>{person}</a> : person}
-            cells={[formatWeight(weight, proposal), ballot].slice(0, columns.length)}
+            person={
+              address && slug ? (
+                <a class="profile-link" href={`/s/${slug}/delegates/${address}`}>
+                  {person}
+                </a>
+              ) : (
+                person
+              )
+            }
+            cells={[amount, ballot].slice(0, columns.length)}
           />
         );
       }}

@@ -1,5 +1,5 @@
 // Turns typed text into the slug of a space.
-import { slugify } from "../../../i18n/names";
+import { slugify } from "../../../i18n/slugify";
 
 const MAX_LENGTH = 48;
 

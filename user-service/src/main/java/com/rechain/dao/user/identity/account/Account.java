@@ -68,6 +68,9 @@ public class Account {
     @Column(name = "notification_address")
     private @Nullable String notificationAddress;
 
+    @Column(name = "statement")
+    private @Nullable String statement;
+
     @Enumerated(EnumType.STRING)
     @Column(name = "status")
     private AccountStatus status;
@@ -91,7 +94,7 @@ public class Account {
         account.handle = registered.handle().text();
         account.email = registered.email().text();
         account.emailKey = registered.email().key();
-        account.displayName = registered.displayName();
+        account.displayName = DisplayNames.of(registered.displayName(), null);
         account.locale = registered.locale();
         account.status = AccountStatus.ACTIVE;
         account.createdAt = now;
@@ -117,6 +120,8 @@ public class Account {
             @Nullable String sharedAddress,
             Instant now) {
         Account account = registerClaimant(id, registered, now);
+        // A register may name its members by their wallets.
+        account.displayName = registered.displayName();
         account.homeSpaceId = spaceId;
         account.sharedAddress = sharedAddress;
         return account;
@@ -194,7 +199,12 @@ public class Account {
 
     /** Changes the fields that {@code change} has; the others stay as they are. */
     void update(ProfileChange change, Instant now) {
-        displayName = change.displayName() == null ? displayName : change.displayName();
+        if (change.displayName() != null) {
+            displayName = DisplayNames.of(change.displayName(), walletAddress);
+        }
+        if (change.statement() != null) {
+            statement = change.statement().isEmpty() ? null : change.statement();
+        }
         locale = change.locale() == null ? locale : change.locale();
         timeZone = change.timeZone() == null ? timeZone : change.timeZone();
         avatar = PictureChange.apply(change.avatar(), avatar);
@@ -226,6 +236,7 @@ public class Account {
         walletChainId = null;
         walletAddress = null;
         notificationAddress = null;
+        statement = null;
         status = AccountStatus.DELETED;
         updatedAt = now;
     }
@@ -259,6 +270,7 @@ public class Account {
                         ? null
                         : new WalletView(walletChainId, walletAddress),
                 notificationAddress,
+                statement,
                 version);
     }
 }

@@ -29,9 +29,16 @@ public record ProfileChange(
                         description =
                                 "The key of a picture that was uploaded without a space. Null removes the picture")
                 @PictureKey
-                @Nullable PictureChange avatar) {
-    /** Normalizes the name. */
+                @Nullable PictureChange avatar,
+        @Schema(
+                        maxLength = 1000,
+                        description =
+                                "Public, on my profile as a delegate in token spaces. An empty text removes it")
+                @PlainText(max = 1000, lines = true)
+                @Nullable String statement) {
+    /** Normalizes the texts. */
     public ProfileChange {
         displayName = displayName == null ? null : WrittenText.cleanLine(displayName);
+        statement = statement == null ? null : WrittenText.clean(statement).strip();
     }
 }

@@ -9,6 +9,7 @@ import com.rechain.dao.platform.storage.replica.Versioned;
 import com.rechain.dao.platform.storage.sql.Columns;
 import com.rechain.dao.platform.storage.sql.Sql;
 import com.rechain.dao.user.spaces.ownspace.SpaceOverview.OwnMembership;
+import com.rechain.dao.user.spaces.roster.RoleReads;
 import com.rechain.dao.user.spaces.settings.SettingsReads;
 import com.rechain.dao.user.spaces.space.lookup.SpaceReads;
 import com.rechain.dao.user.spaces.space.lookup.SpaceView;
@@ -77,7 +78,12 @@ class OwnSpacesReads {
                             ? Optional.empty()
                             : Optional.of(
                                     new SpaceOverview(
-                                            space.get(), SettingsReads.latest(c, id), null));
+                                            space.get(),
+                                            SettingsReads.latest(c, id),
+                                            space.get().token() == null
+                                                    ? null
+                                                    : RoleReads.admins(c, id),
+                                            null));
                 });
     }
 

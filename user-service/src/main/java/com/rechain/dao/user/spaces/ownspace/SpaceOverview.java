@@ -7,15 +7,20 @@ import com.rechain.dao.user.spaces.settings.SettingsView;
 import com.rechain.dao.user.spaces.space.lookup.SpaceView;
 import com.rechain.dao.user.spaces.weight.Weight;
 import java.time.Instant;
+import java.util.List;
+import java.util.UUID;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.jspecify.annotations.Nullable;
 
 /** What the pages of a space need to know of it and of their reader. */
 @JsonInclude(JsonInclude.Include.ALWAYS)
-@JsonPropertyOrder({"space", "settings", "membership"})
+@JsonPropertyOrder({"space", "settings", "admins", "membership"})
 public record SpaceOverview(
         SpaceView space,
         SettingsView settings,
+        @Schema(description = "The ids of up to 100 owners and admins; only in a token space")
+                @JsonInclude(JsonInclude.Include.NON_NULL)
+                @Nullable List<UUID> admins,
         @Schema(description = "Null if the caller is not a member")
                 @Nullable OwnMembership membership) {
 

@@ -1,5 +1,7 @@
 package com.rechain.dao.user.spaces.roster;
 
+import com.rechain.dao.platform.cache.Invalidations;
+import com.rechain.dao.platform.cache.spec.Tags;
 import com.rechain.dao.platform.domain.member.MemberChanges;
 import com.rechain.dao.platform.storage.sql.AfterCommit;
 import com.rechain.dao.platform.storage.sql.Sql;
@@ -8,6 +10,7 @@ import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.transaction.TransactionSynchronizationRegistry;
 import java.time.Instant;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Set;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
@@ -21,10 +24,15 @@ class MemberAnnouncer implements MemberChangeQuery {
             "SELECT account_id, updated_at FROM membership WHERE updated_at >= ? LIMIT ?";
 
     private final MemberChanges changes;
+    private final Invalidations invalidations;
     private final TransactionSynchronizationRegistry transaction;
 
-    MemberAnnouncer(MemberChanges changes, TransactionSynchronizationRegistry transaction) {
+    MemberAnnouncer(
+            MemberChanges changes,
+            Invalidations invalidations,
+            TransactionSynchronizationRegistry transaction) {
         this.changes = changes;
+        this.invalidations = invalidations;
         this.transaction = transaction;
     }
 
@@ -39,6 +47,14 @@ class MemberAnnouncer implements MemberChangeQuery {
         Changed all = ofTransaction();
         all.accountIds.add(after.accountId());
         all.revokes |= before != null && before.isActive() && !before.equals(after);
+        if (isAdmin(before) != isAdmin(after)) {
+            // The overview of a space names its admins.
+            invalidations.afterCommit(List.of(Tags.of("space", after.spaceId())));
+        }
+    }
+
+    private static boolean isAdmin(@Nullable Membership member) {
+        return member != null && member.isActive() && member.role().isOwnerOrAdmin();
     }
 
     @Override

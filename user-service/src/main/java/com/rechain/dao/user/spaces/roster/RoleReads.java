@@ -4,6 +4,9 @@ import com.rechain.dao.platform.domain.space.SpaceRole;
 import com.rechain.dao.platform.storage.replica.ReplicaReads;
 import com.rechain.dao.platform.storage.sql.Sql;
 import jakarta.enterprise.context.ApplicationScoped;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 
@@ -14,6 +17,9 @@ public class RoleReads {
             """
             SELECT role FROM membership WHERE space_id = ? AND account_id = ? AND state = 'ACTIVE'\
             """;
+
+    private static final String ADMINS =
+            "SELECT account_id FROM membership WHERE role IN ('OWNER', 'ADMIN') AND space_id = ? AND state = 'ACTIVE' LIMIT 100";
 
     private final ReplicaReads reads;
 
@@ -27,5 +33,10 @@ public class RoleReads {
                 Sql.of(ROLE)
                         .with(spaceId, accountId)
                         .first(c, row -> SpaceRole.valueOf(row.getString("role"))));
+    }
+
+    /** The owners and admins of a space. */
+    public static List<UUID> admins(Connection connection, UUID spaceId) throws SQLException {
+        return Sql.of(ADMINS).with(spaceId).ids(connection);
     }
 }

@@ -61,6 +61,7 @@ class ArchiveReadmeTest {
                 NOW,
                 null,
                 null,
+                null,
                 0);
     }
 }

@@ -11,6 +11,7 @@ import com.rechain.dao.voting.box.access.BoxAccess;
 import com.rechain.dao.voting.box.access.CacheableResponses;
 import io.quarkus.security.Authenticated;
 import io.smallrye.common.annotation.RunOnVirtualThread;
+import jakarta.ws.rs.DefaultValue;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
@@ -24,6 +25,7 @@ import java.util.Optional;
 import java.util.UUID;
 import org.eclipse.microprofile.openapi.annotations.Operation;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
+import org.eclipse.microprofile.openapi.annotations.parameters.Parameter;
 import org.eclipse.microprofile.openapi.annotations.responses.APIResponse;
 import org.eclipse.microprofile.openapi.annotations.responses.APIResponseSchema;
 import org.eclipse.microprofile.openapi.annotations.tags.Tag;
@@ -70,6 +72,12 @@ public class BallotListResource {
     @Problems("result-sealed: hidden until voting closes")
     public Response ofProposal(
             @PathParam("id") UUID proposalId,
+            @Parameter(
+                            description =
+                                    "Sorts a vote of token holders by weight. A ballot that loses weight between two pages can appear twice")
+                    @QueryParam("largestFirst")
+                    @DefaultValue("false")
+                    boolean largestFirst,
             @QueryParam("limit") @Nullable Integer limit,
             @QueryParam("cursor") @Nullable String cursor) {
         int size = PageLimit.of(limit);
@@ -80,11 +88,14 @@ public class BallotListResource {
         return sealCheck
                 .refusalOfBallots(box.get())
                 .map(ProblemResponses::of)
-                .orElseGet(() -> page(box.get(), size, cursor));
+                .orElseGet(() -> page(box.get(), largestFirst, size, cursor));
     }
 
-    private Response page(Box box, int size, @Nullable String cursor) {
-        return Response.ok(ballots.ofProposal(box, size, cursor))
+    private Response page(Box box, boolean largestFirst, int size, @Nullable String cursor) {
+        return Response.ok(
+                        largestFirst && box.rules().token() != null
+                                ? ballots.byWeight(box, size, cursor)
+                                : ballots.ofProposal(box, size, cursor))
                 .header(HttpHeaders.CACHE_CONTROL, access.cacheControl(box))
                 .build();
     }

@@ -13,6 +13,7 @@ import com.rechain.dao.voting.box.electorate.store.AddressColumn;
 import com.rechain.dao.voting.log.LogReads;
 import com.rechain.dao.voting.log.LogSigner;
 import jakarta.enterprise.context.ApplicationScoped;
+import java.math.BigInteger;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Instant;
@@ -52,6 +53,15 @@ public class BallotReads {
                         AND (ballot.cast_at < ? OR ballot.voter_id < ?)
                     ORDER BY ballot.cast_at DESC, ballot.voter_id DESC LIMIT ?\
                     """;
+    // No index has the weight: it would slow down every ballot, for a list that few people open.
+    private static final String BY_WEIGHT =
+            COLUMNS
+                    + """
+                    WHERE ballot.proposal_id = ? AND ballot.weight <= ?
+                      AND (ballot.weight < ? OR ballot.voter_id < ?)
+                    ORDER BY ballot.weight DESC, ballot.voter_id DESC LIMIT ?\
+                    """;
+    private static final BigInteger MAX_WEIGHT = BigInteger.TEN.pow(38).subtract(BigInteger.ONE);
     private static final String OF_VOTER =
             COLUMNS
                     + """
@@ -112,6 +122,21 @@ public class BallotReads {
                         limit,
                         last -> Cursor.encode(last.firstCastAt(), last.ballot().voterId()))
                 .map(Listed::ballot);
+    }
+
+    /** Current ballots of a proposal, the largest weight first. */
+    Page<PublicBallot> byWeight(Box box, int limit, @Nullable String cursor) {
+        Cursor after = cursor == null ? null : Cursor.decode(cursor, 2);
+        UUID id = after == null ? Ids.AFTER_ALL : after.uuid(0);
+        BigInteger weight =
+                after == null
+                        ? MAX_WEIGHT
+                        : after.bigNumber(1).min(MAX_WEIGHT).max(BigInteger.ZERO);
+        Sql select = Sql.of(BY_WEIGHT).with(box.proposalId(), weight, weight, id, limit + 1);
+        return Page.of(
+                replica.read(connection -> select.list(connection, BallotReads::ballot)),
+                limit,
+                last -> Cursor.encode(last.voterId(), last.weight()));
     }
 
     /** Current ballots of a voter, sorted by the first ballot on each proposal, newest first. */

@@ -138,7 +138,8 @@ final class OpenVoteRows {
                         Columns.instant(row, 5),
                         hasEntry ? Columns.number(row, 6).toString() : "0",
                         scale.decimals() == 0 ? null : scale.decimals(),
-                        scale.unit());
+                        scale.unit(),
+                        null);
         return new OpenVote(
                 vote, hasEntry, row.getBoolean(9), row.getBoolean(10), row.getString(11) != null);
     }

@@ -22,10 +22,36 @@ public record PendingVote(
                 @Nullable Integer weightDecimals,
         @Schema(examples = "shares", description = "What the weight is called")
                 @JsonInclude(JsonInclude.Include.NON_NULL)
-                @Nullable String weightUnit) {
+                @Nullable String weightUnit,
+        @Schema(
+                        description =
+                                "True if my delegate has a visible ballot in this vote of token holders")
+                @JsonInclude(JsonInclude.Include.NON_NULL)
+                @Nullable Boolean delegateVoted) {
 
     PendingVote titled(@Nullable String found) {
         return new PendingVote(
-                proposalId, spaceId, found, startsAt, endsAt, weight, weightDecimals, weightUnit);
+                proposalId,
+                spaceId,
+                found,
+                startsAt,
+                endsAt,
+                weight,
+                weightDecimals,
+                weightUnit,
+                delegateVoted);
+    }
+
+    PendingVote votedByDelegate() {
+        return new PendingVote(
+                proposalId,
+                spaceId,
+                title,
+                startsAt,
+                endsAt,
+                weight,
+                weightDecimals,
+                weightUnit,
+                true);
     }
 }

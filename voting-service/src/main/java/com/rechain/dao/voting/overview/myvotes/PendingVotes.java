@@ -21,12 +21,19 @@ public class PendingVotes {
     private final Memberships members;
     private final BoxAccess access;
     private final TitleLookup titles;
+    private final DelegateBallotReads delegates;
 
-    PendingVotes(OpenVotes open, Memberships members, BoxAccess access, TitleLookup titles) {
+    PendingVotes(
+            OpenVotes open,
+            Memberships members,
+            BoxAccess access,
+            TitleLookup titles,
+            DelegateBallotReads delegates) {
         this.open = open;
         this.members = members;
         this.access = access;
         this.titles = titles;
+        this.delegates = delegates;
     }
 
     /** A page of the list; it can have fewer votes than {@code limit} although more follow. */
@@ -49,10 +56,15 @@ public class PendingVotes {
                                         last.vote().proposalId()));
         Map<UUID, Boolean> isOpen = new HashMap<>();
         joined.forEach(space -> isOpen.put(space.spaceId(), true));
+        List<UUID> delegated = delegates.among(page.items(), voterId);
         List<PendingVote> visible =
                 page.items().stream()
                         .filter(OpenVote::canVote)
                         .map(OpenVote::vote)
+                        .map(vote ->
+                                delegated.contains(vote.proposalId())
+                                        ? vote.votedByDelegate()
+                                        : vote)
                         .filter(vote ->
                                 isOpen.computeIfAbsent(
                                         vote.spaceId(), space -> access.isOpenTo(space, voterId)))

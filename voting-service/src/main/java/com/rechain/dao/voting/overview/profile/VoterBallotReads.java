@@ -22,6 +22,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
@@ -41,6 +42,13 @@ class VoterBallotReads {
             WHERE ballot.voter_id = ? AND box.space_id = ? AND NOT box.rehearsal AND ballot.cast_at <= ?
                 AND (ballot.cast_at < ? OR ballot.proposal_id < ?)
             ORDER BY ballot.cast_at DESC, ballot.proposal_id DESC LIMIT ?\
+            """;
+    private static final String LAST_VOTES =
+            """
+            SELECT entry.address, ballot.revision FROM box FORCE INDEX (ix_box_state_space_ends_at)
+            LEFT JOIN electorate_entry entry ON entry.proposal_id = box.proposal_id AND entry.voter_id = ?
+            LEFT JOIN ballot FORCE INDEX (PRIMARY) ON ballot.proposal_id = box.proposal_id AND ballot.voter_id = ?
+            WHERE box.state = 'CLOSED' AND box.space_id = ? ORDER BY box.ends_at DESC LIMIT 20\
             """;
     private static final Position NEWEST =
             new Position(Instant.parse("9999-12-31T23:59:59Z"), Ids.AFTER_ALL);
@@ -96,6 +104,19 @@ class VoterBallotReads {
                                 .map(cast -> cast.box().proposalId())
                                 .toList());
         return page.map(cast -> view(cast, found));
+    }
+
+    /** Empty unless the voter was a listed holder or delegate in one of the last votes. */
+    Optional<Participation> participation(UUID voterId, UUID spaceId) {
+        record Vote(boolean isListed, boolean hasBallot) {}
+        Sql select = Sql.of(LAST_VOTES).with(voterId, voterId, spaceId);
+        List<Vote> last =
+                reads.read(c ->
+                        select.list(
+                                c, row -> new Vote(row.getBytes(1) != null, row.getInt(2) > 0)));
+        int eligible = (int) last.stream().filter(Vote::isListed).count();
+        int voted = (int) last.stream().filter(Vote::hasBallot).count();
+        return eligible == 0 ? Optional.empty() : Optional.of(new Participation(voted, eligible));
     }
 
     /** Reads on past hidden ballots: a short page or its cursor would tell that they exist. */

@@ -1,9 +1,11 @@
 package com.rechain.dao.voting.overview.profile;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import com.rechain.dao.platform.domain.member.Memberships;
 import com.rechain.dao.platform.domain.space.Membership;
 import com.rechain.dao.platform.http.Caching;
 import com.rechain.dao.platform.http.auth.CurrentCaller;
+import com.rechain.dao.platform.http.paging.Page;
 import com.rechain.dao.platform.http.paging.PageLimit;
 import com.rechain.dao.platform.http.problem.ProblemResponses;
 import com.rechain.dao.platform.openapi.Problems;
@@ -53,9 +55,13 @@ public class VoterBallotResource {
         this.caller = caller;
     }
 
-    /** A page of a voter's ballots, for the API's description. */
+    /** A page of a voter's ballots. */
     @Schema(name = "PageVoterBallot")
-    record BallotPage(List<VoterBallot> items, @Nullable String nextCursor) {}
+    @JsonInclude(JsonInclude.Include.ALWAYS)
+    record BallotPage(
+            List<VoterBallot> items,
+            @Nullable String nextCursor,
+            @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Participation participation) {}
 
     @GET
     @Operation(
@@ -85,11 +91,19 @@ public class VoterBallotResource {
         Optional<Problem> refusal = isPrivate ? refusalOfOutsiders(spaceId) : Optional.empty();
         return refusal.map(ProblemResponses::of)
                 .orElseGet(() ->
-                        Response.ok(ballots.of(voterId, spaceId, size, cursor))
+                        Response.ok(page(voterId, spaceId, size, cursor))
                                 .header(
                                         HttpHeaders.CACHE_CONTROL,
                                         isPrivate ? Caching.NO_STORE : Caching.FOR_EVERYONE)
                                 .build());
+    }
+
+    private BallotPage page(UUID voterId, UUID spaceId, int size, @Nullable String cursor) {
+        Page<VoterBallot> page = ballots.of(voterId, spaceId, size, cursor);
+        return new BallotPage(
+                page.items(),
+                page.nextCursor(),
+                cursor == null ? ballots.participation(voterId, spaceId).orElse(null) : null);
     }
 
     private Optional<Problem> refusalOfOutsiders(UUID spaceId) {

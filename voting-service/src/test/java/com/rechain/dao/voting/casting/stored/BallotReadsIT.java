@@ -99,7 +99,8 @@ class BallotReadsIT {
                 .body("errors[0].field", equalTo("choice"))
                 .body(
                         "errors[0].message",
-                        equalTo("This route has no such query parameter. It has: cursor, limit."));
+                        equalTo(
+                                "This route has no such query parameter. It has: cursor, largestFirst, limit."));
     }
 
     @Test

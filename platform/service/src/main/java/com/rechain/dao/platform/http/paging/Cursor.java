@@ -4,6 +4,7 @@ import com.rechain.dao.platform.id.Ids;
 import com.rechain.dao.platform.problem.PlatformProblem;
 import com.rechain.dao.platform.problem.ProblemException;
 import com.rechain.dao.platform.time.Micros;
+import java.math.BigInteger;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.Base64;
@@ -87,6 +88,10 @@ public final class Cursor {
 
     public long number(int index) {
         return orMalformed(text(index), Long::parseLong);
+    }
+
+    public BigInteger bigNumber(int index) {
+        return orMalformed(text(index), BigInteger::new);
     }
 
     public Instant instant(int index) {

@@ -39,6 +39,13 @@ public class AccountReads {
         return reads.read(c -> Sql.of(BY_ID).with(id).first(c, AccountReads::publicView));
     }
 
+    /** The public statement of an active account as a delegate. */
+    public Optional<String> statement(UUID id) {
+        return reads.read(c -> Sql.of(BY_ID).with(id).first(c, AccountReads::view))
+                .filter(account -> account.status() == AccountStatus.ACTIVE)
+                .map(AccountView::statement);
+    }
+
     private static AccountView view(ResultSet row) throws SQLException {
         return new AccountView(
                 Columns.id(row, "id"),
@@ -54,6 +61,7 @@ public class AccountReads {
                 Columns.instant(row, "updated_at"),
                 WalletView.read(row),
                 row.getString("notification_address"),
+                row.getString("statement"),
                 row.getLong("version"));
     }
 

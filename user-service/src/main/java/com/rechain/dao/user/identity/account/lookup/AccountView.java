@@ -34,6 +34,9 @@ public record AccountView(
                         description =
                                 "Where a wallet's account gets mails. Its email is a placeholder")
                 @Nullable String notificationEmail,
+        @JsonInclude(JsonInclude.Include.NON_NULL)
+                @Schema(description = "My statement as a delegate")
+                @Nullable String statement,
         @JsonIgnore long version) {
 
     /** The confirmed address to which notices go. Never send a link there that gives access. */

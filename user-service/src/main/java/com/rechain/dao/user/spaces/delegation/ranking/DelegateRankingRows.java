@@ -88,11 +88,10 @@ final class DelegateRankingRows {
 
     private static Received received(ResultSet row) throws SQLException {
         return new Received(
-                new DelegateView(
+                DelegateView.ofMember(
                         Columns.id(row, "delegate_id"),
                         row.getLong("delegators"),
-                        row.getBigDecimal("received").toBigIntegerExact().toString(),
-                        null),
+                        row.getBigDecimal("received").toBigIntegerExact().toString()),
                 Columns.instantOrNull(row, "first_expiry"));
     }
 }

@@ -19,4 +19,15 @@ public record DelegateView(
                 String received,
         @Schema(description = "Only in a token space, for delegates and listed holders")
                 @JsonInclude(JsonInclude.Include.NON_NULL)
-                @Nullable String address) {}
+                @Nullable String address,
+        @Schema(examples = "300", description = "Own and received weight; only in a token space")
+                @JsonInclude(JsonInclude.Include.NON_NULL)
+                @Nullable String weight,
+        @Schema(description = "The delegate's own words; only in a token space, and not in lists")
+                @JsonInclude(JsonInclude.Include.NON_NULL)
+                @Nullable String statement) {
+
+    static DelegateView ofMember(UUID userId, long delegators, String received) {
+        return new DelegateView(userId, delegators, received, null, null, null);
+    }
+}

@@ -28,4 +28,12 @@ public record HolderView(
                                 "The balance at the block, in the token's smallest unit; null if the address is in the electorate, or if the balance cannot be looked up")
                 @Nullable String balance,
         @Schema(description = "Why the address is not in the electorate; null if balance is")
-                @Nullable Unlisted reason) {}
+                @Nullable Unlisted reason,
+        @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable DelegateBallot delegateBallot) {
+
+    /** The current ballot of a holder's delegate. */
+    @Schema(description = "Missing in a secret vote, and while ballots are hidden")
+    @JsonInclude(JsonInclude.Include.ALWAYS)
+    public record DelegateBallot(
+            @Schema(examples = "Against") String choiceText, @Nullable String reason) {}
+}

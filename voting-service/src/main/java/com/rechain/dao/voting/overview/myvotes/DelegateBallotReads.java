@@ -1,0 +1,45 @@
+package com.rechain.dao.voting.overview.myvotes;
+
+import com.rechain.dao.platform.storage.replica.ReplicaReads;
+import com.rechain.dao.platform.storage.sql.Sql;
+import com.rechain.dao.voting.box.Box;
+import com.rechain.dao.voting.box.Boxes;
+import com.rechain.dao.voting.overview.myvotes.OpenVoteRows.OpenVote;
+import jakarta.enterprise.context.ApplicationScoped;
+import java.util.List;
+import java.util.UUID;
+
+/** Finds the open votes in which a holder's delegate has a visible ballot. */
+@ApplicationScoped
+class DelegateBallotReads {
+
+    private static final String VOTED =
+            """
+            SELECT flow.proposal_id FROM electorate_flow flow
+            STRAIGHT_JOIN ballot FORCE INDEX (PRIMARY) ON ballot.proposal_id = flow.proposal_id AND ballot.voter_id = flow.target_id
+            WHERE flow.owner_id = ? AND flow.proposal_id IN \
+            """;
+
+    private final Boxes boxes;
+    private final ReplicaReads reads;
+
+    DelegateBallotReads(Boxes boxes, ReplicaReads reads) {
+        this.boxes = boxes;
+        this.reads = reads;
+    }
+
+    /** Sends a statement only if one of the votes is a visible vote of token holders. */
+    List<UUID> among(List<OpenVote> votes, UUID holderId) {
+        Object[] ids =
+                votes.stream()
+                        .filter(OpenVote::isOfHolders)
+                        .flatMap(open -> boxes.find(open.vote().proposalId()).stream())
+                        .filter(box -> !box.hidesUntilClose() && !box.rules().isSecret())
+                        .map(Box::proposalId)
+                        .toArray();
+        return ids.length == 0
+                ? List.of()
+                : reads.read(
+                        c -> Sql.of(VOTED).with(holderId).add(Sql.marks(ids.length), ids).ids(c));
+    }
+}
