@@ -232,6 +232,7 @@ components:
       - SPACE_CLOSED
       - SPACE_REOPENED
       - LIMITS_CHANGED
+      - LISTING_CHANGED
       - ROLE_CHANGED
     AuthenticationResponseJSON:
       type: object
@@ -423,6 +424,28 @@ components:
           type: array
           items:
             $ref: "#/components/schemas/Chain"
+    ChainState:
+      type: object
+      required:
+      - id
+      - name
+      - latestBlockAt
+      properties:
+        id:
+          type: integer
+          format: int64
+          examples:
+          - 1
+        name:
+          type: string
+          examples:
+          - Ethereum
+        latestBlockAt:
+          description: The time of the newest block; null if no node answers
+          anyOf:
+          - $ref: "#/components/schemas/Instant"
+            type: string
+          - type: "null"
     ChangeAddressRequest:
       type: object
       required:
@@ -2026,6 +2049,19 @@ components:
         peopleAfter:
           type: integer
           format: int32
+    ListingRequest:
+      type: object
+      required:
+      - placement
+      - official
+      properties:
+        placement:
+          $ref: "#/components/schemas/Placement"
+        official:
+          type: boolean
+          examples:
+          - false
+          description: Whether it is the official space of its token
     LoginRequest:
       type: object
       required:
@@ -2720,6 +2756,12 @@ components:
           type: array
           items:
             $ref: "#/components/schemas/PublicAccount"
+    Placement:
+      type: string
+      enum:
+      - BY_SIZE
+      - FEATURED
+      - ORGANISATION
     PlatformAccount:
       type: object
       required:
@@ -2770,6 +2812,31 @@ components:
           - type: "null"
         wallet:
           $ref: "#/components/schemas/Wallet"
+    PlatformOverview:
+      type: object
+      required:
+      - activeAccounts
+      - suspendedAccounts
+      - spaces
+      - publicSpaces
+      - chains
+      properties:
+        activeAccounts:
+          type: integer
+          format: int64
+        suspendedAccounts:
+          type: integer
+          format: int64
+        spaces:
+          type: integer
+          format: int64
+        publicSpaces:
+          type: integer
+          format: int64
+        chains:
+          type: array
+          items:
+            $ref: "#/components/schemas/ChainState"
     PlatformSpace:
       type: object
       required:
@@ -2782,6 +2849,8 @@ components:
       - closedReason
       - closedAt
       - createdAt
+      - placement
+      - official
       properties:
         id:
           $ref: "#/components/schemas/UUID"
@@ -2813,6 +2882,12 @@ components:
           - type: "null"
         createdAt:
           $ref: "#/components/schemas/Instant"
+        placement:
+          $ref: "#/components/schemas/Placement"
+        official:
+          type: boolean
+        token:
+          $ref: "#/components/schemas/SpaceToken"
     Power:
       type: object
       required:
@@ -3495,6 +3570,20 @@ components:
           $ref: "#/components/schemas/Instant"
           type: string
           description: Unless it is used before
+    Showcase:
+      type: object
+      required:
+      - spaces
+      - singleOrganisation
+      properties:
+        spaces:
+          type: array
+          items:
+            $ref: "#/components/schemas/Space"
+        singleOrganisation:
+          type: boolean
+          description: Whether the installation belongs to one space. It is listed
+            only if it is public
     SignInMailRequest:
       type: object
       required:
@@ -3640,6 +3729,11 @@ components:
           type: boolean
           description: Present if an operator has marked it as the official space
             of its token
+        members:
+          type: integer
+          format: int32
+          description: How many members it had at the last count. Only in lists by
+            rank
         createdAt:
           $ref: "#/components/schemas/Instant"
         updatedAt:
@@ -7477,6 +7571,31 @@ paths:
           $ref: "#/components/responses/OtherError"
       security:
       - accessToken: []
+  /api/v1/operator/overview:
+    get:
+      summary: "The totals of the platform, and the state of its chains"
+      description: For operators.
+      operationId: getPlatformOverview
+      tags:
+      - operators
+      responses:
+        "200":
+          description: OK
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/PlatformOverview"
+        "400":
+          $ref: "#/components/responses/MalformedRequest"
+        "401":
+          $ref: "#/components/responses/Unauthenticated"
+        "403":
+          $ref: "#/components/responses/Forbidden"
+          description: "forbidden: I am not an operator"
+        default:
+          $ref: "#/components/responses/OtherError"
+      security:
+      - accessToken: []
   /api/v1/operator/spaces:
     get:
       summary: "The spaces of the platform, newest first"
@@ -7699,6 +7818,72 @@ paths:
           $ref: "#/components/responses/OtherError"
       security:
       - accessToken: []
+  /api/v1/operator/spaces/{spaceId}/listing:
+    put:
+      summary: "Feature a space, or mark it as official"
+      description: "For operators. A token has one official space, and the platform\
+        \ one ORGANISATION: the previous one loses its mark."
+      operationId: setSpaceListing
+      tags:
+      - operators
+      parameters:
+      - $ref: "#/components/parameters/SpaceId"
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/ListingRequest"
+        required: true
+      responses:
+        "200":
+          description: OK
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/PlatformSpace"
+        "400":
+          $ref: "#/components/responses/MalformedRequest"
+        "401":
+          $ref: "#/components/responses/Unauthenticated"
+        "403":
+          $ref: "#/components/responses/Forbidden"
+          description: "forbidden: I am not an operator"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "412":
+          $ref: "#/components/responses/PreconditionFailed"
+          description: "precondition-failed: an owner has changed the space just now.\
+            \ Try again"
+        "413":
+          $ref: "#/components/responses/PayloadTooLarge"
+        "415":
+          $ref: "#/components/responses/UnsupportedMediaType"
+        default:
+          $ref: "#/components/responses/OtherError"
+      security:
+      - accessToken: []
+  /api/v1/showcase:
+    get:
+      summary: The spaces on the start page
+      description: "Up to six public spaces: the operator's choice, or else the largest."
+      operationId: getShowcase
+      tags:
+      - spaces
+      parameters:
+      - $ref: "#/components/parameters/IfNoneMatch"
+      responses:
+        "200":
+          description: OK
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/Showcase"
+        "304":
+          description: Not changed since the version in If-None-Match
+        "400":
+          $ref: "#/components/responses/MalformedRequest"
+        default:
+          $ref: "#/components/responses/OtherError"
   /api/v1/space-templates:
     get:
       summary: The templates for new spaces
@@ -7719,7 +7904,7 @@ paths:
           $ref: "#/components/responses/OtherError"
   /api/v1/spaces:
     get:
-      summary: "The public spaces, newest first"
+      summary: "The public spaces, newest first or by rank"
       description: "With q, only those whose name contains it."
       operationId: listSpaces
       tags:
@@ -7732,6 +7917,11 @@ paths:
         in: query
         schema:
           type: string
+      - description: "Lists the operator's choice first, then the largest"
+        name: ranked
+        in: query
+        schema:
+          type: boolean
       - description: "Only the spaces of the token with this address, on any chain"
         name: token
         in: query

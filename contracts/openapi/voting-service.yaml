@@ -2813,6 +2813,12 @@ components:
           description: When you first voted on it
         state:
           $ref: "#/components/schemas/VoteState"
+        stoppedAs:
+          type: string
+          enum:
+          - VETOED
+          - CANCELED
+          description: Present if the proposal was stopped after its result
         endsAt:
           $ref: "#/components/schemas/Instant"
         meeting:

@@ -71,3 +71,6 @@
 - statement: "(SELECT COUNT(*) FROM space)"
   finding: full scan of
   because: Counts all spaces and accounts on the replica, when an operator opens the overview.
+- statement: ORDER BY ballot.weight DESC
+  finding: filesort at ballot
+  because: Sorts the ballots of one token vote when a reader opens their list. An index by weight would slow down every ballot.

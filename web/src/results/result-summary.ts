@@ -34,7 +34,9 @@ export function summarizeResult(
   }
   const why =
     result.sealed === "FEW_BALLOTS"
-      ? text(model.rules.paper ? "why.FEW_ONLINE" : "why.FEW_BALLOTS", { least: Number(model.rules.leastBallots) })
+      ? text(model.rules.paper ? "why.FEW_ONLINE" : model.rules.token ? "why.FEW_BALLOTS.token" : "why.FEW_BALLOTS", {
+          least: Number(model.rules.leastBallots),
+        })
       : whyOf(result, decidedBy, model);
   return { headline: headlineOf(result, decidedBy), why: result.sealed ? `${why} ${sealedOf(result, model)}` : why };
 }
@@ -108,6 +110,7 @@ function whyOf(result: ResultDocument, decidedBy: Schemas["DecidedBy"], model: T
   switch (decidedBy) {
     case "QUORUM":
       return (
+        (model.rules.token && text.find(`why.${result.quorum.base}.token`, bar("quorum", formatScore))) ??
         text.find(`why.${result.quorum.base}`, bar("quorum", formatScore)) ??
         text("why.QUORUM", bar("quorum", formatScore))
       );

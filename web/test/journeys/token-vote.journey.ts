@@ -54,6 +54,7 @@ it.each(SYSTEMS)("takes four taps in %s", async (system) => {
   await stored(page);
   expect(asked(wallet)).toEqual([CONNECT, SIGN]);
   expect((await sent).postDataJSON().choice).toEqual(choice);
+  expect(wallet.lastSigned().choice.includes("% (")).toBe(system === "weighted" || system === "quadratic");
 });
 
 describe("a ballot without a sign-in", () => {
@@ -266,8 +267,19 @@ describe("a wallet", () => {
   it("is missing", async () => {
     const page = await openVote([]);
     await page.getByRole("button", { name: "Copy the link" }).waitFor();
+    const { host, origin } = new URL(page.url());
+    const encoded = encodeURIComponent(`${origin}/p/${survey().id}`);
+    expect(
+      await page.locator(".notice a.button").evaluateAll((all) => all.map((one) => one.getAttribute("href"))),
+    ).toEqual([
+      `https://link.metamask.io/dapp/${host}/p/${survey().id}`,
+      `https://go.cb-w.com/dapp?cb_url=${encoded}`,
+      `https://link.trustwallet.com/open_url?coin_id=60&url=${encoded}`,
+      `https://phantom.app/ul/browse/${encoded}?ref=${encodeURIComponent(origin)}`,
+    ]);
     await vote(page);
-    await page.getByText("This browser has no wallet.").waitFor();
+    await page.getByRole("dialog").getByRole("link", { name: "MetaMask" }).waitFor();
+    await expectAccessible(page);
   });
 
   it("is chosen among several, and may decline without losing the choice", async () => {

@@ -50,6 +50,35 @@ it("a holder signs in on one of two chains, and is offered no other way in", asy
   expect(await operator.locator("main tbody tr").count()).toBe(1);
 });
 
+it("shows all ways to sign in at once", async () => {
+  const page = await openSignIn(testWallet(), ["Ethereum"]);
+
+  const first = await page.waitForFunction(() => document.querySelector(".other-ways")?.textContent);
+
+  expect(await first.jsonValue()).toContain("Use wallet");
+});
+
+it("a wallet creates an account, and any page notices when it selects another address", async () => {
+  const [wallet, other] = [testWallet(), newAccount()];
+  mock().data.hasWallets = true;
+  const page = await open("/register", { before: wallet.inject, viewport: { width: 360, height: 700 } });
+  const header = page.getByRole("banner");
+  await button(page, "Use wallet").click();
+  await header.getByRole("link", { name: "Sign in" }).waitFor({ state: "detached" });
+  await page.goto("/s/harbour");
+  await header.locator(".header-address", { hasText: wallet.address.slice(-4) }).waitFor();
+  await page.getByRole("heading", { level: 1 }).waitFor();
+  await expectAccessible(page);
+
+  await wallet.selectAccount(page, other);
+  await header.getByText(`Your wallet is now ${other.address.slice(0, 6)}`).waitFor();
+  await expectAccessible(page);
+  await button(page, "Switch account").click();
+
+  await expect.poll(() => mock().data.people.at(-1).wallet.address).toBe(other.address.toLowerCase());
+  await header.locator(".header-address", { hasText: other.address.slice(-4) }).waitFor();
+});
+
 it("an old session sets an address for notifications only if the same wallet signs again", async () => {
   const account = newAccount();
   const wallet = testWallet({ account });

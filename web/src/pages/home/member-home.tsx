@@ -19,6 +19,9 @@ export default function MemberHome() {
   const { data } = overview;
   const pending = usePages({ ...overview, data: data?.pending ?? null }, "/api/v1/users/me/pending-votes");
   const meetings = useGet("/api/v1/meetings", { query: { mine: true } }).data?.items;
+  // A list with further pages stays whole, so that it keeps its button for them.
+  const delegated = pending.data?.filter((vote) => vote.delegateVoted && !pending.hasMore);
+  const waiting = { ...pending, data: pending.data?.filter((vote) => !delegated?.includes(vote)) ?? null };
   const ineligibleVotes = data?.ineligible;
 
   const summaryOf = (id: string) => data?.summaries.find(({ proposalId }) => proposalId === id) ?? null;
@@ -26,13 +29,24 @@ export default function MemberHome() {
     <div class="columns">
       <div>
         {meetings?.[0] && <MyMeetings meetings={meetings} />}
-        {pending.data?.length === 0 ? (
-          !meetings?.[0] && <NothingPending />
+        {waiting.data?.length === 0 ? (
+          !meetings?.[0] && !delegated?.[0] && <NothingPending />
         ) : (
           <Section title={text("pending")}>
-            <PagedList of={pending} keyOf={(vote) => vote.proposalId} lines={3} empty={null}>
+            <PagedList of={waiting} keyOf={(vote) => vote.proposalId} lines={3} empty={null}>
               {(vote) => <PendingVoteCard vote={vote} summary={summaryOf(vote.proposalId)} />}
             </PagedList>
+          </Section>
+        )}
+        {delegated?.[0] && (
+          <Section title={text("delegates")}>
+            <ul class="cards">
+              {delegated.map((vote) => (
+                <li key={vote.proposalId}>
+                  <PendingVoteCard vote={vote} summary={summaryOf(vote.proposalId)} />
+                </li>
+              ))}
+            </ul>
           </Section>
         )}
         {ineligibleVotes?.[0] && <IneligibleVotes votes={ineligibleVotes} />}

@@ -114,7 +114,7 @@ function ProposalContent({ proposal: loaded, overview, reload, moveEnd }: Conten
   );
   return (
     <SpaceFilesProvider space={space} canModerate={context.canModerate}>
-      <ProposalByline proposal={proposal} />
+      <ProposalByline proposal={proposal} admins={context.admins} />
       <div class="proposal-main proposal-notices">
         {proposal.meeting && <MeetingLine {...{ proposal, context }} part={proposal.meeting} onChange={reload} />}
         <ProposalNotices proposal={proposal} canPropose={context.canPropose} />

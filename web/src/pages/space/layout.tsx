@@ -15,6 +15,7 @@ import { messages } from "../../i18n/messages";
 import { roleText } from "../../rules/role-names";
 import { canManage, canModerate } from "../../rules/roles";
 import { useStore } from "../../store";
+import { OfficialBadge } from "../spaces/official-badge";
 import { SpaceDescription } from "./description";
 import { InvitationNotice } from "./join/invitation-notice";
 import { JoinPanel } from "./join/join-panel";
@@ -97,6 +98,7 @@ function SpaceFacts({ space, member }: SpaceContext) {
   return (
     <span class="row small">
       <span>{text(`visibility.${space.visibility}`)}</span>
+      <OfficialBadge space={space} />
       {member && <span>{roleText(member.role)}</span>}
     </span>
   );

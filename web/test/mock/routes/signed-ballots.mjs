@@ -22,6 +22,15 @@ function wordsOf(choice, { choices, system }) {
   return JSON.stringify(["approval", "budget"].includes(system) ? sorted(choice) : ranks);
 }
 
+/** The wording that the page signs for a split ballot. */
+function sharesOf(choice, { choices }) {
+  const parts = Object.entries(choice).sort(([, one], [, other]) => other - one);
+  const total = parts.reduce((sum, [, points]) => sum + points, 0);
+  return parts
+    .map(([option, points]) => `${choices[option - 1]} ${((100 * points) / total).toFixed(1)}% (${points})`)
+    .join(", ");
+}
+
 function typedDataOf(proposal, { voter, choice, reason }, revision) {
   const { id, actionsHash, body, choices, rules, rulesHash, spaceId, startsAt, title } = proposal;
   const { chainId = "1", contract = voter, leadSeconds = 0 } = rules.token ?? {};
@@ -73,7 +82,11 @@ export default (data) => {
       throw new ApiError(403, "signature-required");
     }
     const { verifyTypedData } = await import("viem");
-    if (!(await verifyTypedData({ ...typedDataOf(proposal, body, revision), address, signature }))) {
+    const typed = typedDataOf(proposal, body, revision);
+    if (["weighted", "quadratic"].includes(proposal.system)) {
+      typed.message.choice = sharesOf(body.choice, proposal);
+    }
+    if (!(await verifyTypedData({ ...typed, address, signature }))) {
       throw new ApiError(403, "invalid-signature");
     }
     if (revision !== nextRevision(proposal, address) && ballotOf(proposal, address)?.key !== signature) {

@@ -97,7 +97,14 @@ export default (data) => {
       const space = spaceOf(data, asked);
       const member = memberOf(data, space.id, asked.me?.id);
       const membership = member ? { role: member.role, weight: member.weight, joinedAt: member.joinedAt } : null;
-      return { space: spaceView(space), settings: settingsOf(space, null), membership };
+      const admins =
+        space.token && data.members.get(space.id).filter(({ role }) => role === "OWNER" || role === "ADMIN");
+      return {
+        space: spaceView(space),
+        settings: settingsOf(space, null),
+        ...(admins && { admins: admins.map(({ userId }) => userId) }),
+        membership,
+      };
     },
     [`GET ${SPACE}/settings`]: (asked) => {
       const space = spaceOf(data, asked);

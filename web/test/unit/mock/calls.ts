@@ -148,6 +148,7 @@ export const CALLS = {
   ],
   spaces: [
     ["GET /space-templates", 200],
+    ["GET /showcase", 200],
     ["GET /chains", 200],
     [`PUT /chains/1/tokens/0x${"a".repeat(40)}`, 422],
     [`PUT /chains/1/tokens/0x${"c".repeat(40)}`, 200],
@@ -367,6 +368,9 @@ export const CALLS = {
     [`DELETE /operator/accounts/${MEI}/suspension`, 200],
     [`PUT /operator/spaces/${HARBOUR_ID}/closure`, 200, reason],
     ["GET /operator/spaces", 200],
+    ["GET /operator/overview", 200],
+    ["GET /operator/mail", 200],
+    [`PUT /operator/spaces/${HARBOUR_ID}/listing`, 200, { body: { placement: "FEATURED", official: false } }],
     [`GET ${HARBOUR}`, 200],
     [`DELETE /operator/spaces/${HARBOUR_ID}/closure`, 200],
     [`GET /operator/spaces/${HARBOUR_ID}`, 200],

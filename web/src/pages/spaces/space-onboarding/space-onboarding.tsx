@@ -47,6 +47,8 @@ function Steps({ space }: { space: Schemas["Space"] }) {
     return <Skeleton rows={6} lines={3} />;
   }
   const holdsMeetings = !space.token && canManage(member?.role);
+  // The start page passes on what the founder came for.
+  const buttonFor = (purpose: string) => (location.search === `?for=${purpose}` ? "button primary" : "button");
   return (
     <ol class="steps below">
       {space.token && (
@@ -84,11 +86,11 @@ function Steps({ space }: { space: Schemas["Space"] }) {
       <li>
         <h2>{text(holdsMeetings ? "write-or-meet" : "write")}</h2>
         <p class="row">
-          <a class="button" href={`/write?space=${space.slug}`}>
+          <a class={buttonFor("vote")} href={`/write?space=${space.slug}`}>
             {text("write.action")}
           </a>
           {holdsMeetings && (
-            <a class="button" href={`/s/${space.slug}/meetings/new`}>
+            <a class={buttonFor("meeting")} href={`/s/${space.slug}/meetings/new`}>
               {text("meeting.action")}
             </a>
           )}

@@ -199,6 +199,8 @@ class FormerMemberIT {
                         "GET /api/v1/operator/accounts",
                         "PUT /api/v1/operator/accounts/{userId}/suspension",
                         "DELETE /api/v1/operator/accounts/{userId}/suspension",
+                        "GET /api/v1/operator/overview",
+                        "PUT /api/v1/operator/spaces/{spaceId}/listing",
                         "GET /api/v1/operator/spaces",
                         "GET /api/v1/operator/spaces/{spaceId}",
                         "PUT /api/v1/operator/spaces/{spaceId}/closure",
@@ -225,6 +227,7 @@ class FormerMemberIT {
                         "POST /api/v1/auth/second-factors/authenticator-app/confirmation",
                         "DELETE /api/v1/auth/second-factors/authenticator-app")
                 .doesNotConcern(
+                        "GET /api/v1/showcase",
                         "GET /api/v1/space-templates",
                         "GET /api/v1/users",
                         "GET /api/v1/users/me/data",
