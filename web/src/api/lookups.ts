@@ -9,11 +9,11 @@ const spaces = new Map<string, Promise<Schemas["Space"] | null>>();
 const people = new Map<string, Promise<Schemas["PublicAccount"] | null>>();
 /** Spaces as operators see them, including private ones. */
 const platformSpaces = new Map<string, Promise<Schemas["PlatformSpace"] | null>>();
-const spaceNames = new Map<string, Promise<string | null>>();
+const listedSpaces = new Map<string, Promise<Schemas["Space"] | null>>();
 let ownSpaces: Promise<Schemas["OwnSpace"][]> | null = null;
 account.watch(() => {
   ownSpaces = null;
-  spaceNames.clear();
+  listedSpaces.clear();
   spaces.clear();
   platformSpaces.clear();
   people.clear();
@@ -24,16 +24,16 @@ export function useSpace(id: string): Schemas["Space"] | null {
   return useCachedLookup(id, spaces, loadSpace);
 }
 
-/** The name of a space, for cards. One request has those of all the user's own spaces. */
-export function useSpaceName(id: string): string | null {
-  return useCachedLookup(id, spaceNames, async () => {
+/** The same for cards. One request has all the user's own spaces. */
+export function useListedSpace(id: string): Schemas["Space"] | null {
+  return useCachedLookup(id, listedSpaces, async () => {
     ownSpaces ??=
       account.value &&
       api.get("/api/v1/users/me/spaces").then(
         ({ data }) => data.items,
         () => [],
       );
-    return ((await ownSpaces)?.find(({ space }) => space.id === id)?.space ?? (await loadSpace(id))).name;
+    return (await ownSpaces)?.find(({ space }) => space.id === id)?.space ?? loadSpace(id);
   });
 }
 

@@ -15,13 +15,14 @@ export interface ListedVote {
 
 interface Props {
   id: string;
+  space?: VoteCardProps["space"];
   vote: ListedVote & Pick<VoteCardProps, "system" | "startsAt">;
   /** All votes of the list, which may have its repeat. */
   among: readonly ListedVote[];
 }
 
 /** A vote of a meeting in a list. It names the meeting, and shows no outcome that has been replaced or had no ballot. */
-export default function MeetingVoteCard({ id, vote, among }: Props) {
+export default function MeetingVoteCard({ id, vote, among, space }: Props) {
   const summary = useSummary({ id, ...vote }, true);
   const { meetingTitle, amendmentId, kind = "FIRST" } = vote.meeting ?? {};
   const labels = [meetingTitle ?? text("meeting"), amendmentId && text("amendment"), kind !== "FIRST" && text(kind)];
@@ -35,7 +36,13 @@ export default function MeetingVoteCard({ id, vote, among }: Props) {
       system={vote.system ?? summary?.system}
       {...{ id, hidesState }}
       summary={remark ? null : summary}
-      space={labels.filter(Boolean).join(" · ")}
+      space={
+        <>
+          {space}
+          {space && " · "}
+          {labels.filter(Boolean).join(" · ")}
+        </>
+      }
     >
       {remark && <Badge>{remark}</Badge>}
     </VoteCardView>

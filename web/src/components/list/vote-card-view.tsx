@@ -13,8 +13,8 @@ const ENDS_SOON = 24 * 3_600_000;
 export interface VoteCardProps {
   id: string;
   title: string | null;
-  /** The name of the space, where the list has votes of several. */
-  space?: string | null | undefined;
+  /** The space, where the list has votes of several. */
+  space?: ComponentChildren;
   state: ApiState;
   /** The voting system, if the list has it. Otherwise it comes with the summary. */
   system?: string | undefined;
@@ -38,7 +38,7 @@ export function VoteCardView({ summary, ...vote }: Props) {
     <div class="card vote-card">
       {space !== undefined && (
         <p class="above" dir="auto">
-          {space ?? "\u00a0"}
+          {space}
         </p>
       )}
       <h3 dir="auto">

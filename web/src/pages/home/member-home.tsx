@@ -1,10 +1,10 @@
-import { useSpaceName } from "../../api/lookups";
 import { useGet, usePages } from "../../api/queries";
 import type { Schemas } from "../../api/types";
 import { EmptyState } from "../../components/list/empty-state";
 import { PagedList } from "../../components/list/paged-list";
 import { lazy } from "../../components/loading/lazy";
 import { Section } from "../../components/page/page";
+import { SpaceLabel } from "../../connected/space-label";
 import { VoteCard } from "../../connected/vote-card";
 import { messages } from "../../i18n/messages";
 
@@ -61,7 +61,7 @@ function PendingVoteCard({ vote, summary }: { vote: Schemas["PendingVote"]; summ
     <VoteCard
       id={vote.proposalId}
       title={vote.title}
-      space={useSpaceName(vote.spaceId)}
+      space={<SpaceLabel id={vote.spaceId} />}
       state="ACTIVE"
       summary={summary}
       endsAt={vote.endsAt}
@@ -100,7 +100,10 @@ interface VotesProps {
 
 function VotedSections({ votes, summaryOf }: VotesProps) {
   const open = votes.filter(({ state }) => state === "ACTIVE").sort((a, b) => a.endsAt.localeCompare(b.endsAt));
-  const decided = votes.filter(({ state }) => state !== "ACTIVE").slice(0, 5);
+  const decided = votes
+    .filter(({ state }) => state !== "ACTIVE")
+    .sort((a, b) => b.endsAt.localeCompare(a.endsAt))
+    .slice(0, 5);
   return (
     <>
       {open.length > 0 && (
@@ -127,6 +130,7 @@ function VoteList({ votes, summaryOf }: VotesProps) {
               id={vote.proposalId}
               vote={{ ...vote, state: vote.stoppedAs ?? vote.state }}
               among={votes}
+              space={<SpaceLabel id={vote.spaceId} />}
             />
           ) : (
             <CastVoteCard vote={vote} summary={summaryOf(vote.proposalId)} />
@@ -142,7 +146,7 @@ function CastVoteCard({ vote, summary }: { vote: Schemas["MyVote"]; summary: Sch
     <VoteCard
       {...vote}
       id={vote.proposalId}
-      space={useSpaceName(vote.spaceId)}
+      space={<SpaceLabel id={vote.spaceId} />}
       state={vote.stoppedAs ?? vote.state}
       system={summary?.system}
       hidesState={vote.state === "ACTIVE"}

@@ -1,8 +1,9 @@
-import { useSpaceName } from "../../api/lookups";
 import type { Schemas } from "../../api/types";
 import { Section } from "../../components/page/page";
 import { Time } from "../../components/text/time";
+import { SpaceLabel } from "../../connected/space-label";
 import { messages } from "../../i18n/messages";
+import { byDate } from "../meeting/plan/meeting-order";
 
 const text = messages<typeof import("../../i18n/meeting.en.json")>("meeting");
 
@@ -13,7 +14,7 @@ export default function MyMeetings({ meetings }: { meetings: readonly Meeting[] 
   return (
     <Section title={text("meetings")}>
       <ul class="cards">
-        {meetings.map((meeting) => (
+        {byDate(meetings, Date.now()).map((meeting) => (
           <MeetingCard key={meeting.id} {...meeting} />
         ))}
       </ul>
@@ -25,7 +26,7 @@ function MeetingCard({ id, spaceId, title, form, startsAt, endsAt, place }: Meet
   return (
     <li class="card vote-card">
       <p class="above" dir="auto">
-        {useSpaceName(spaceId) ?? "\u00a0"}
+        <SpaceLabel id={spaceId} />
       </p>
       <h3 dir="auto">
         <a href={`/m/${id}`}>{title}</a>

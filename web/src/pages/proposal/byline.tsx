@@ -65,7 +65,8 @@ function ProposalState({ proposal: { id, state, system } }: { proposal: Schemas[
 
 function Deadline({ proposal: { state, startsAt, endsAt } }: { proposal: Schemas["Proposal"] }) {
   if (state === "PENDING" && startsAt !== null) {
-    return <span>{text.with("opens", { when: <RelativeTime at={startsAt} /> })}</span>;
+    const isDue = Date.parse(startsAt) <= Date.now();
+    return <span>{isDue ? text("opening") : text.with("opens", { when: <RelativeTime at={startsAt} /> })}</span>;
   }
   return state === "ACTIVE" ? (
     <span class="fact">

@@ -62,11 +62,14 @@ export function SpaceLayout({ slug, tab, children }: Props) {
   }
   // Only the first tab has the banner and description, so that the others fit on a phone.
   const isFirst = tab === "proposals";
-  const invite = tab === "members" && !context.space.token && canManage(context.member?.role) && !context.space.closed && (
-    <a class="button" href={`/s/${context.space.slug}/settings/invitations`}>
-      {text("invite")}
-    </a>
-  );
+  const invite = tab === "members" &&
+    !context.space.token &&
+    canManage(context.member?.role) &&
+    !context.space.closed && (
+      <a class="button" href={`/s/${context.space.slug}/settings/invitations`}>
+        {text("invite")}
+      </a>
+    );
   return (
     <Page
       title={context.space.name}

@@ -1,8 +1,8 @@
-import { useSpaceName } from "../../../api/lookups";
 import { useList } from "../../../api/queries";
 import type { Schemas } from "../../../api/types";
 import { EmptyState } from "../../../components/list/empty-state";
 import { PagedList } from "../../../components/list/paged-list";
+import { SpaceLabel } from "../../../connected/space-label";
 import { VoteCard } from "../../../connected/vote-card";
 import { messages } from "../../../i18n/messages";
 import { ActivityLayout } from "./layout";
@@ -28,7 +28,7 @@ function MyProposalCard({
 }: {
   proposal: Schemas["ProposalSummary"];
 }) {
-  const space = useSpaceName(spaceId);
+  const space = <SpaceLabel id={spaceId} />;
   return (
     <VoteCard
       id={id}

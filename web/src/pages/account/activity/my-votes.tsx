@@ -1,5 +1,4 @@
 import { useState } from "preact/hooks";
-import { useSpaceName } from "../../../api/lookups";
 import { useList } from "../../../api/queries";
 import type { Schemas } from "../../../api/types";
 import { EmptyState } from "../../../components/list/empty-state";
@@ -7,6 +6,7 @@ import { PagedList } from "../../../components/list/paged-list";
 import { lazy } from "../../../components/loading/lazy";
 import { Skeleton } from "../../../components/loading/skeleton";
 import { Dialog } from "../../../components/overlay/dialog";
+import { SpaceLabel } from "../../../connected/space-label";
 import { VoteCard } from "../../../connected/vote-card";
 import { isEncrypted, isPaper } from "../../../count/model";
 import { choiceName } from "../../../i18n/choice-name";
@@ -42,7 +42,7 @@ function MyVoteCard({ vote }: { vote: Schemas["MyVote"] }) {
       <VoteCard
         id={vote.proposalId}
         title={vote.title}
-        space={useSpaceName(vote.spaceId)}
+        space={<SpaceLabel id={vote.spaceId} />}
         state={vote.stoppedAs ?? vote.state}
         endsAt={vote.endsAt}
       >

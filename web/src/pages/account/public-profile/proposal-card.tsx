@@ -1,10 +1,10 @@
-import { useSpaceName } from "../../../api/lookups";
 import type { Schemas } from "../../../api/types";
+import { SpaceLabel } from "../../../connected/space-label";
 import { VoteCard } from "../../../connected/vote-card";
 
 /** A proposal on a public profile, with the name of its space. */
 export function ProposalCard({ vote }: { vote: Schemas["ProposalSummary"] }) {
-  const space = useSpaceName(vote.spaceId);
+  const space = <SpaceLabel id={vote.spaceId} />;
   return (
     <VoteCard
       id={vote.id}

@@ -1,4 +1,4 @@
-import { useSpaceName } from "../../../api/lookups";
+import { useListedSpace } from "../../../api/lookups";
 import { useGet } from "../../../api/queries";
 import type { Schemas } from "../../../api/types";
 import { Section } from "../../../components/page/page";
@@ -30,7 +30,7 @@ function DraftCard({ draft: { id, title, spaceId, createdAt } }: { draft: Schema
         <a href={`/write/${id}`}>{title}</a>
       </h3>
       <p class="facts">
-        <span dir="auto">{useSpaceName(spaceId) ?? "\u00a0"}</span>
+        <span dir="auto">{useListedSpace(spaceId)?.name ?? "\u00a0"}</span>
         <span>{text.with("begun", { when: <RelativeTime at={createdAt} /> })}</span>
       </p>
     </div>
