@@ -2,7 +2,7 @@ import type { ComponentChildren } from "preact";
 import type { Schemas } from "../../api/types";
 import { Avatar } from "../../components/picture/avatar";
 import { Badge } from "../../components/text/badge";
-import { SpaceLogo } from "../../files/space-banner";
+import SpaceLogo from "../../files/space-logo";
 import { formatDate } from "../../i18n/dates";
 import { messages } from "../../i18n/messages";
 import { shortAddress } from "../../i18n/names";
