@@ -29,7 +29,7 @@ export function formatAmount(weight: bigint | string, scale: WeightScale): strin
   const one = unitWeight(scale);
   const whole = BigInt(weight) / one;
   if (scale.short && whole > 9999) {
-    return intlFormatter("NumberFormat", { notation: "compact" }).format(whole);
+    return intlFormatter("NumberFormat", { notation: "compact", maximumSignificantDigits: 3 }).format(whole);
   }
   const rest = String(one + (BigInt(weight) % one))
     .slice(1)

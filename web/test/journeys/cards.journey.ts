@@ -32,7 +32,7 @@ describe("a card", () => {
 
     await expect
       .poll(async () => plain(await linesOf(page, QUAY)))
-      .toEqual(["Not voted", "12/55", "60% of quorum", "Leading: Against"]);
+      .toEqual(["Vote now", "12/55", "60% of quorum", "Leading: Against"]);
     expect(await card(page, TREES).locator(".badge").textContent()).toBe("Accepted");
     await card(page, QUAY).getByRole("img", { name: "12 of 55 voted" }).waitFor();
     await page.locator(".card-line").getByText("Voted", { exact: true }).first().waitFor();

@@ -64,7 +64,7 @@ it("lets an admin extend and close a single vote", async () => {
   await page.getByRole("button", { name: "Extend" }).click();
   await page.getByLabel("New end").fill("2099-01-15T18:00");
   await page.getByRole("dialog").getByRole("button", { name: "Extend" }).click();
-  await page.locator(".timeline").getByText(/2099/).waitFor();
+  await page.locator(".key-facts").getByText(/2099/).waitFor();
   await page.getByRole("button", { name: "Close now" }).click();
   await page.getByRole("dialog").getByRole("button", { name: "Close now" }).click();
   await page.getByText("The vote is about to close.").waitFor();

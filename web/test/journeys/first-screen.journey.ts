@@ -47,7 +47,7 @@ it("a phone begins a space with the vote that closes first, its count, and wheth
   rewrite({ endsAt: new Date(Date.now() + 600_000).toISOString() });
   const page = await open("/s/harbour", { as: "ada", viewport: PHONE });
   const row = page.locator(".vote-card").first();
-  await row.getByText("Not voted").waitFor();
+  await row.getByText("Vote now").waitFor();
 
   const { y, height } = await row.boundingBox();
   expect(y + height).toBeLessThan(PHONE.height);
@@ -61,7 +61,7 @@ it("the common methods come first, and publishing ends with the link to share", 
   expect((await page.locator("optgroup").first().locator("option").allTextContents()).join()).toMatch(
     /^Single choice,Weighted.*,Approval.*,Ranked choice,Quadratic$/,
   );
-  await page.getByLabel("Yes or no").check();
+  await page.locator("[name=template][value=basic]").check();
   await page.getByLabel("Question").fill("Paint the boathouse");
   await page.getByRole("button", { name: "Publish" }).click();
 
@@ -69,4 +69,12 @@ it("the common methods come first, and publishing ends with the link to share", 
     .locator(".notice", { hasText: /Published\..*people can vote/ })
     .getByText("Share link")
     .waitFor();
+});
+
+it("the way to a meeting offers the spaces that one runs already", async () => {
+  const page = await open("/spaces/new?for=meeting", { as: "ada" });
+
+  expect(await page.locator(".notice").getByText("Harbour Collective").getAttribute("href")).toBe(
+    "/s/harbour/meetings/new",
+  );
 });

@@ -85,9 +85,9 @@ it("shows a delegate's statement, participation and whole weight", async () => {
   ]);
 
   const page = await open(`/s/${space.slug}/delegates`, { viewport });
-  await page.getByRole("row").filter({ hasText: "84K" }).getByRole("link").click();
+  await page.getByRole("row").filter({ hasText: "84.2K" }).getByRole("link").click();
   await page.getByText("Audits first.").waitFor();
   await page.getByText("Total weight: 84,200.5").waitFor();
-  await page.getByText("Recent votes: took part in 0 of").waitFor();
+  await page.getByText("Recent closed votes: took part in 0 of").waitFor();
   await expectAccessible(page);
 });

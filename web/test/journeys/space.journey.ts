@@ -21,6 +21,7 @@ describe("a visitor", () => {
     await page.getByRole("link", { name: "Harbour Collective" }).click();
 
     await title(page, "Harbour Collective");
+    await page.locator(".filters").getByRole("button", { name: "More" }).click();
     await page.getByRole("button", { name: "budget" }).click();
     await expect.poll(() => page.locator(".vote-card").count()).toBe(1);
     await page.getByRole("combobox", { name: "State" }).selectOption("Rejected");

@@ -34,7 +34,7 @@ export function VoteCardTally({ summary, state, saysNotVoted }: Props) {
   const outcome = summary && !(hasSides && state === "DEFEATED") && text.find(`card.${state}`);
   return (
     <>
-      <CountBar shares={standing?.shares ?? []} hasSides={hasSides} />
+      <CountBar shares={standing?.shares ?? []} hasSides={hasSides} isVoid={!!outcome} />
       <p class="card-line">
         {summary?.voted ? (
           <span class="fact voted">
@@ -47,7 +47,9 @@ export function VoteCardTally({ summary, state, saysNotVoted }: Props) {
         {summary?.hidden && <span>{text("card.hidden")}</span>}
         {standing && <Turnout {...standing} isOver={isOver} />}
         {outcome ? (
-          <span>{outcome}</span>
+          <span>
+            <strong>{outcome}</strong>
+          </span>
         ) : (
           standing && !(isOver && hasSides) && <Leader {...standing} isOver={isOver} />
         )}
@@ -56,12 +58,12 @@ export function VoteCardTally({ summary, state, saysNotVoted }: Props) {
   );
 }
 
-/** For, against and abstain keep their order. Of other options the largest comes first. */
-function CountBar({ shares, hasSides }: { shares: number[]; hasSides: boolean }) {
+/** For, against and abstain keep their order. Of other options the largest comes first. A void count is grey. */
+function CountBar({ shares, hasSides, isVoid }: { shares: number[]; hasSides: boolean; isVoid: boolean }) {
   let end = 0;
   return (
     <svg
-      class={hasSides ? "count-bar sides" : "count-bar"}
+      class={isVoid ? "count-bar" : hasSides ? "count-bar sides" : "count-bar options"}
       viewBox="0 0 995 10"
       preserveAspectRatio="none"
       aria-hidden="true"

@@ -18,6 +18,9 @@ export function ListingButton({ space, onSaved }: { space: Schemas["PlatformSpac
   };
   return (
     <FormButton label={text("listing")} ariaLabel={title} title={title} action={text("save")} onSubmit={save}>
+      <p class="quiet">
+        <bdi dir="ltr">/s/{space.slug}</bdi> · {text("listing.delay")}
+      </p>
       <ChoiceGroup
         name="placement"
         label={text("placement")}

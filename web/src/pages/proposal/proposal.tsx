@@ -14,6 +14,7 @@ import { messages } from "../../i18n/messages";
 import type { Loaded } from "../../loaded";
 import { canManage } from "../../rules/roles";
 import type { PageProps } from "../../shell/router";
+import { OfficialBadge } from "../spaces/official-badge";
 import { ProposalByline } from "./byline";
 import type { CountedQuorum } from "./facts/fact-texts";
 import { ProposalFacts } from "./facts/proposal-facts";
@@ -68,7 +69,7 @@ export default function ProposalPage({ params: { id = "" } }: PageProps) {
   );
 }
 
-/** The space that decides, and the number of the proposal in it. */
+/** The space that decides, and the number of the proposal in it. Anyone can copy the name of a token space. */
 function SpaceAndNumber({ space, number }: { space: Schemas["Space"] | undefined; number: number }) {
   return (
     <>
@@ -79,6 +80,11 @@ function SpaceAndNumber({ space, number }: { space: Schemas["Space"] | undefined
       ) : (
         "\u00a0"
       )}{" "}
+      {space?.token && (
+        <>
+          <bdi dir="ltr">/s/{space.slug}</bdi> <OfficialBadge space={space} />{" "}
+        </>
+      )}
       · {text("number", { number })}
     </>
   );

@@ -48,7 +48,7 @@ export function ProposalList({ context, query }: { context: SpaceContext; query:
   const topics = useTopics(found.data ?? []);
   // A space without proposals has no filters. Once shown, they stay, so that the search keeps its focus.
   const hasFilters = useRef(false);
-  hasFilters.current ||= isFiltered || !!found.data?.length;
+  hasFilters.current ||= isFiltered || !!entries?.length;
   return (
     <section>
       <h2 class="hidden">{text("proposals")}</h2>

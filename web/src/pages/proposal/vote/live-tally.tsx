@@ -8,6 +8,7 @@ import { Section } from "../../../components/page/page";
 import { RelativeTime } from "../../../components/text/time";
 import { choiceName } from "../../../i18n/choice-name";
 import { messages } from "../../../i18n/messages";
+import { formatWeight, unitWeight } from "../../../i18n/weights";
 import { ScoreChart } from "../../../results/charts/score-chart";
 import { withShortAmounts } from "../../../results/format";
 import { describeThreshold, ThresholdList } from "../../../results/threshold-list";
@@ -51,6 +52,9 @@ export function LiveTally({ proposal, live: { tally, problem } }: Props) {
             <ThresholdList thresholds={open} ofToken={!!rules.token} />
             <p class="quiet small">
               {text("standing.ballots", { count: tally.ballots })}
+              {model.cast !== BigInt(tally.ballots) * unitWeight(proposal) && (
+                <> · {text("standing.weight", { weight: formatWeight(tally.weight, proposal) })}</>
+              )}
               {isStale && <> · {text.with("standing.as-of", { when: <RelativeTime at={tally.asOf} /> })}</>}
               {short !== model && (
                 <>

@@ -13,6 +13,7 @@ import { messages } from "../../../i18n/messages";
 import { navigate } from "../../../shell/router";
 import { AccessFields } from "../access-fields";
 import { NameAndSlugFields } from "./name-and-slug-fields";
+import { OwnSpacesNotice } from "./own-spaces-notice";
 import { suggestedVisibility } from "./template-access";
 import { TemplatePicker } from "./template-picker";
 import { useCreateSpace } from "./use-create-space";
@@ -47,6 +48,7 @@ function CreateSpaceForm() {
   };
   return (
     <Page title={text("title")} narrow>
+      <OwnSpacesNotice />
       <Form action={text("found")} onSubmit={send} draft={DRAFT}>
         <NameAndSlugFields draft={draft} />
         <TemplatePicker first={draft["template"]} onChoose={choose} />

@@ -1,0 +1,29 @@
+import { useGet } from "../../../api/queries";
+import { Notice } from "../../../components/page/notice";
+import { messages } from "../../../i18n/messages";
+import { canManage } from "../../../rules/roles";
+
+const text = messages<typeof import("../../../i18n/new-space.en.json")>("new-space");
+
+/** Offers their existing spaces to people who have come from the start page for a vote or a meeting. */
+export function OwnSpacesNotice() {
+  const isMeeting = location.search === "?for=meeting";
+  const own = useGet(isMeeting || location.search === "?for=vote" ? "/api/v1/users/me/spaces" : null).data?.items ?? [];
+  const links = own
+    .filter(({ space, role }) => !space.closed && (!isMeeting || (canManage(role) && !space.token)))
+    .map(({ space: { slug, name } }) => (
+      <a
+        key={slug}
+        class="button small"
+        dir="auto"
+        href={isMeeting ? `/s/${slug}/meetings/new` : `/write?space=${slug}`}
+      >
+        {name}
+      </a>
+    ));
+  return links.length > 0 ? (
+    <Notice icon="people" remedy={links}>
+      {text("own")}
+    </Notice>
+  ) : null;
+}
