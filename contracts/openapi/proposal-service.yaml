@@ -4297,7 +4297,10 @@ paths:
         in: query
         schema:
           type: string
-      - schema:
+      - description: "current needs spaceId. It lists open votes by their end, then\
+          \ upcoming ones, then the others from the latest end. A vote that opens\
+          \ or closes between two pages can be missed or repeated."
+        schema:
           enum:
           - newest
           - oldest

@@ -3872,6 +3872,7 @@ components:
       - quorum
       - leading
       - winners
+      - shares
       properties:
         ballots:
           type: integer
@@ -3898,6 +3899,9 @@ components:
           type: array
           items:
             type: integer
+            format: int32
+          description: "Each option's part of the sum of all scores, in thousandths,\
+            \ for drawing. Empty if no option has a score"
     VoteSummary:
       type: object
       required:

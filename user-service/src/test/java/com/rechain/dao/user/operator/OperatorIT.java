@@ -200,8 +200,13 @@ class OperatorIT {
         String[] line = route.getKey().split(" ", -1);
         UUID any = Ids.next();
         if (route.getValue().has("requestBody")) {
-            request.contentType(ContentType.JSON)
-                    .body(line[1].endsWith("/limits") ? Map.of() : Map.of("reason", "Spam."));
+            Map<String, ?> body =
+                    switch (line[1].substring(line[1].lastIndexOf('/'))) {
+                        case "/limits" -> Map.of();
+                        case "/listing" -> Map.of("placement", "FEATURED", "official", false);
+                        default -> Map.of("reason", "Spam.");
+                    };
+            request.contentType(ContentType.JSON).body(body);
         }
         return request.header("If-Match", "*")
                 .request(
