@@ -1,9 +1,11 @@
 // The typed API client. It adds the access token and an idempotency key, and retries transient failures.
+
 import { unlessBlocked } from "../storage";
 import { Store } from "../store";
 import { track } from "../telemetry";
 import { accessToken, renewAccessToken } from "./account/session";
 import { freshnessToken, recordWrite } from "./http/freshness";
+import { withLabels } from "./labelled-names";
 import { noteBallot } from "./my-ballots";
 import { networkProblem, type Problem, readProblem } from "./problem";
 import type {
@@ -201,7 +203,10 @@ async function readJson(method: Method, response: Response): Promise<ApiResponse
   const hasJson = response.status !== 204 && response.headers.get("Content-Type")?.includes("json");
   const stored = response.headers.get("Dao-Stored-At");
   storedAt.set(stored === null ? null : new Date(stored));
-  return { data: hasJson ? await response.json() : undefined, etag: response.headers.get("ETag") };
+  return {
+    data: hasJson ? await withLabels(await response.json(), findPeople) : undefined,
+    etag: response.headers.get("ETag"),
+  };
 }
 
 /** Reads the body as a file, named by `Content-Disposition`. */
@@ -240,4 +245,8 @@ function backOff(problem: Problem, attempt: number): Promise<void> {
 /** A key for one user action. Reuse it until the server has responded. */
 export function newIdempotencyKey(): string {
   return Array.from(crypto.getRandomValues(new Uint8Array(16)), (byte) => byte.toString(16).padStart(2, "0")).join("");
+}
+
+async function findPeople(id: string[]): Promise<ResponseBody<"get", "/api/v1/users">["items"]> {
+  return (await api.get("/api/v1/users", { query: { id } })).data.items;
 }

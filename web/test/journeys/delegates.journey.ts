@@ -138,7 +138,7 @@ describe("a holder who is not signed in", () => {
       ...people[0],
       id: walletIdOf(TOKEN.chainId, DELEGATE),
       handle: "dora",
-      displayName: "0xdddd…dddd · Dora",
+      displayName: "Dora",
       wallet: { chainId: TOKEN.chainId, address: DELEGATE },
     });
     await page.reload();

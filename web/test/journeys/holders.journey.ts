@@ -10,7 +10,7 @@ import { expectAccessible, journey } from "./harness";
 const { open, mock } = journey();
 const viewport = { width: 360, height: 740 };
 const [DORA, HOLDER] = [..."de"].map((digit) => `0x${digit.repeat(40)}`);
-const NAME = "0xdddd…dddd · The core team of the harbour and all its friends";
+const NAME = "The core team of the harbour and all its friends";
 const VOTED = { delegate: DORA, delegateBallot: { choiceText: "Alps", reason: "The rest is too far." } };
 
 function community() {
@@ -37,7 +37,7 @@ it("marks an author only if they are an admin", async () => {
   vote.authorId = dora.id;
   const page = await open(`/p/${vote.id}`, { viewport });
   const byline = page.locator(".written-by");
-  await byline.getByRole("link", { name: NAME }).waitFor();
+  await byline.getByRole("link", { name: `0xdddd…dddd · ${NAME}` }).waitFor();
   expect(await byline.getByText("Admin").count()).toBe(0);
 
   const members = data.members.get(vote.spaceId);

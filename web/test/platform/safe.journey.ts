@@ -122,7 +122,7 @@ it("counts the ballot of two of three owners, also after the Safe has raised its
 
   expect((await signInBy(1)).code).toBe("invalid-wallet-signature");
   const admin = await signInBy(2);
-  expect(admin.user).toMatchObject({ displayName: address.toLowerCase(), wallet: { address: address.toLowerCase() } });
+  expect(admin.user).toMatchObject({ displayName: address, wallet: { address: address.toLowerCase() } });
 
   const proposal = await openVote(admin, contract);
   const path = `/proposals/${proposal.id}`;

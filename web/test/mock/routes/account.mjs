@@ -51,9 +51,6 @@ export default (data) => {
         throw new ApiError(412, "precondition-failed");
       }
       Object.assign(me, asked.body, { updatedAt: new Date().toISOString() });
-      if (me.wallet && !me.displayName.startsWith("0x")) {
-        me.displayName = `${me.wallet.address.slice(0, 6)}…${me.wallet.address.slice(-4)} · ${me.displayName}`;
-      }
       asked.response.setHeader("ETag", tagOf(me));
       return accountView(me);
     },

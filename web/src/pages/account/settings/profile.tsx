@@ -15,7 +15,7 @@ import { Avatar } from "../../../components/picture/avatar";
 import { PictureField } from "../../../files/picture-field";
 import { isLanguage, LANGUAGES, language } from "../../../i18n/language";
 import { messages } from "../../../i18n/messages";
-import { shortAddress } from "../../../i18n/names";
+import { isAddress, shortAddress } from "../../../i18n/names";
 import { chooseLanguage } from "../../../shell/choose-language";
 import { chooseTheme, type Theme, theme } from "../../../shell/theme";
 import { useStore } from "../../../store";
@@ -110,8 +110,8 @@ function ProfileForm({ me, etag, onChange }: Props) {
           name="displayName"
           label={text("name")}
           autocomplete="name"
-          defaultValue={me.wallet ? me.displayName.replace(/^0x\S+( · )?/, "") : me.displayName}
-          maxLength={me.wallet ? 86 : 100}
+          defaultValue={me.wallet && isAddress(me.displayName) ? "" : me.displayName}
+          maxLength={100}
           required={!me.wallet}
         />
         {me.wallet && (

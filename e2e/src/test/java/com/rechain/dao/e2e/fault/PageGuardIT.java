@@ -80,7 +80,11 @@ class PageGuardIT {
                         .containsOnly(api.get(space(community) + "/overview").json());
                 assertThat(ofSpace.get("proposals"))
                         .isEqualTo(
-                                api.get("/api/v1/proposals?spaceId=" + community.spaceId()).json());
+                                api.get(
+                                                "/api/v1/proposals?spaceId="
+                                                        + community.spaceId()
+                                                        + "&sort=current")
+                                        .json());
                 assertThat(ofSpace.at("/summaries/items").findValuesAsText("voted"))
                         .containsExactly("false", "false");
                 assertThat(ofResult.get("proposal")).isEqualTo(api.get(decided.path()).json());
@@ -138,7 +142,7 @@ class PageGuardIT {
                             List.of("Quiet, please.", "Renamed", "Rewritten").stream()
                                     .allMatch(page::contains));
             Waiting.until(
-                    () -> at(gateway, muted).get(pages().get(0)).json().at("/summaries/items/1"),
+                    () -> at(gateway, muted).get(pages().get(0)).json().at("/summaries/items/0"),
                     summary -> summary.at("/standing/ballots").asInt() == 1);
         }
     }

@@ -94,7 +94,7 @@ public class Account {
         account.handle = registered.handle().text();
         account.email = registered.email().text();
         account.emailKey = registered.email().key();
-        account.displayName = DisplayNames.of(registered.displayName(), null);
+        account.displayName = registered.displayName();
         account.locale = registered.locale();
         account.status = AccountStatus.ACTIVE;
         account.createdAt = now;
@@ -120,8 +120,6 @@ public class Account {
             @Nullable String sharedAddress,
             Instant now) {
         Account account = registerClaimant(id, registered, now);
-        // A register may name its members by their wallets.
-        account.displayName = registered.displayName();
         account.homeSpaceId = spaceId;
         account.sharedAddress = sharedAddress;
         return account;
@@ -199,9 +197,7 @@ public class Account {
 
     /** Changes the fields that {@code change} has; the others stay as they are. */
     void update(ProfileChange change, Instant now) {
-        if (change.displayName() != null) {
-            displayName = DisplayNames.of(change.displayName(), walletAddress);
-        }
+        displayName = change.displayName() == null ? displayName : change.displayName();
         if (change.statement() != null) {
             statement = change.statement().isEmpty() ? null : change.statement();
         }

@@ -69,7 +69,7 @@ public class WalletAccounts {
         }
         Instant now = clock.instant();
         EmailAddress none = EmailAddress.parse(id + AddressOwnership.NO_MAILBOX).orElseThrow();
-        NewAccount names = new NewAccount(handleFor(address), none, address.hex(), locale);
+        NewAccount names = new NewAccount(handleFor(address), none, address.checksummed(), locale);
         Account account = known == null ? Account.register(id, names, now) : known;
         account.openFor(new WalletView(chainId, address.hex()), names, now);
         if (known == null) {

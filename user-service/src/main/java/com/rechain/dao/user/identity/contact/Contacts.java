@@ -10,6 +10,7 @@ import java.sql.SQLException;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Reads how people can be reached. It reads the primary: an address that was given up a moment ago
@@ -18,7 +19,7 @@ import java.util.UUID;
 @ApplicationScoped
 public class Contacts {
     private static final String ACTIVE =
-            "SELECT id, IF(email_verified_at IS NULL, COALESCE(shared_address, notification_address), email) AS address, locale, time_zone, display_name, handle, shared_address"
+            "SELECT id, IF(email_verified_at IS NULL, COALESCE(shared_address, notification_address), email) AS address, locale, time_zone, display_name, handle, shared_address, wallet_address"
                     + " FROM account WHERE status = 'ACTIVE' AND id IN ";
 
     private final Primary primary;
@@ -56,13 +57,24 @@ public class Contacts {
                 .flatMap(locale -> locale);
     }
 
+    /** Anyone can choose any name, so that of a wallet follows its short address. */
+    private static String label(String name, @Nullable String wallet) {
+        return wallet == null || name.equalsIgnoreCase(wallet)
+                ? name
+                : wallet.substring(0, 6)
+                        + "…"
+                        + wallet.substring(wallet.length() - 4)
+                        + " · "
+                        + name;
+    }
+
     private static ContactView read(ResultSet row) throws SQLException {
         return new ContactView(
                 Columns.id(row, "id"),
                 row.getString("address"),
                 row.getString("locale"),
                 row.getString("time_zone"),
-                row.getString("display_name"),
+                label(row.getString("display_name"), row.getString("wallet_address")),
                 row.getString("handle"),
                 row.getString("shared_address") != null);
     }

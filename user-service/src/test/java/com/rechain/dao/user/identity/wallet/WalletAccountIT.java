@@ -84,7 +84,7 @@ class WalletAccountIT {
         assertThat(here.handle()).startsWith(start + "-");
         PlatformOperator.signedIn()
                 .asks()
-                .get(ACCOUNTS + "?wallet=" + Address.of(key.address()).checksummed())
+                .get(ACCOUNTS + "?wallet=" + there.displayName())
                 .then()
                 .body("items.wallet.chainId", contains(1, 31337));
     }

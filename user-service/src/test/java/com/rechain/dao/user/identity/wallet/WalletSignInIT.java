@@ -54,7 +54,7 @@ class WalletSignInIT {
         holder.asks()
                 .get("/api/v1/users/me")
                 .then()
-                .body("displayName", equalTo(address.hex()))
+                .body("displayName", equalTo(address.checksummed()))
                 .body("handle", equalTo(key.address().substring(0, 10)))
                 .body("locale", equalTo("de"))
                 .body("wallet", equalTo(Map.of("chainId", 31337, "address", key.address())));

@@ -2,6 +2,7 @@ package com.rechain.dao.user.spaces.holder;
 
 import static com.rechain.dao.user.support.FreshReads.fresh;
 import static com.rechain.dao.user.support.TokenApi.address;
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.hamcrest.Matchers.contains;
 import static org.hamcrest.Matchers.containsInAnyOrder;
 import static org.hamcrest.Matchers.equalTo;
@@ -10,11 +11,14 @@ import static org.hamcrest.Matchers.nullValue;
 import com.rechain.dao.devstack.chain.Signer;
 import com.rechain.dao.tally.chain.Address;
 import com.rechain.dao.test.chain.SharedChain;
+import com.rechain.dao.user.identity.contact.Contacts;
 import com.rechain.dao.user.support.Person;
 import com.rechain.dao.user.support.TokenApi;
 import com.rechain.dao.user.support.signin.WalletVisit;
 import io.quarkus.test.junit.QuarkusTest;
 import io.restassured.response.ValidatableResponse;
+import jakarta.inject.Inject;
+import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import org.junit.jupiter.api.BeforeEach;
@@ -23,6 +27,8 @@ import org.junit.jupiter.api.Test;
 /** What others see of a holder: name, role, statement and whole weight. */
 @QuarkusTest
 class HolderProfileIT {
+
+    @Inject Contacts contacts;
 
     private final Signer key = Signer.random();
     private final String wallet = Address.of(key.address()).hex();
@@ -43,17 +49,12 @@ class HolderProfileIT {
     }
 
     @Test
-    void aChosenNameBeginsWithTheAddress() {
+    void aChosenNameStaysAndMailsGetItWithTheAddress() {
         change("displayName", "Core team").statusCode(200);
 
-        get("/members?q=Core")
-                .body(
-                        "items.displayName",
-                        contains(
-                                wallet.substring(0, 6)
-                                        + "…"
-                                        + wallet.substring(38)
-                                        + " · Core team"));
+        get("/members?q=Core").body("items.displayName", contains("Core team"));
+        assertThat(contacts.of(List.of(holder.id())).getFirst().displayName())
+                .isEqualTo(wallet.substring(0, 6) + "…" + wallet.substring(38) + " · Core team");
     }
 
     @Test
