@@ -70,7 +70,9 @@ function Timing({ state, startsAt, endsAt }: VoteCardProps) {
         </span>
       );
     case "PENDING":
-      return startsAt ? <RelativeTime at={startsAt} /> : null;
+      return startsAt && Date.parse(startsAt) > Date.now() ? (
+        <span>{text.with("card.opens", { when: <RelativeTime at={startsAt} /> })}</span>
+      ) : null;
     case "SIGNING":
       return <span>{text("card.signing")}</span>;
     case "CANCELED":
