@@ -139,6 +139,11 @@ public class EventSender {
                 ProducerConfig.VALUE_SERIALIZER_CLASS_CONFIG, StringSerializer.class.getName());
         settings.put(ProducerConfig.ACKS_CONFIG, "all");
         settings.put(ProducerConfig.ENABLE_IDEMPOTENCE_CONFIG, true);
+        // A broker accepts any sequence number from a producer that it has not seen. If it refused
+        // the first request while it was becoming leader, a second one would overtake that
+        // (KAFKA-15591). Larger requests make up for having only one in flight.
+        settings.put(ProducerConfig.MAX_IN_FLIGHT_REQUESTS_PER_CONNECTION, 1);
+        settings.put(ProducerConfig.BATCH_SIZE_CONFIG, 5 * 16_384);
         settings.put(ProducerConfig.COMPRESSION_TYPE_CONFIG, "lz4");
         // The relay waits for each batch, so lingering would only add delay.
         settings.put(ProducerConfig.LINGER_MS_CONFIG, 0);
