@@ -55,6 +55,12 @@ describe("a card", () => {
     },
   );
 
+  it("has the logo of its space on the start page", async () => {
+    const page = await open("/", { as: "ada" });
+
+    await expect.poll(() => card(page, "footpath survey").locator(".space-logo img").count()).toBe(1);
+  });
+
   it("measures a quorum in whole people", async () => {
     vote(QUAY, [1, 0, 0], { quorum: { base: "TURNOUT", numerator: "1", denominator: "40", comparison: "GE" } });
     const page = await open("/s/harbour");

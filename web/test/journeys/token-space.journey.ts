@@ -114,3 +114,18 @@ it("lets admins choose which holders vote, and offers no weights", async () => {
   await page.getByRole("dialog").getByRole("radio").first().waitFor();
   expect(await count(page, /^(Weights?|Invitations|Requests to join)\b/)).toBe(0);
 });
+
+it("offers to hide the count instead of a secret ballot that balances would give away", async () => {
+  giveToken(mock().data, spaceOf("harbour"));
+  const page = await open("/write?space=harbour", { as: "ada" });
+  await page.getByLabel("Question").fill("A new boat");
+  await page.getByText("More settings").click();
+  await page.getByLabel("Secret ballot").check();
+
+  await page.getByRole("button", { name: "Hide the count instead" }).click();
+  await page.getByRole("button", { name: "Save draft" }).click();
+
+  const rules = () => mock().data.proposals.find(({ title }) => title === "A new boat")?.rules;
+  await expect.poll(rules).toMatchObject({ visibility: "HIDDEN_UNTIL_CLOSE" });
+  expect(rules().secret).toBeUndefined();
+});

@@ -3,6 +3,7 @@ import { readFile } from "node:fs/promises";
 import type { Page, Route } from "playwright-core";
 import { describe, expect, it } from "vitest";
 import { newAccount, testWallet } from "../injected-wallet";
+import { giveToken } from "../mock/community.mjs";
 import { SYSTEMS, TOKEN_RULE } from "../vote-fixtures.mjs";
 import { expectAccessible, journey } from "./harness";
 import { BALLOTS } from "./survey-ballots";
@@ -55,6 +56,17 @@ it.each(SYSTEMS)("takes four taps in %s", async (system) => {
   expect(asked(wallet)).toEqual([CONNECT, SIGN]);
   expect((await sent).postDataJSON().choice).toEqual(choice);
   expect(wallet.lastSigned().choice.includes("% (")).toBe(system === "weighted" || system === "quadratic");
+});
+
+it("names the chain, the block and the official space", async () => {
+  const space = mock().data.spaces.find(({ id }) => id === survey().spaceId);
+  giveToken(mock().data, space);
+  space.official = true;
+
+  const page = await openVote([]);
+
+  await page.getByText(/holders on .?Anvil.*block .?115/).waitFor();
+  await page.getByText("Official", { exact: true }).waitFor();
 });
 
 describe("a ballot without a sign-in", () => {

@@ -434,6 +434,7 @@ export default (data) => {
         totalWeight: "400",
         merkleRoot: electorateRootOf(find(asked)),
         readyAt: startsAt,
+        ...(find(asked).rules?.token && { block: { number: 115, hash: `0x${"b".repeat(64)}`, time: startsAt } }),
         ...(data.waitingFor && { state: "WAITING", waitingFor: data.waitingFor }),
       };
     },

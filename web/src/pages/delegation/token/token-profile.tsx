@@ -32,6 +32,7 @@ export default function TokenProfile({ space, token, address: typed, onFound }: 
   const id = holder.data?.userId ?? null;
   useEffect(() => onFound(id), [id, onFound]);
   const delegation = useDelegation(token, space.id);
+  const canDelegate = token.delegation === "TOKEN" && canVote(token, address);
   const code = (holder.problem as DisplayError | null)?.code;
   if (code === "malformed-request" || code === "state-conflict") {
     return <p>{text(code === "state-conflict" ? "scanning" : "address.typo")}</p>;
@@ -39,24 +40,22 @@ export default function TokenProfile({ space, token, address: typed, onFound }: 
   return (
     <Await of={holder} fallback={<Skeleton />}>
       {({ userId }) => (
-        <VotingRecord space={space} userId={userId}>
-          <p class="row">
-            <code dir="ltr">{address}</code>
-            <CopyButton value={address} />
-          </p>
-          {token.delegation === "TOKEN" && canVote(token, address) && (
-            <>
-              {address !== delegation.current && (
-                <p class="row">
-                  <ActionButton kind="primary" onPress={() => delegation.delegate(address)}>
-                    {text("delegate")}
-                  </ActionButton>
-                </p>
-              )}
-              <MyDelegation space={space} token={token} delegation={delegation} />
-            </>
-          )}
-        </VotingRecord>
+        <>
+          <VotingRecord space={space} userId={userId}>
+            <p class="row">
+              <code dir="ltr">{address}</code>
+              <CopyButton value={address} />
+            </p>
+            {canDelegate && address !== delegation.current && (
+              <p class="row">
+                <ActionButton kind="primary" onPress={() => delegation.delegate(address)}>
+                  {text("delegate")}
+                </ActionButton>
+              </p>
+            )}
+          </VotingRecord>
+          {canDelegate && <MyDelegation space={space} token={token} delegation={delegation} />}
+        </>
       )}
     </Await>
   );
