@@ -1,5 +1,5 @@
 // Labels the people in an answer, so that no page can show the name of a wallet without its address.
-import { shortAddress } from "../i18n/names";
+import { isWalletId, shortAddress } from "../i18n/names";
 
 interface Named {
   id?: string;
@@ -22,8 +22,7 @@ export async function withLabels(data: Answer | null, find: (ids: string[]) => P
   const people = [data, data?.items, data?.people?.items]
     .flat()
     .filter((one): one is Named => !!one?.displayName && !!one.handle && !("timeZone" in one));
-  // Only the id of a wallet has version 8.
-  const ids = people.flatMap(({ userId, wallet }) => (userId?.[14] === "8" && !wallet ? userId : []));
+  const ids = people.flatMap(({ userId, wallet }) => (userId && isWalletId(userId) && !wallet ? userId : []));
   const profiles = ids.length > 0 ? await find(ids).catch(() => []) : [];
   for (const person of people) {
     const wallet = person.wallet ?? profiles.find(({ id }) => id === person.userId)?.wallet;

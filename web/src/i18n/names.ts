@@ -11,3 +11,6 @@ export const isAddress = (text: unknown): text is string => typeof text === "str
 export function shortAddress(name: string): string {
   return isAddress(name) ? `${name.slice(0, 6)}…${name.slice(-4)}`.toLowerCase() : name;
 }
+
+/** Only the id of a wallet's account is a UUID of version 8. */
+export const isWalletId = (id: string): boolean => id[14] === "8";

@@ -1,5 +1,5 @@
 // A person's avatar, alone or with their name.
-import { shortAddress } from "../../i18n/names";
+import { isWalletId, shortAddress } from "../../i18n/names";
 
 /** As many colours as the style sheet has for avatars. */
 const COLOURS = 6;
@@ -17,7 +17,7 @@ interface Props {
 export function Avatar({ id, name, picture, size = "small" }: Props) {
   return (
     <span class={`avatar ${size} tone-${colourOf(id)}`} aria-hidden="true">
-      {id[14] === "8" ? (
+      {isWalletId(id) ? (
         <svg viewBox="0 0 9 8" aria-hidden="true">
           <path d={id.slice(-8).replace(/./g, mirroredCells)} />
         </svg>

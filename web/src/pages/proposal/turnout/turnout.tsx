@@ -13,7 +13,9 @@ import { Notice } from "../../../components/page/notice";
 import { Page } from "../../../components/page/page";
 import { Person } from "../../../components/picture/avatar";
 import { ProgressBar } from "../../../components/picture/progress-bar";
+import { PersonById } from "../../../connected/person";
 import { messages } from "../../../i18n/messages";
+import { isWalletId } from "../../../i18n/names";
 import { formatAmount, formatWeight, unitWeight, type WeightScale } from "../../../i18n/weights";
 import type { PageProps } from "../../../shell/router";
 import { ReminderButton } from "./reminder-button";
@@ -110,7 +112,13 @@ function MissingVoters({ id, turnout, none, onReminded }: MissingProps) {
     >
       {({ voterId, displayName, email, invited, hasAddress }) => (
         <PersonRow
-          person={<Person id={voterId} name={displayName ?? email ?? text("no-account")} />}
+          person={
+            displayName && isWalletId(voterId) ? (
+              <PersonById id={voterId} />
+            ) : (
+              <Person id={voterId} name={displayName ?? email ?? text("no-account")} />
+            )
+          }
           cells={[[invited && text("invited"), !hasAddress && text("no-address")].filter(Boolean).join(" · ")]}
         />
       )}

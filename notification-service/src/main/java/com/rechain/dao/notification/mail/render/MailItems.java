@@ -125,7 +125,7 @@ class MailItems {
         Map<String, String> values = new HashMap<>();
         String space = notification.spaceName(facts.space(news.spaceId()));
         Contact actor = facts.person(news.actorId());
-        String name = actor == null ? null : actor.displayName();
+        String name = actor == null ? null : actor.label();
         values.put("space", space == null ? phrases.text(language, "space") : space);
         values.put("actor", name == null ? phrases.text(language, "someone") : name);
         if (news.isWithdrawal()) {

@@ -194,7 +194,7 @@ record MeetingMailText(
     String nameOf(@Nullable UUID id) {
         return Optional.ofNullable(id)
                 .map(facts.holders()::get)
-                .map(Contact::displayName)
+                .map(Contact::label)
                 .orElseGet(() -> text("someone"));
     }
 

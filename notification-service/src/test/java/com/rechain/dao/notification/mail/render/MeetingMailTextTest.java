@@ -170,7 +170,7 @@ class MeetingMailTextTest {
                         "- For: 21",
                         "2. A fee of 50\nAccepted.\nThe tellers entered for you: Against",
                         "3. The board\nAccepted.\nThe tellers noted that you voted",
-                        "3. The board · second round\nAccepted.\nBen voted with your proxy.",
+                        "3. The board · second round\nAccepted.\n0xbbbb…bbbb · Ben voted with your proxy.",
                         "4. New oars · not in the notice · entered afterwards\nThe vote was canceled.",
                         "4. New oars · repeated vote · not in the notice\nAccepted.\nNo ballot was cast in your name.");
     }
@@ -242,7 +242,17 @@ class MeetingMailTextTest {
                                 null,
                                 results,
                                 Map.of(ADA, ballots),
-                                Map.of(BEN, new Contact(BEN, null, null, null, "Ben", null)),
+                                Map.of(
+                                        BEN,
+                                        new Contact(
+                                                BEN,
+                                                null,
+                                                null,
+                                                null,
+                                                "Ben",
+                                                null,
+                                                false,
+                                                "0x" + "b".repeat(40))),
                                 Map.of(items.get(1).id(), ItemWording.of(WORDING, 40))));
     }
 

@@ -92,7 +92,8 @@ final class SampleMails {
                         "Europe/Berlin",
                         "Ada Okafor",
                         "ada",
-                        sharesAddress);
+                        sharesAddress,
+                        null);
     }
 
     RenderedMail of(String kind) throws IOException {

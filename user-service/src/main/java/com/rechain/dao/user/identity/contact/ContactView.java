@@ -1,5 +1,6 @@
 package com.rechain.dao.user.identity.contact;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
@@ -15,4 +16,5 @@ public record ContactView(
         @Nullable String timeZone,
         String displayName,
         String handle,
-        boolean shared) {}
+        boolean shared,
+        @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable String walletAddress) {}

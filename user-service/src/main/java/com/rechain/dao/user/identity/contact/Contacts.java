@@ -10,7 +10,6 @@ import java.sql.SQLException;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Reads how people can be reached. It reads the primary: an address that was given up a moment ago
@@ -57,25 +56,15 @@ public class Contacts {
                 .flatMap(locale -> locale);
     }
 
-    /** Anyone can choose any name, so that of a wallet follows its short address. */
-    private static String label(String name, @Nullable String wallet) {
-        return wallet == null || name.equalsIgnoreCase(wallet)
-                ? name
-                : wallet.substring(0, 6)
-                        + "…"
-                        + wallet.substring(wallet.length() - 4)
-                        + " · "
-                        + name;
-    }
-
     private static ContactView read(ResultSet row) throws SQLException {
         return new ContactView(
                 Columns.id(row, "id"),
                 row.getString("address"),
                 row.getString("locale"),
                 row.getString("time_zone"),
-                label(row.getString("display_name"), row.getString("wallet_address")),
+                row.getString("display_name"),
                 row.getString("handle"),
-                row.getString("shared_address") != null);
+                row.getString("shared_address") != null,
+                row.getString("wallet_address"));
     }
 }

@@ -3,6 +3,7 @@ package com.rechain.dao.user.spaces.electorate;
 import com.rechain.dao.platform.storage.replica.ReplicaReads;
 import com.rechain.dao.platform.storage.sql.Columns;
 import com.rechain.dao.platform.storage.sql.Sql;
+import com.rechain.dao.platform.text.WalletNames;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -16,12 +17,12 @@ import java.util.stream.Stream;
 @ApplicationScoped
 class NameReads {
     private static final String ACCOUNTS =
-            "SELECT id, display_name FROM account WHERE status <> 'DELETED' AND id IN ";
+            "SELECT id, display_name, wallet_address FROM account WHERE status <> 'DELETED' AND id IN ";
 
     // The account behind an invited address stays unknown until it has accepted.
     private static final String INVITED =
             """
-            SELECT frozen.id, COALESCE(a.display_name, i.invitee_name) FROM invitation frozen
+            SELECT frozen.id, COALESCE(a.display_name, i.invitee_name), a.wallet_address FROM invitation frozen
             JOIN invitation i ON i.id = COALESCE(frozen.corrected_to, frozen.id)
             LEFT JOIN account a ON a.status <> 'DELETED'
                 AND a.id = IF(i.state = 'ACCEPTED', i.answered_by, IF(i.address IS NULL, i.account_id, NULL))
@@ -51,6 +52,7 @@ class NameReads {
 
     private static Name read(ResultSet row) throws SQLException {
         String name = Objects.requireNonNullElse(row.getString(2), "");
-        return new Name(Columns.id(row, 1), ADDRESS.matcher(name).replaceAll("").strip());
+        String withoutEmail = ADDRESS.matcher(name).replaceAll("").strip();
+        return new Name(Columns.id(row, 1), WalletNames.label(withoutEmail, row.getString(3)));
     }
 }

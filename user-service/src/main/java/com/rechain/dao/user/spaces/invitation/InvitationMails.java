@@ -3,6 +3,7 @@ package com.rechain.dao.user.spaces.invitation;
 import com.rechain.dao.platform.storage.sql.Columns;
 import com.rechain.dao.platform.storage.sql.Primary;
 import com.rechain.dao.platform.storage.sql.Sql;
+import com.rechain.dao.user.identity.account.lookup.WalletView;
 import com.rechain.dao.user.identity.contact.Contacts;
 import com.rechain.dao.user.identity.link.InvitationResender;
 import com.rechain.dao.user.identity.link.LinkKind;
@@ -43,7 +44,7 @@ public class InvitationMails implements InvitationResender {
     // A proposal can invite too. It has no name here.
     private static final String FACTS =
             """
-            SELECT s.name, inviter.display_name, reader.locale AS reader_locale, inviter.locale AS inviter_locale,
+            SELECT s.name, inviter.display_name, inviter.wallet_address, reader.locale AS reader_locale, inviter.locale AS inviter_locale,
                 reader.time_zone AS reader_zone, inviter.time_zone AS inviter_zone,
                 (SELECT JSON_VALUE(content, '$.voting.timeZone') FROM space_settings
                     WHERE space_id = s.id ORDER BY version DESC LIMIT 1) AS space_zone
@@ -206,7 +207,7 @@ public class InvitationMails implements InvitationResender {
         words.put("space", row.getString("name"));
         putIfKnown(words, "message", offer.message().isEmpty() ? null : offer.message());
         putIfKnown(words, "displayName", offer.name());
-        putIfKnown(words, "invitedBy", row.getString("display_name"));
+        putIfKnown(words, "invitedBy", WalletView.label(row, "display_name"));
         putIfKnown(
                 words,
                 "timeZone",

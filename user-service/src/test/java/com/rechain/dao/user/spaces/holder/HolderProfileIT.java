@@ -49,12 +49,25 @@ class HolderProfileIT {
     }
 
     @Test
-    void aChosenNameStaysAndMailsGetItWithTheAddress() {
+    void aChosenNameStaysAndOthersGetItWithTheAddress() {
         change("displayName", "Core team").statusCode(200);
 
         get("/members?q=Core").body("items.displayName", contains("Core team"));
-        assertThat(contacts.of(List.of(holder.id())).getFirst().displayName())
-                .isEqualTo(wallet.substring(0, 6) + "…" + wallet.substring(38) + " · Core team");
+        assertThat(contacts.of(List.of(holder.id())).getFirst().walletAddress()).isEqualTo(wallet);
+        assertThat(fresh(owner.asks()).get("/api/v1/spaces/{id}/members/export", space).asString())
+                .contains(",wallet\r\n", ",Core team,", "," + wallet + "\r\n");
+
+        owner.puts(space, holder, Map.of("role", "ADMIN")).then().statusCode(200);
+        Person invited = Person.create();
+        holder.sends(Map.of("handle", invited.handle()))
+                .post("/api/v1/spaces/{id}/invitations", space)
+                .then()
+                .statusCode(201);
+        String label = wallet.substring(0, 6) + "…" + wallet.substring(38) + " · Core team";
+        fresh(invited.asks())
+                .get("/api/v1/users/me/invitations")
+                .then()
+                .body("items.invitedBy", contains(label));
     }
 
     @Test

@@ -1,6 +1,7 @@
 package com.rechain.dao.platform.domain.userservice;
 
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
+import com.rechain.dao.platform.text.WalletNames;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
@@ -19,7 +20,8 @@ public record Contact(
         @Nullable String timeZone,
         @Nullable String displayName,
         @Nullable String handle,
-        @Nullable Boolean shared) {
+        @Nullable Boolean shared,
+        @Nullable String walletAddress) {
 
     /** A person whose address is their own. */
     public Contact(
@@ -29,7 +31,12 @@ public record Contact(
             @Nullable String timeZone,
             @Nullable String displayName,
             @Nullable String handle) {
-        this(id, address, locale, timeZone, displayName, handle, null);
+        this(id, address, locale, timeZone, displayName, handle, null, null);
+    }
+
+    /** The name to show to other people. */
+    public @Nullable String label() {
+        return displayName == null ? null : WalletNames.label(displayName, walletAddress);
     }
 
     /** Whether the address is that of another member too. Such a person cannot sign in. */

@@ -1,5 +1,6 @@
 package com.rechain.dao.user.identity.account.lookup;
 
+import com.rechain.dao.platform.text.WalletNames;
 import com.rechain.dao.user.shared.web.ExampleAccounts;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -17,6 +18,14 @@ public record WalletView(
     /** Whether the id is derived from a wallet's address. Such an id may have no account yet. */
     public static boolean isWalletId(UUID id) {
         return id.version() == ID_VERSION;
+    }
+
+    /**
+     * The name in a row of {@code account}, after the short address of its wallet if it has one.
+     */
+    public static @Nullable String label(ResultSet row, String nameColumn) throws SQLException {
+        String name = row.getString(nameColumn);
+        return name == null ? null : WalletNames.label(name, row.getString("wallet_address"));
     }
 
     /** The wallet in a row of {@code account}; null for other accounts and closed ones. */

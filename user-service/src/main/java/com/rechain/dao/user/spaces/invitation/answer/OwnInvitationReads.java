@@ -7,6 +7,7 @@ import com.rechain.dao.platform.storage.sql.Columns;
 import com.rechain.dao.platform.storage.sql.Sql;
 import com.rechain.dao.user.identity.account.lookup.AccountReads;
 import com.rechain.dao.user.identity.account.lookup.AccountView;
+import com.rechain.dao.user.identity.account.lookup.WalletView;
 import com.rechain.dao.user.spaces.invitation.Invitation;
 import com.rechain.dao.user.spaces.invitation.InvitationRows;
 import com.rechain.dao.user.spaces.invitation.OpenLinks;
@@ -30,7 +31,7 @@ public class OwnInvitationReads {
     private static final UUID AFTER_ALL = new UUID(-1, -1);
     private static final String WAITING =
             """
-            SELECT i.*, s.slug, s.name, s.about, s.logo, a.display_name AS inviter
+            SELECT i.*, s.slug, s.name, s.about, s.logo, a.display_name AS inviter, a.wallet_address
             FROM invitation i JOIN space s ON s.id = i.space_id
             LEFT JOIN account a ON a.id = i.invited_by
             WHERE ((i.state = 'PENDING' AND i.expires_at > ?) OR %s) AND \
@@ -97,7 +98,7 @@ public class OwnInvitationReads {
                 invitation.offer().role(),
                 invitation.offer().weight(),
                 invitation.offer().message(),
-                row.getString("inviter"),
+                WalletView.label(row, "inviter"),
                 invitation.sentAt(),
                 invitation.expiresAt());
     }

@@ -37,9 +37,11 @@ class MemberTables {
     private static final String ADDRESS = "confirmedEmail";
     private static final String ANY_DETAILS =
             "SELECT space_id FROM register_entry WHERE space_id = ? LIMIT 1";
+    private static final String ANY_WALLET =
+            "SELECT a.id FROM membership m JOIN account a ON a.id = m.account_id WHERE m.space_id = ? AND m.state = 'ACTIVE' AND a.wallet_address IS NOT NULL LIMIT 1";
     private static final String READ =
             """
-            SELECT m.account_id, %s AS weight, m.role, a.display_name, a.handle, m.joined_at, s.weight_decimals, s.weight_unit,
+            SELECT m.account_id, %s AS weight, m.role, a.display_name, a.wallet_address, a.handle, m.joined_at, s.weight_decimals, s.weight_unit,
                 IF(a.email_verified_at IS NULL, NULL, a.email) AS address, r.member_number, r.postal_address
             FROM membership m JOIN account a ON a.id = m.account_id JOIN space s ON s.id = m.space_id
             LEFT JOIN register_entry r ON r.space_id = m.space_id AND r.person_id = m.account_id
@@ -63,7 +65,8 @@ class MemberTables {
             Instant joinedAt,
             @Nullable String address,
             @Nullable String unit,
-            MemberDetails details) {}
+            MemberDetails details,
+            @Nullable String walletAddress) {}
 
     /**
      * The members of a space as they are when their page is read.
@@ -89,19 +92,27 @@ class MemberTables {
         if (withDetails) {
             names.addAll(List.of("memberNumber", "postalAddress"));
         }
+        boolean withWallets = !reads.read(Sql.of(ANY_WALLET).with(spaceId)::ids).isEmpty();
+        if (withWallets) {
+            names.add("wallet");
+        }
         table.row(names.toArray());
         UUID last = Ids.BEFORE_ALL;
         List<Member> page;
         do {
             page = page(spaceId, last);
             for (Member member : page) {
-                table.row(cells(member, withAddresses, withUnit, withDetails));
+                List<@Nullable Object> cells = cells(member, withAddresses, withUnit, withDetails);
+                if (withWallets) {
+                    cells.add(member.walletAddress());
+                }
+                table.row(cells.toArray());
                 last = member.userId();
             }
         } while (page.size() == PAGE);
     }
 
-    private static @Nullable Object[] cells(
+    private static List<@Nullable Object> cells(
             Member member, boolean withAddresses, boolean withUnit, boolean withDetails) {
         List<@Nullable Object> cells = new ArrayList<>();
         cells.add(member.userId());
@@ -120,7 +131,7 @@ class MemberTables {
             cells.add(member.details().number());
             cells.add(member.details().postalAddress());
         }
-        return cells.toArray();
+        return cells;
     }
 
     private List<Member> page(UUID spaceId, UUID after) {
@@ -139,7 +150,8 @@ class MemberTables {
                 Columns.instant(row, "joined_at"),
                 row.getString("address"),
                 scale.unit(),
-                MemberDetails.read(row));
+                MemberDetails.read(row),
+                row.getString("wallet_address"));
     }
 
     /**
