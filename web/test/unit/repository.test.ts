@@ -13,7 +13,7 @@ it("has the versions that Maven bundles", () => {
 });
 
 it("leaves the pages that a service writes to the service", () => {
-  const routes = read("../gateway/src/main/java/com/rechain/dao/gateway/route/PublicRoutes.java");
+  const routes = read("../gateway/src/main/java/com/rechain/dao/gateway/request/route/PublicRoutes.java");
   const served = new RegExp(/SERVER_PATHS =\s*\/(.*)\//.exec(read("src/worker.ts"))?.[1] ?? "nothing");
   const paths = [...routes.matchAll(/"(\/[\w./*-]+)"/g)].flatMap(([, path]) => path ?? []);
 

@@ -1,6 +1,6 @@
 package com.rechain.dao.gateway;
 
-import com.rechain.dao.gateway.site.WebAppExport;
+import com.rechain.dao.gateway.content.site.WebAppExport;
 import io.quarkus.runtime.Quarkus;
 import io.quarkus.runtime.annotations.QuarkusMain;
 import java.io.IOException;

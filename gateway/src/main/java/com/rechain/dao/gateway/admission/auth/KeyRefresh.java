@@ -1,0 +1,151 @@
+package com.rechain.dao.gateway.admission.auth;
+
+import com.rechain.dao.gateway.proxy.upstream.Instance;
+import com.rechain.dao.gateway.proxy.upstream.Upstreams;
+import com.rechain.dao.gateway.request.route.Service;
+import io.netty.channel.ConnectTimeoutException;
+import io.vertx.core.Future;
+import io.vertx.core.Vertx;
+import io.vertx.core.http.HttpClient;
+import io.vertx.core.http.HttpClientOptions;
+import io.vertx.core.http.HttpClientResponse;
+import io.vertx.core.http.HttpMethod;
+import io.vertx.core.http.RequestOptions;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
+import org.jboss.logging.Logger;
+import org.jose4j.lang.JoseException;
+
+/**
+ * Periodically fetches the keys that verify access tokens, and stores them in {@link
+ * PublishedKeys}. Asks the ready instances of user-service in turn; if none responds, the last
+ * known keys stay valid.
+ */
+public final class KeyRefresh {
+    private static final Logger LOG = Logger.getLogger(KeyRefresh.class);
+    private static final String PATH = "/.well-known/jwks.json";
+    private static final int TIMEOUT_MILLIS = 2_000;
+    private static final int MAX_WAIT_MILLIS = 60_000;
+
+    private final Vertx vertx;
+    private final Upstreams upstreams;
+    private final PublishedKeys keys;
+    private final AuthConfig config;
+    private final HttpClient http;
+    private final AtomicInteger turn = new AtomicInteger();
+    private final AtomicLong lastUnknown;
+    private final Set<Instance> refusing = ConcurrentHashMap.newKeySet();
+    private volatile boolean stopped;
+    private volatile boolean failing;
+
+    public KeyRefresh(Vertx vertx, Upstreams upstreams, PublishedKeys keys, AuthConfig config) {
+        this.vertx = vertx;
+        this.upstreams = upstreams;
+        this.keys = keys;
+        this.config = config;
+        this.http =
+                vertx.createHttpClient(
+                        new HttpClientOptions()
+                                .setConnectTimeout(TIMEOUT_MILLIS)
+                                .setDecoderInitialBufferSize(1024));
+        this.lastUnknown = new AtomicLong(System.nanoTime() - config.unknownKeyPause().toNanos());
+    }
+
+    /** Fetches the keys now and then periodically. */
+    public void start() {
+        keys.onUnknownKey(this::refreshForUnknownKey);
+        vertx.setTimer(MAX_WAIT_MILLIS, _ -> keys.stopWaiting());
+        refreshPeriodically();
+    }
+
+    public void stop() {
+        stopped = true;
+        http.close();
+    }
+
+    private void refreshPeriodically() {
+        if (stopped) {
+            return;
+        }
+        refresh()
+                .onComplete(_ -> {
+                    var pause = keys.loaded() ? config.refreshEvery() : config.firstLoadEvery();
+                    vertx.setTimer(pause.toMillis(), _ -> refreshPeriodically());
+                });
+    }
+
+    private void refreshForUnknownKey() {
+        long now = System.nanoTime();
+        long last = lastUnknown.get();
+        // Limits the rate: callers could invent key ids to flood user-service with requests.
+        boolean due = now - last >= config.unknownKeyPause().toNanos();
+        if (due && !stopped && lastUnknown.compareAndSet(last, now)) {
+            refresh();
+        }
+    }
+
+    private Future<Void> refresh() {
+        Instance asked = upstreams.of(Service.USER).inTurn(turn.getAndIncrement()).orElse(null);
+        if (asked == null) {
+            return Future.succeededFuture();
+        }
+        RequestOptions options =
+                new RequestOptions()
+                        .setMethod(HttpMethod.GET)
+                        .setServer(asked.socket())
+                        .setHost(asked.address().host())
+                        .setPort(asked.address().port())
+                        .setURI(PATH)
+                        .setTimeout(TIMEOUT_MILLIS);
+        return http.request(options)
+                .compose(request -> request.send().compose(KeyRefresh::body))
+                .compose(this::replace)
+                .onSuccess(_ -> failing = false)
+                .onFailure(failure -> warn(asked, failure))
+                .onFailure(failure -> noteRefusal(asked, failure));
+    }
+
+    /** A slow user-service is worth waiting for. One whose instances all refuse is down. */
+    private void noteRefusal(Instance asked, Throwable failure) {
+        boolean slow =
+                failure instanceof TimeoutException || failure instanceof ConnectTimeoutException;
+        if (keys.awaited() && !slow) {
+            refusing.add(asked);
+            if (refusing.containsAll(upstreams.of(Service.USER).instances())) {
+                keys.stopWaiting();
+            }
+        }
+    }
+
+    private static Future<String> body(HttpClientResponse response) {
+        return response.statusCode() == 200
+                ? response.body().map(Object::toString)
+                : Future.failedFuture("status " + response.statusCode());
+    }
+
+    private Future<Void> replace(String jwks) {
+        try {
+            keys.replace(jwks);
+            return Future.succeededFuture();
+        } catch (JoseException e) {
+            return Future.failedFuture(e);
+        }
+    }
+
+    private void warn(Instance asked, Throwable failure) {
+        // Log only the first of several failures in a row, because retries are frequent.
+        if (!failing && !stopped) {
+            LOG.warnf(
+                    "Failed to fetch the keys for access tokens from %s: %s. %s; will retry",
+                    asked.address(),
+                    failure.getMessage(),
+                    keys.loaded()
+                            ? "Using the last known keys"
+                            : "Requests with a token get 503 until it succeeds");
+        }
+        failing = true;
+    }
+}

@@ -1,0 +1,99 @@
+package com.rechain.dao.gateway.admission.auth;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
+import com.rechain.dao.gateway.request.route.Route;
+import com.rechain.dao.gateway.request.route.RouteTable;
+import com.rechain.dao.gateway.request.route.Service;
+import com.rechain.dao.gateway.request.route.Traffic;
+import io.vertx.core.http.HttpMethod;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/** The operations that need an access token, as declared in the services' OpenAPI contracts. */
+final class SignInRoutes {
+    private static final String PARAMETER = "\\{[^}]*}";
+    private static final Set<String> METHODS = Set.of("get", "post", "put", "patch", "delete");
+
+    private final RouteTable operations;
+
+    private SignInRoutes(List<Route> operations) {
+        this.operations = RouteTable.of(operations);
+    }
+
+    /** Reads the contracts that are packed with the gateway, once. */
+    static SignInRoutes ofContracts() {
+        return Packed.ROUTES;
+    }
+
+    static SignInRoutes of(Map<Service, JsonNode> contracts) {
+        List<Route> operations = new ArrayList<>();
+        contracts.forEach((service, contract) ->
+                methods(contract.path("paths"))
+                        .forEach((template, methods) ->
+                                operations.add(
+                                        new Route(template, service, Traffic.PLAIN, methods))));
+        return new SignInRoutes(operations);
+    }
+
+    /** Whether {@code method} on the path of {@code uri} needs an access token. */
+    boolean include(HttpMethod method, String uri) {
+        Route route = operations.find(uri);
+        return route != null
+                && route.methods().contains(method == HttpMethod.HEAD ? HttpMethod.GET : method);
+    }
+
+    /** Includes public paths without methods, so that a wider template does not match them. */
+    private static Map<String, Set<HttpMethod>> methods(JsonNode paths) {
+        Map<String, Set<HttpMethod>> found = new TreeMap<>();
+        paths.properties()
+                .forEach(path -> {
+                    String template = path.getKey().replaceAll(PARAMETER, "*");
+                    Set<HttpMethod> methods = found.computeIfAbsent(template, _ -> new HashSet<>());
+                    path.getValue()
+                            .properties()
+                            .forEach(operation -> {
+                                if (METHODS.contains(operation.getKey())
+                                        && !operation.getValue().path("security").isEmpty()) {
+                                    methods.add(
+                                            HttpMethod.valueOf(
+                                                    operation.getKey().toUpperCase(Locale.ROOT)));
+                                }
+                            });
+                });
+        return found;
+    }
+
+    private static final class Packed {
+        private static final SignInRoutes ROUTES = read();
+
+        private static SignInRoutes read() {
+            Map<Service, JsonNode> contracts = new TreeMap<>();
+            for (Service service : Service.values()) {
+                JsonNode contract = contract("contracts/openapi/" + service.label() + ".yaml");
+                if (contract != null) {
+                    contracts.put(service, contract);
+                }
+            }
+            return of(contracts);
+        }
+
+        private static @Nullable JsonNode contract(String resource) {
+            ClassLoader loader = Thread.currentThread().getContextClassLoader();
+            try (InputStream content = loader.getResourceAsStream(resource)) {
+                return content == null ? null : new YAMLMapper().readTree(content);
+            } catch (IOException e) {
+                throw new UncheckedIOException("Failed to read the packed contract " + resource, e);
+            }
+        }
+    }
+}

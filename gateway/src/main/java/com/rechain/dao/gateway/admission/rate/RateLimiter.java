@@ -1,0 +1,238 @@
+package com.rechain.dao.gateway.admission.rate;
+
+import com.rechain.dao.gateway.GatewayProblem;
+import com.rechain.dao.gateway.admission.rate.Buckets.Key;
+import com.rechain.dao.gateway.admission.rate.Buckets.Refusal;
+import com.rechain.dao.gateway.request.http.Call;
+import com.rechain.dao.gateway.request.http.GatewayResponses;
+import com.rechain.dao.gateway.request.http.RequestHeaders;
+import com.rechain.dao.gateway.request.route.Route;
+import com.rechain.dao.gateway.request.route.Traffic;
+import com.rechain.dao.platform.request.Networks;
+import com.rechain.dao.platform.security.VerifiedToken;
+import io.micrometer.core.instrument.Counter;
+import io.micrometer.core.instrument.Gauge;
+import io.micrometer.core.instrument.MeterRegistry;
+import io.vertx.core.Context;
+import io.vertx.core.http.HttpServerRequest;
+import java.time.Duration;
+import java.util.Locale;
+import java.util.UUID;
+import org.jboss.logging.Logger;
+import org.jspecify.annotations.Nullable;
+
+/** Counts the requests of each caller, and refuses those beyond a limit. Never blocks. */
+public final class RateLimiter {
+    private static final Logger LOG = Logger.getLogger(RateLimiter.class);
+    private static final String TURNS = "dao.gateway.turns";
+
+    private final Buckets buckets;
+    private final AccountConcurrencyLimit turns;
+    private final long longestWaitMillis;
+    private final RequestHeaders headers;
+    private final MeterRegistry registry;
+    private final StoredBallots ballots = new StoredBallots();
+    private final RefusedSignatures signatures;
+
+    /**
+     * @param headers tells the address of a caller
+     */
+    public RateLimiter(
+            Buckets buckets,
+            RateLimitsConfig config,
+            RequestHeaders headers,
+            MeterRegistry registry) {
+        this.buckets = buckets;
+        this.turns = new AccountConcurrencyLimit(config.factor());
+        this.longestWaitMillis = config.longestWait().toMillis();
+        this.headers = headers;
+        this.registry = registry;
+        this.signatures = new RefusedSignatures(buckets, headers);
+        Gauge.builder(TURNS, turns, AccountConcurrencyLimit::running)
+                .tag("state", "running")
+                .register(registry);
+        Gauge.builder(TURNS, turns, AccountConcurrencyLimit::waiting)
+                .tag("state", "waiting")
+                .register(registry);
+        // A rate needs a first value of 0.
+        for (RequestKind kind : RequestKind.values()) {
+            for (Scope scope : Scope.values()) {
+                refusals(kind, scope);
+            }
+        }
+    }
+
+    /**
+     * Runs {@code forward} when it is the turn of {@code call}, or answers with 429.
+     *
+     * @param token null if the caller is not signed in
+     */
+    public void admit(Call call, Route route, @Nullable VerifiedToken token, Runnable forward) {
+        HttpServerRequest request = call.request();
+        RequestKind kind = RequestKind.of(request.method(), request.uri(), route, token != null);
+        if (kind == null) {
+            forward.run();
+            return;
+        }
+        if (kind == RequestKind.BALLOT_CHANGES) {
+            admitBallot(call, token, forward);
+        } else {
+            admitCounted(call, kind, token, route.traffic(), forward);
+        }
+    }
+
+    private void admitBallot(Call call, @Nullable VerifiedToken token, Runnable forward) {
+        Refusal refusal = signatures.admit(call, token);
+        if (refusal != null) {
+            refuse(call, refusal);
+        } else if (token != null && ballots.mayBeFirst(call, token.userId())) {
+            admitFirstBallot(call, token.userId(), forward);
+        } else {
+            admitCounted(call, RequestKind.BALLOT_CHANGES, token, Traffic.PLAIN, forward);
+        }
+    }
+
+    private void admitCounted(
+            Call call,
+            RequestKind kind,
+            @Nullable VerifiedToken token,
+            Traffic traffic,
+            Runnable forward) {
+        UUID account =
+                token != null && kind.takesTurns() && traffic == Traffic.PLAIN
+                        ? token.userId()
+                        : null;
+        if (account != null && turns.isFull(account)) {
+            refuseToWait(call, kind);
+            return;
+        }
+        Refusal refusal = buckets.take(keys(kind, token, Networks.of(headers.caller(call))));
+        if (refusal != null) {
+            refuse(call, refusal);
+        } else if (account == null) {
+            forward.run();
+        } else {
+            inTurn(call, kind, account, forward);
+        }
+    }
+
+    /** Only the service can tell whether it is valid. So a flood of invalid ones is slowed down. */
+    private void admitFirstBallot(Call call, UUID voter, Runnable forward) {
+        if (!ballots.isOftenRefused(voter)) {
+            forward.run();
+        } else if (turns.isFull(voter)) {
+            refuseToWait(call, RequestKind.BALLOT_CHANGES);
+        } else {
+            inTurn(call, RequestKind.BALLOT_CHANGES, voter, forward);
+        }
+    }
+
+    private void inTurn(Call call, RequestKind kind, UUID account, Runnable forward) {
+        Context loop = call.vertx().getOrCreateContext();
+        Runnable later =
+                () ->
+                        loop.runOnContext(_ -> {
+                            call.startAgain();
+                            go(call, account, forward);
+                        });
+        if (turns.enter(account, later)) {
+            go(call, account, forward);
+            return;
+        }
+        long deadline =
+                call.vertx()
+                        .setTimer(
+                                longestWaitMillis,
+                                _ -> {
+                                    if (turns.withdraw(account, later)) {
+                                        refuseToWait(call, kind);
+                                    }
+                                });
+        call.end().always(() -> call.vertx().cancelTimer(deadline));
+        call.end().ifCutOff(() -> turns.withdraw(account, later));
+    }
+
+    private void go(Call call, UUID account, Runnable forward) {
+        if (call.callerDisconnected()) {
+            turns.leave(account);
+            return;
+        }
+        call.end()
+                .always(() -> {
+                    long millis =
+                            turns.pause(account, System.nanoTime() - call.startedAt()) / 1_000_000;
+                    if (millis == 0) {
+                        turns.leave(account);
+                    } else {
+                        call.vertx().setTimer(millis, _ -> turns.leave(account));
+                    }
+                });
+        forward.run();
+    }
+
+    private void refuseToWait(Call call, RequestKind kind) {
+        refusals(kind, Scope.ACCOUNT).increment();
+        call.response()
+                .putHeader(
+                        "RateLimit-Policy",
+                        "\"waiting-per-account\";q="
+                                + turns.mostWaiting()
+                                + ";qu=\"concurrent-requests\"")
+                .putHeader("RateLimit", "\"waiting-per-account\";r=0;t=1");
+        GatewayResponses.problemAfterBody(
+                call,
+                GatewayProblem.TOO_MANY_REQUESTS
+                        .with(
+                                "Too many of your requests are waiting, or they wait too long. Nothing was changed. Send fewer at a time.")
+                        .retryAfter(Duration.ofSeconds(1)));
+    }
+
+    private static Key[] keys(RequestKind kind, @Nullable VerifiedToken token, String network) {
+        if (token == null) {
+            return new Key[] {new Key(kind, Scope.GUESTS, network)};
+        }
+        String account = token.userId().toString();
+        Key address = new Key(kind, Scope.ADDRESS, network);
+        return switch (token.scope()) {
+            case ALL, BALLOT -> new Key[] {new Key(kind, Scope.ACCOUNT, account), address};
+            case READ, VOTE, MANAGE ->
+                    new Key[] {
+                        new Key(kind, Scope.PROGRAM, account + "/" + token.sessionId()),
+                        new Key(kind, Scope.PROGRAMS, account),
+                        address
+                    };
+        };
+    }
+
+    private void refuse(Call call, Refusal refusal) {
+        Key key = refusal.key();
+        String name = key.kind().label() + "-per-" + key.scope().label();
+        long window = key.kind().window().toSeconds();
+        long wait = refusal.delay().plusSeconds(1).minusNanos(1).toSeconds();
+        refusals(key.kind(), key.scope()).increment();
+        if (refusal.isFirst()) {
+            LOG.warnf("%s is over the limit %s; further requests get 429", key.caller(), name);
+        }
+        call.response()
+                .putHeader(
+                        "RateLimit-Policy",
+                        "\"" + name + "\";q=" + refusal.quota() + ";w=" + window)
+                .putHeader("RateLimit", "\"" + name + "\";r=0;t=" + wait);
+        String detail =
+                String.format(
+                        Locale.ROOT,
+                        "The limit %s allows %,d requests in %d seconds. Nothing was changed. Try again in %d s.",
+                        name,
+                        refusal.quota(),
+                        window,
+                        wait);
+        GatewayResponses.problemAfterBody(
+                call,
+                GatewayProblem.TOO_MANY_REQUESTS.with(detail).retryAfter(Duration.ofSeconds(wait)));
+    }
+
+    private Counter refusals(RequestKind kind, Scope scope) {
+        return registry.counter(
+                "dao.gateway.rate.limited", "kind", kind.label(), "scope", scope.label());
+    }
+}

@@ -1,0 +1,68 @@
+package com.rechain.dao.gateway.admission.rate;
+
+import com.github.benmanes.caffeine.cache.Cache;
+import com.github.benmanes.caffeine.cache.Caffeine;
+import com.rechain.dao.gateway.admission.rate.Buckets.Key;
+import com.rechain.dao.gateway.admission.rate.Buckets.Refusal;
+import com.rechain.dao.gateway.request.http.Call;
+import com.rechain.dao.gateway.request.http.RequestHeaders;
+import com.rechain.dao.platform.request.Networks;
+import com.rechain.dao.platform.security.VerifiedToken;
+import java.time.Duration;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Counts refused signatures of ballots against the sender's network address, never against the
+ * voter that they name. The limit stops guests, and accounts that have sent such a signature. Other
+ * accounts at the address go on voting. Thread-safe.
+ */
+final class RefusedSignatures {
+    /** voting-service marks the responses that count. */
+    static final String HEADER = "Signature-Refused";
+
+    private static final int MAX_SENDERS = 20_000;
+
+    private final Cache<UUID, Boolean> senders =
+            Caffeine.newBuilder()
+                    .maximumSize(MAX_SENDERS)
+                    .expireAfterWrite(Duration.ofMinutes(10))
+                    .executor(Runnable::run)
+                    .build();
+    private final Buckets buckets;
+    private final RequestHeaders headers;
+
+    RefusedSignatures(Buckets buckets, RequestHeaders headers) {
+        this.buckets = buckets;
+        this.headers = headers;
+    }
+
+    /** Returns the refusal of a ballot, or null and watches its response. */
+    @Nullable Refusal admit(Call call, @Nullable VerifiedToken token) {
+        boolean isLimited = token == null || senders.getIfPresent(token.userId()) != null;
+        Refusal refusal = isLimited ? buckets.peek(key(call)) : null;
+        if (refusal == null) {
+            call.end()
+                    .always(() -> {
+                        // Hanging up before the response must not make a check free.
+                        if (call.response().headers().contains(HEADER)
+                                || (isLimited && !call.response().ended())) {
+                            count(call, token);
+                        }
+                    });
+        }
+        return refusal;
+    }
+
+    private void count(Call call, @Nullable VerifiedToken token) {
+        buckets.debit(key(call));
+        if (token != null) {
+            senders.put(token.userId(), true);
+        }
+    }
+
+    private Key key(Call call) {
+        return new Key(
+                RequestKind.REFUSED_SIGNATURES, Scope.ADDRESS, Networks.of(headers.caller(call)));
+    }
+}

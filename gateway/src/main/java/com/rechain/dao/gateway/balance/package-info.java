@@ -1,5 +1,0 @@
-/** Strategies for balancing requests between the instances of a service. */
-@NullMarked
-package com.rechain.dao.gateway.balance;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** What the micro-cache did, counted for metrics and operators. */
-@NullMarked
-package com.rechain.dao.gateway.cache.metric;
-
-import org.jspecify.annotations.NullMarked;

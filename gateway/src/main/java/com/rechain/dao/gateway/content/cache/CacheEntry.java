@@ -1,0 +1,29 @@
+package com.rechain.dao.gateway.content.cache;
+
+import java.util.concurrent.TimeUnit;
+
+/** What the cache stores for a {@link CacheKey}. */
+sealed interface CacheEntry permits CachedResponse, CacheEntry.NotCacheable {
+    /** How long to keep it. */
+    long lifeNanos();
+
+    /** Its approximate size in bytes. */
+    int weight(CacheKey key);
+
+    /**
+     * The last response could not be stored. Requests for this key go straight to the service and
+     * do not wait for each other.
+     */
+    record NotCacheable(long lifeNanos) implements CacheEntry {
+        private static final int OVERHEAD = 160;
+
+        static NotCacheable forMillis(long millis) {
+            return new NotCacheable(TimeUnit.MILLISECONDS.toNanos(millis));
+        }
+
+        @Override
+        public int weight(CacheKey key) {
+            return OVERHEAD + key.uri().length();
+        }
+    }
+}

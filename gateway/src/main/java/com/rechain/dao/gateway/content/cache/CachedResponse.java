@@ -1,0 +1,127 @@
+package com.rechain.dao.gateway.content.cache;
+
+import com.rechain.dao.gateway.content.cache.purge.PurgeHistory;
+import com.rechain.dao.platform.request.IfNoneMatch;
+import io.vertx.core.MultiMap;
+import io.vertx.core.buffer.Buffer;
+import io.vertx.core.http.HttpHeaders;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * A stored response: the headers that are the same for all callers, and the body. All event loops
+ * share it. It is immutable except for the note up to which purge it has been checked.
+ */
+final class CachedResponse implements CacheEntry {
+    private static final int OVERHEAD = 512;
+
+    private final Content content;
+    private final Freshness freshness;
+    private final long createdAt;
+    private final long purgesBefore;
+    private volatile long checkedPurges;
+
+    /**
+     * What is sent to callers.
+     *
+     * @param headers the headers of a response with the body
+     * @param notModifiedHeaders the headers of a 304, for callers whose copy is current
+     */
+    record Content(
+            int status,
+            MultiMap headers,
+            MultiMap notModifiedHeaders,
+            Buffer body,
+            String etag,
+            String[] tags) {}
+
+    /**
+     * @param now when it arrived, by {@link System#nanoTime}
+     * @param purgesBefore the number of purges when it was requested
+     */
+    CachedResponse(Content content, Freshness freshness, long now, long purgesBefore) {
+        this.content = content;
+        this.freshness = freshness;
+        this.createdAt = now - TimeUnit.MILLISECONDS.toNanos(freshness.age());
+        this.purgesBefore = purgesBefore;
+        this.checkedPurges = purgesBefore;
+    }
+
+    /** The same content with a new lifetime, after the service has confirmed it. */
+    CachedResponse revalidated(Freshness newFreshness, long now, long purges) {
+        return new CachedResponse(content, newFreshness, now, purges);
+    }
+
+    Content content() {
+        return content;
+    }
+
+    /** The number of purges when it was requested. */
+    long purgesBefore() {
+        return purgesBefore;
+    }
+
+    /** Whether it was purged after it had been requested. */
+    boolean isOutdated(PurgeHistory purges) {
+        long now = purges.count();
+        if (checkedPurges == now) {
+            return false;
+        }
+        if (purges.purgedSince(purgesBefore, content.tags())) {
+            return true;
+        }
+        checkedPurges = now;
+        return false;
+    }
+
+    /** Its age in whole seconds. */
+    long age(long now) {
+        return TimeUnit.NANOSECONDS.toSeconds(now - createdAt);
+    }
+
+    /** For how many seconds it has been stale, rounded up. */
+    long secondsStale(long now) {
+        return TimeUnit.MILLISECONDS.toSeconds(millis(now) - freshness.fresh() + 999);
+    }
+
+    boolean isFresh(long now) {
+        return millis(now) < freshness.fresh();
+    }
+
+    /** Whether it may be sent while a new one is fetched. */
+    boolean isUsableWhileFetching(long now) {
+        return millis(now) < freshness.stale();
+    }
+
+    /** Whether it may be sent instead of an error. */
+    boolean isUsableOnError(long now) {
+        return millis(now) < freshness.onError();
+    }
+
+    @Override
+    public long lifeNanos() {
+        return TimeUnit.MILLISECONDS.toNanos(freshness.life() - freshness.age());
+    }
+
+    @Override
+    public int weight(CacheKey key) {
+        int weight = OVERHEAD + key.uri().length() + content.body().length();
+        for (Map.Entry<String, String> field : content.headers()) {
+            weight += field.getKey().length() + field.getValue().length();
+        }
+        return weight;
+    }
+
+    /** Whether the caller's copy, named by {@code ifNoneMatch}, is current (RFC 9110, 13.1.2). */
+    boolean matches(String ifNoneMatch) {
+        return content.status() == 200 && IfNoneMatch.names(ifNoneMatch, content.etag());
+    }
+
+    boolean hasEntityTag() {
+        return content.headers().contains(HttpHeaders.ETAG);
+    }
+
+    private long millis(long now) {
+        return TimeUnit.NANOSECONDS.toMillis(now - createdAt);
+    }
+}

@@ -1,0 +1,83 @@
+package com.rechain.dao.gateway.content.cache.purge;
+
+import java.util.Arrays;
+import java.util.Collection;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Numbers the purges and remembers the last one of each tag. A response stores the number of purges
+ * when it was requested, and is outdated if one of its tags was purged later. So a purge also
+ * outdates responses that are still being fetched, and does not have to search the cache.
+ * Thread-safe.
+ */
+public final class PurgeHistory {
+    private static final int MAX_TAGS = 50_000;
+
+    private final Map<String, Long> lastByTag = new ConcurrentHashMap<>();
+    // Written after the tags, so that a thread that sees the new number also sees the tags.
+    private volatile long count;
+    private volatile long lastOfAll;
+    private volatile boolean received;
+
+    /** The number of purges so far. */
+    public long count() {
+        return count;
+    }
+
+    /** Whether purges are received. If not, only the lifetime limits how old a response can be. */
+    public boolean areReceived() {
+        return received;
+    }
+
+    public void setReceived(boolean now) {
+        received = now;
+    }
+
+    /** Outdates all responses with one of {@code tags} that have been requested so far. */
+    public synchronized void purge(Collection<String> tags) {
+        long number = count + 1;
+        if (lastByTag.size() + tags.size() > MAX_TAGS) {
+            outdateAll(number);
+        } else {
+            tags.forEach(tag -> lastByTag.put(tag, number));
+        }
+        count = number;
+    }
+
+    /** Outdates all responses that have been requested so far. */
+    public synchronized void purgeAll() {
+        long number = count + 1;
+        outdateAll(number);
+        count = number;
+    }
+
+    /** Whether one of {@code tags}, or everything, was purged after purge {@code number}. */
+    public boolean purgedSince(long number, String... tags) {
+        for (String tag : tags) {
+            Long last = lastByTag.get(tag);
+            if (last != null && last > number) {
+                return true;
+            }
+        }
+        // Read after the tags: they are deleted only once this has been written.
+        return lastOfAll > number;
+    }
+
+    private void outdateAll(long number) {
+        lastOfAll = number;
+        lastByTag.clear();
+    }
+
+    /** Splits a list of tags with commas between them, as in {@code Cache-Tag}. */
+    public static String[] tags(@Nullable String list) {
+        if (list == null || list.isBlank()) {
+            return new String[0];
+        }
+        return Arrays.stream(list.split(",", -1))
+                .map(String::trim)
+                .filter(tag -> !tag.isEmpty())
+                .toArray(String[]::new);
+    }
+}

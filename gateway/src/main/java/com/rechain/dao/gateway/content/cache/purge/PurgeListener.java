@@ -1,0 +1,40 @@
+package com.rechain.dao.gateway.content.cache.purge;
+
+import com.rechain.dao.gateway.channel.Subscriber;
+import io.vertx.core.Vertx;
+import java.time.Duration;
+
+/**
+ * Applies the purges that the services announce. After a gap, some may have been missed, and
+ * everything is purged.
+ */
+public final class PurgeListener implements Subscriber {
+    /** The channel for purges. A message is a list of tags with commas between them. */
+    public static final String CHANNEL = "dao:edge:purge";
+
+    private final PurgeTarget cache;
+    private final PurgeThrottle throttle;
+
+    public PurgeListener(Vertx vertx, Duration pause, PurgeTarget cache) {
+        this.cache = cache;
+        this.throttle = new PurgeThrottle(vertx, pause, cache::purge);
+    }
+
+    @Override
+    public String channel() {
+        return CHANNEL;
+    }
+
+    @Override
+    public void receive(String message) {
+        throttle.purge(PurgeHistory.tags(message));
+    }
+
+    @Override
+    public void setConnected(boolean connected) {
+        if (connected) {
+            cache.purgeAll();
+        }
+        cache.setPurgesReceived(connected);
+    }
+}

@@ -1,0 +1,152 @@
+package com.rechain.dao.gateway.content.openapi;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.fasterxml.jackson.databind.node.TextNode;
+import com.rechain.dao.gateway.GatewayProblem;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+
+/**
+ * Combines the OpenAPI descriptions of the services into one. Internal paths are left out. If two
+ * services define different components with the same name, one of them is renamed.
+ */
+public final class CombinedOpenApi {
+    private static final String INTERNAL = "/internal/";
+    private static final String REFERENCE = "$ref";
+    private static final String ACCESS_TOKEN = "accessToken";
+
+    private final JsonNodeFactory json = JsonNodeFactory.instance;
+    private final ObjectNode combined = json.objectNode();
+    private final Set<String> tags = new LinkedHashSet<>();
+
+    /**
+     * @param introduction the text before the routes, in Markdown
+     */
+    public CombinedOpenApi(String title, String version, String introduction) {
+        combined.put("openapi", "3.1.0");
+        combined.putObject("info")
+                .put("title", title)
+                .put("version", version)
+                .put("description", introduction);
+        combined.putArray("servers").addObject().put("url", "/");
+        // Signed-in callers send the token to public routes too, so that they find their drafts and
+        // private spaces.
+        ArrayNode security = combined.putArray("security");
+        security.addObject();
+        security.addObject().putArray(ACCESS_TOKEN);
+        combined.putArray("tags");
+        combined.putObject("paths");
+        combined.putObject("components");
+    }
+
+    /** Adds the description of {@code service}, or of the gateway itself. */
+    public void add(String service, JsonNode description) {
+        JsonNode renamed = description.deepCopy();
+        // A renaming changes the components that refer to it, which may then conflict too.
+        Map<String, String> renamings;
+        do {
+            renamings = conflicts(service, renamed);
+            renamings.forEach((old, now) -> rename(renamed, old, now));
+        } while (!renamings.isEmpty());
+        addPaths(renamed.path("paths"));
+        addComponents(renamed.path("components"));
+        addTags(renamed.path("tags"));
+    }
+
+    /** The combined OpenAPI document. */
+    public ObjectNode document() {
+        ObjectNode document = combined.deepCopy();
+        for (Map.Entry<String, JsonNode> schema : document.at("/components/schemas").properties()) {
+            if (schema.getKey().endsWith("Problem")
+                    && schema.getValue().at("/properties/code/enum") instanceof ArrayNode codes) {
+                addOwnCodes(codes);
+            }
+        }
+        return document;
+    }
+
+    /**
+     * The gateway can refuse a request on any route, and generated clients accept no other code.
+     */
+    private static void addOwnCodes(ArrayNode codes) {
+        Set<String> all = new TreeSet<>();
+        codes.forEach(code -> all.add(code.asText()));
+        Stream.of(GatewayProblem.values()).forEach(own -> all.add(own.code()));
+        codes.removeAll();
+        all.forEach(codes::add);
+    }
+
+    private void addPaths(JsonNode paths) {
+        ObjectNode all = combined.withObjectProperty("paths");
+        for (Map.Entry<String, JsonNode> path : paths.properties()) {
+            if (path.getKey().startsWith(INTERNAL)) {
+                continue;
+            }
+            // Two services can serve different methods of one path.
+            ObjectNode item = all.withObjectProperty(path.getKey());
+            path.getValue().properties().forEach(each -> item.set(each.getKey(), each.getValue()));
+        }
+    }
+
+    private void addComponents(JsonNode components) {
+        ObjectNode all = combined.withObjectProperty("components");
+        for (Map.Entry<String, JsonNode> kind : components.properties()) {
+            ObjectNode ofKind = all.withObjectProperty(kind.getKey());
+            kind.getValue().properties().forEach(c -> ofKind.set(c.getKey(), c.getValue()));
+        }
+    }
+
+    private void addTags(JsonNode more) {
+        ArrayNode all = combined.withArrayProperty("tags");
+        for (JsonNode tag : more) {
+            if (tags.add(tag.path("name").asText())) {
+                all.add(tag);
+            }
+        }
+    }
+
+    /** Maps references whose name is already used for another component to new ones. */
+    private Map<String, String> conflicts(String service, JsonNode description) {
+        Map<String, String> renamings = new LinkedHashMap<>();
+        ObjectNode components = (ObjectNode) combined.path("components");
+        for (Map.Entry<String, JsonNode> kind : description.path("components").properties()) {
+            for (Map.Entry<String, JsonNode> one : kind.getValue().properties()) {
+                JsonNode present = components.path(kind.getKey()).path(one.getKey());
+                if (!present.isMissingNode() && !present.equals(one.getValue())) {
+                    String place = "#/components/" + kind.getKey() + "/";
+                    renamings.put(place + one.getKey(), place + prefix(service) + one.getKey());
+                }
+            }
+        }
+        return renamings;
+    }
+
+    private static String prefix(String service) {
+        String word = service.replaceFirst("-.*", "");
+        return Character.toUpperCase(word.charAt(0)) + word.substring(1);
+    }
+
+    private void rename(JsonNode description, String old, String now) {
+        String[] from = old.split("/");
+        ObjectNode ofKind = (ObjectNode) description.path("components").path(from[2]);
+        JsonNode component = ofKind.remove(from[3]);
+        if (ofKind.putIfAbsent(now.split("/")[3], component) != null) {
+            throw new IllegalStateException("Cannot rename %s: %s exists".formatted(old, now));
+        }
+        redirect(description, old, now);
+    }
+
+    private void redirect(JsonNode node, String old, String now) {
+        if (node instanceof ObjectNode object && old.equals(object.path(REFERENCE).asText())) {
+            object.set(REFERENCE, TextNode.valueOf(now));
+        }
+        node.forEach(child -> redirect(child, old, now));
+    }
+}

@@ -1,0 +1,66 @@
+package com.rechain.dao.gateway.content.openapi;
+
+import com.rechain.dao.gateway.request.http.Call;
+import com.rechain.dao.gateway.request.http.GatewayResponses;
+import com.rechain.dao.gateway.request.http.LocalPage;
+import com.rechain.dao.platform.encoding.Digests;
+import com.rechain.dao.platform.request.IfNoneMatch;
+import io.vertx.core.MultiMap;
+import io.vertx.core.http.HttpHeaders;
+import java.util.HexFormat;
+import org.jspecify.annotations.Nullable;
+
+/** A page that is the same for all callers and does not change while the process runs. */
+final class StaticPage implements LocalPage {
+    private static final CharSequence POLICY =
+            HttpHeaders.createOptimized("Content-Security-Policy");
+
+    /** Loads only from this host. Inline styles are allowed, because the pages use them. */
+    private static final String ONLY_THIS_HOST =
+            "default-src 'self'; style-src 'self' 'unsafe-inline'; img-src 'self' data:;"
+                    + " object-src 'none'; base-uri 'none'; frame-ancestors 'none'";
+
+    private final String type;
+    private final byte[] content;
+    private final String tag;
+    private final @Nullable String policy;
+
+    private StaticPage(String type, byte[] content, @Nullable String policy) {
+        this.type = type;
+        this.content = content;
+        this.policy = policy;
+        this.tag = '"' + sha256(content) + '"';
+    }
+
+    /** Content for programs. */
+    static StaticPage data(String type, byte[] content) {
+        return new StaticPage(type, content, null);
+    }
+
+    /** Content for browsers, with a content security policy. */
+    static StaticPage document(String type, byte[] content) {
+        return new StaticPage(type, content, ONLY_THIS_HOST);
+    }
+
+    @Override
+    public void respond(Call call) {
+        MultiMap headers = call.response().headers();
+        headers.set(HttpHeaders.ETAG, tag);
+        headers.set(HttpHeaders.CACHE_CONTROL, "no-cache");
+        if (policy != null) {
+            headers.set(POLICY, policy);
+        }
+        String ifNoneMatch = call.request().getHeader(HttpHeaders.IF_NONE_MATCH);
+        if (IfNoneMatch.names(ifNoneMatch, tag)) {
+            GatewayResponses.send(call, 304, new byte[0]);
+        } else {
+            headers.set(HttpHeaders.CONTENT_TYPE, type);
+            GatewayResponses.send(call, 200, content);
+        }
+    }
+
+    private static String sha256(byte[] content) {
+        byte[] hash = Digests.sha256().digest(content);
+        return HexFormat.of().formatHex(hash, 0, 16);
+    }
+}

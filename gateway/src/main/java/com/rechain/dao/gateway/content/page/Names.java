@@ -1,0 +1,80 @@
+package com.rechain.dao.gateway.content.page;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.rechain.dao.gateway.content.page.memory.PartMemory;
+import com.rechain.dao.gateway.request.route.Service;
+import com.rechain.dao.platform.lease.PartMark;
+import io.vertx.core.Future;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/** Adds the authors of a page to it. They are kept one by one, because each page has others. */
+final class Names {
+    /** The most that user-service finds at once. */
+    private static final int MAX_PEOPLE = 100;
+
+    private Names() {}
+
+    static Future<Void> addTo(PageRequest page) {
+        List<byte[]> found = new ArrayList<>();
+        List<String> unknown = new ArrayList<>();
+        for (String id : page.authors().stream().limit(MAX_PEOPLE).toList()) {
+            Part known = page.remembered(PartKind.PEOPLE.address(id), Service.USER);
+            if (known == null) {
+                unknown.add(id);
+            } else {
+                found.add(known.json());
+            }
+        }
+        if (unknown.isEmpty()) {
+            page.body().addList(PartKind.PEOPLE, found);
+            return Future.succeededFuture();
+        }
+        return page.fetch(
+                        PartKind.PEOPLE,
+                        PartKind.keyOf(unknown),
+                        false,
+                        (list, source) -> keepEach(page, list, source))
+                .onSuccess(list -> {
+                    if (list.isEmpty()) {
+                        page.body().addMissing(PartKind.PEOPLE);
+                    } else {
+                        found.addAll(items(list.get()).values());
+                        page.body().addList(PartKind.PEOPLE, found);
+                    }
+                })
+                .mapEmpty();
+    }
+
+    private static void keepEach(PageRequest page, Part list, PartMemory.Source source) {
+        PartMark mark = source.mark();
+        items(list)
+                .forEach((id, json) -> {
+                    List<String> tags = mark.tags().stream().filter(t -> t.endsWith(id)).toList();
+                    page.keep(
+                            PartKind.PEOPLE.address(id),
+                            new Part(json, List.of(), List.of()),
+                            new PartMemory.Source(
+                                    source.service(),
+                                    source.askedAt(),
+                                    new PartMark(mark.readers(), mark.millis(), false, tags)));
+                });
+    }
+
+    private static Map<String, byte[]> items(Part list) {
+        Map<String, byte[]> byId = new LinkedHashMap<>();
+        try {
+            for (JsonNode person : PartKind.JSON.readTree(list.json()).path("items")) {
+                byId.put(person.path("id").asText(), person.toString().getBytes(UTF_8));
+            }
+        } catch (IOException _) {
+            // The web app asks for the names that a page lacks.
+        }
+        return byId;
+    }
+}

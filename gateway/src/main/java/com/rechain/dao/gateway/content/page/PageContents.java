@@ -1,0 +1,58 @@
+package com.rechain.dao.gateway.content.page;
+
+import io.vertx.core.Future;
+import java.util.Set;
+
+/** Says which parts each page has. The space comes first: only members get parts from memory. */
+final class PageContents {
+    private static final Set<String> WITHOUT_A_RESULT =
+            Set.of("DRAFT", "SIGNING", "PENDING", "ACTIVE", "TALLYING", "CANCELED");
+
+    private PageContents() {}
+
+    static Future<?> start(PageRequest page) {
+        return Future.all(page.main(PartKind.VOTES, ""), page.other(PartKind.MEETINGS, ""));
+    }
+
+    static Future<?> space(PageRequest page, String idOrSlug) {
+        return page.main(PartKind.OVERVIEW, idOrSlug)
+                .compose(overview ->
+                        Future.all(
+                                votes(page, overview.facts().getFirst()),
+                                page.other(PartKind.MEETINGS, "")));
+    }
+
+    private static Future<?> votes(PageRequest page, String spaceId) {
+        return page.other(PartKind.PROPOSALS, spaceId)
+                .compose(list ->
+                        list.filter(found -> !found.facts().isEmpty())
+                                .map(found ->
+                                        page.other(
+                                                PartKind.SUMMARIES, PartKind.keyOf(found.facts())))
+                                .orElseGet(Future::succeededFuture));
+    }
+
+    static Future<?> proposal(PageRequest page, String id) {
+        String space = page.knownSpace(PartKind.PROPOSAL, id);
+        if (space != null) {
+            return page.other(PartKind.OVERVIEW, space)
+                    .compose(_ -> page.main(PartKind.PROPOSAL, id))
+                    .compose(proposal -> below(page, id, proposal));
+        }
+        return page.main(PartKind.PROPOSAL, id)
+                .compose(proposal ->
+                        page.other(PartKind.OVERVIEW, proposal.facts().getFirst())
+                                .compose(_ -> below(page, id, proposal)));
+    }
+
+    private static Future<?> below(PageRequest page, String id, Part proposal) {
+        String state = proposal.facts().get(1);
+        return Future.all(
+                state.equals("DRAFT")
+                        ? Future.succeededFuture()
+                        : page.other(PartKind.COMMENTS, id),
+                WITHOUT_A_RESULT.contains(state)
+                        ? Future.succeededFuture()
+                        : page.other(PartKind.RESULT, id));
+    }
+}

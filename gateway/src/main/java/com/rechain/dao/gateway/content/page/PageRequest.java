@@ -1,0 +1,149 @@
+package com.rechain.dao.gateway.content.page;
+
+import com.rechain.dao.gateway.content.page.PartFetch.Fetched;
+import com.rechain.dao.gateway.content.page.memory.PartMemory;
+import com.rechain.dao.gateway.proxy.forward.Forwarder;
+import com.rechain.dao.gateway.request.http.Call;
+import com.rechain.dao.gateway.request.route.Priority;
+import com.rechain.dao.gateway.request.route.Route;
+import com.rechain.dao.gateway.request.route.Service;
+import com.rechain.dao.platform.lease.PartMark;
+import com.rechain.dao.platform.security.AccessScope;
+import com.rechain.dao.platform.security.VerifiedToken;
+import io.vertx.core.Future;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
+import java.util.function.BiConsumer;
+import org.jspecify.annotations.Nullable;
+
+/** Collects the parts of one page for one caller. Used on the event loop of its call. */
+final class PageRequest {
+    private final Pages pages;
+    private final Call call;
+    private final Forwarder forwarder;
+    private final UUID userId;
+    private final boolean usesMemory;
+    private final String written;
+    private final PageBody body = new PageBody();
+    private final Set<String> authors = new LinkedHashSet<>();
+    private @Nullable String memberOf;
+
+    PageRequest(Pages pages, Call call, Forwarder forwarder, VerifiedToken token) {
+        this.pages = pages;
+        this.call = call;
+        this.forwarder = forwarder;
+        userId = token.userId();
+        // What a program or a link may read is up to the services.
+        usesMemory = pages.hasMemory() && token.scope() == AccessScope.ALL;
+        written = String.join(",", call.request().headers().getAll(PartFetch.FRESHNESS));
+    }
+
+    PageBody body() {
+        return body;
+    }
+
+    /** The authors that the parts have named so far. */
+    List<String> authors() {
+        return List.copyOf(authors);
+    }
+
+    /** A part without which there is no page. If it fails, the caller has got its error. */
+    Future<Part> main(PartKind kind, String key) {
+        return add(kind, key, true).compose(PageRequest::present);
+    }
+
+    /** A part that the page can do without. */
+    Future<Optional<Part>> other(PartKind kind, String key) {
+        return add(kind, key, false);
+    }
+
+    /** The space of a part that its members share, if the gateway has seen it before. */
+    @Nullable String knownSpace(PartKind kind, String key) {
+        return pages.memory().spaceOf(kind.address(key));
+    }
+
+    /** The part from memory; null if the service must be asked. */
+    @Nullable Part remembered(String address, Service service) {
+        Part part =
+                usesMemory && !written.contains(service.label())
+                        ? pages.memory().find(address, new PartMemory.Reader(userId, memberOf))
+                        : null;
+        if (part != null) {
+            pages.countRemembered();
+        }
+        return part;
+    }
+
+    /** Asks the service. {@code keep} is called if the service allows that. */
+    Future<Optional<Part>> fetch(
+            PartKind kind, String key, boolean isMain, BiConsumer<Part, PartMemory.Source> keep) {
+        if (call.end().isReached()) {
+            return Future.succeededFuture(Optional.empty());
+        }
+        String address = kind.address(key);
+        // Memory needs these two, so refusing them makes every later page ask again.
+        boolean fillsMemory = kind == PartKind.PEOPLE || (kind == PartKind.OVERVIEW && !isMain);
+        Route usual = pages.routeOf(address);
+        Route route = fillsMemory ? usual.with(Priority.VOTE) : usual;
+        long askedAt = pages.memory().now();
+        pages.countFetched();
+        return new PartFetch(call, kind, address, isMain)
+                .start(forwarder, route)
+                .map(fetched -> {
+                    PartMark mark = fetched.map(Fetched::mark).orElse(null);
+                    if (mark != null && usesMemory) {
+                        keep.accept(
+                                fetched.orElseThrow().part(),
+                                new PartMemory.Source(route.service(), askedAt, mark));
+                    }
+                    return fetched.map(Fetched::part);
+                });
+    }
+
+    void keep(String address, Part part, PartMemory.Source source) {
+        pages.memory().keep(address, userId, part, source);
+    }
+
+    private Future<Optional<Part>> add(PartKind kind, String key, boolean isMain) {
+        String address = kind.address(key);
+        Part known = remembered(address, pages.routeOf(address).service());
+        Future<Optional<Part>> found =
+                known == null
+                        ? fetch(kind, key, isMain, (part, source) -> keep(kind, key, part, source))
+                        : Future.succeededFuture(Optional.of(known));
+        return found.map(part -> {
+            part.ifPresentOrElse(one -> take(kind, one), () -> body.addMissing(kind));
+            return part;
+        });
+    }
+
+    private void take(PartKind kind, Part part) {
+        body.add(kind, part.json());
+        authors.addAll(part.people());
+        if (kind == PartKind.OVERVIEW && isOfAMember(part)) {
+            memberOf = part.facts().getFirst();
+        }
+    }
+
+    /** Others lose a space when it becomes private, and that change waits for no gateway. */
+    private void keep(PartKind kind, String key, Part part, PartMemory.Source source) {
+        if (kind != PartKind.OVERVIEW) {
+            keep(kind.address(key), part, source);
+        } else if (isOfAMember(part) && source.mark().readers().equals(PartMark.CALLER)) {
+            keep(kind.address(part.facts().get(0)), part, source);
+            keep(kind.address(part.facts().get(1)), part, source);
+        }
+    }
+
+    private static boolean isOfAMember(Part overview) {
+        return !overview.facts().get(2).isEmpty();
+    }
+
+    private static Future<Part> present(Optional<Part> part) {
+        return part.map(Future::succeededFuture)
+                .orElseGet(() -> Future.failedFuture(new Pages.Answered()));
+    }
+}

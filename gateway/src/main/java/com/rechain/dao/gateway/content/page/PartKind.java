@@ -1,0 +1,102 @@
+package com.rechain.dao.gateway.content.page;
+
+import com.fasterxml.jackson.core.JsonParser;
+import com.fasterxml.jackson.core.JsonToken;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import java.io.IOException;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+
+/** The routes that pages are made of. */
+enum PartKind {
+    VOTES("votes", "/api/v1/users/me/vote-overview", ""),
+    MEETINGS("meetings", "/api/v1/meetings?mine=true", ""),
+    UNREAD("unread", "/api/v1/notifications?limit=1&unread=true", ""),
+
+    /** Its facts are the space's id and slug, and the caller's role, which may be empty. */
+    OVERVIEW("overview", "/api/v1/spaces/", "/overview"),
+
+    /** Its facts are the ids of the proposals that have a vote. */
+    PROPOSALS("proposals", "/api/v1/proposals?spaceId=", "&sort=current"),
+
+    SUMMARIES("summaries", "/api/v1/vote-summaries?id=", ""),
+
+    /** Its facts are the space's id and the state. */
+    PROPOSAL("proposal", "/api/v1/proposals/", ""),
+
+    COMMENTS("comments", "/api/v1/proposals/", "/comments?limit=50"),
+    RESULT("result", "/api/v1/proposals/", "/result"),
+    PEOPLE("people", "/api/v1/users?id=", "");
+
+    static final ObjectMapper JSON = new ObjectMapper();
+
+    private static final Set<String> WITHOUT_A_VOTE = Set.of("DRAFT", "SIGNING");
+
+    private final String field;
+    private final String before;
+    private final String after;
+
+    PartKind(String field, String before, String after) {
+        this.field = field;
+        this.before = before;
+        this.after = after;
+    }
+
+    /** Its name in the response of a page. */
+    String field() {
+        return field;
+    }
+
+    String address(String key) {
+        return before + key + after;
+    }
+
+    /** The key of a part that is asked for by several ids. */
+    static String keyOf(List<String> ids) {
+        return String.join("&id=", ids);
+    }
+
+    Part read(byte[] json) throws IOException {
+        return switch (this) {
+            case VOTES, COMMENTS -> new Part(json, List.of(), authors(json));
+            case PROPOSALS -> new Part(json, votes(JSON.readTree(json)), authors(json));
+            case PROPOSAL -> new Part(json, values(json, "/spaceId", "/state"), authors(json));
+            case OVERVIEW ->
+                    new Part(
+                            json,
+                            values(json, "/space/id", "/space/slug", "/membership/role"),
+                            List.of());
+            case MEETINGS, UNREAD, SUMMARIES, RESULT, PEOPLE ->
+                    new Part(json, List.of(), List.of());
+        };
+    }
+
+    private static List<String> values(byte[] json, String... pointers) throws IOException {
+        JsonNode tree = JSON.readTree(json);
+        return List.of(pointers).stream().map(pointer -> tree.at(pointer).asText("")).toList();
+    }
+
+    private static List<String> votes(JsonNode list) {
+        return list.path("items")
+                .valueStream()
+                .filter(item -> !WITHOUT_A_VOTE.contains(item.path("state").asText()))
+                .map(item -> item.path("id").asText())
+                .filter(Pages::isId)
+                .toList();
+    }
+
+    /** Actions of a proposal can have any JSON, so only ids count. */
+    private static List<String> authors(byte[] json) throws IOException {
+        Set<String> ids = new LinkedHashSet<>();
+        try (JsonParser parser = JSON.createParser(json)) {
+            for (JsonToken token = parser.nextToken(); token != null; token = parser.nextToken()) {
+                if (token == JsonToken.VALUE_STRING && "authorId".equals(parser.currentName())) {
+                    ids.add(parser.getText());
+                }
+            }
+        }
+        return ids.stream().filter(Pages::isId).toList();
+    }
+}

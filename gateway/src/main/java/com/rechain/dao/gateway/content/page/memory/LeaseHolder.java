@@ -1,0 +1,116 @@
+package com.rechain.dao.gateway.content.page.memory;
+
+import com.rechain.dao.gateway.channel.Subscriber;
+import com.rechain.dao.platform.id.Ids;
+import com.rechain.dao.platform.lease.AnnouncementLease;
+import com.rechain.dao.platform.lease.Channels;
+import com.rechain.dao.platform.lease.InvalidationMessage;
+import java.util.List;
+import java.util.function.BiConsumer;
+import java.util.stream.Stream;
+
+/**
+ * Takes part in the announcements as the instances of the services do: it beats, and acknowledges
+ * the changes of members. It also listens to the invalidations of the services. Used on one event
+ * loop only.
+ */
+public final class LeaseHolder implements Subscriber {
+    private static final String FLUSH = "cache:";
+
+    private final String instance = Ids.next().toString();
+    private final Changes changes;
+    private final BiConsumer<String, String> publish;
+    private boolean isConnected;
+
+    /**
+     * @param publish sends a message to a channel
+     */
+    public LeaseHolder(Changes changes, BiConsumer<String, String> publish) {
+        this.changes = changes;
+        this.publish = publish;
+    }
+
+    /** All must share one connection, and be subscribed in this order. */
+    public List<Subscriber> subscribers() {
+        return Stream.<Subscriber>concat(
+                        Changes.SERVICES.stream()
+                                .map(one -> new Invalidations(Channels.ofService(one.label()))),
+                        Stream.of(this))
+                .toList();
+    }
+
+    @Override
+    public String channel() {
+        return Channels.PLATFORM;
+    }
+
+    @Override
+    public void setConnected(boolean connected) {
+        isConnected = connected;
+        changes.eachLease(connected ? AnnouncementLease::begin : AnnouncementLease::end);
+        everySecond();
+    }
+
+    @Override
+    public void everySecond() {
+        if (isConnected) {
+            publish.accept(
+                    Channels.PLATFORM, "beat %s %d gateway".formatted(instance, changes.now()));
+        }
+    }
+
+    /** Says goodbye, so that no change waits for the end of this lease. */
+    @Override
+    public void stop() {
+        setConnected(false);
+        publish.accept(Channels.PLATFORM, "bye " + instance);
+    }
+
+    @Override
+    public void receive(String message) {
+        String[] words = message.split(" ", 4);
+        switch (words[0]) {
+            case "beat" -> beaten(words[1], Long.parseLong(words[2]), words[3]);
+            case "bye" -> changes.eachLease(lease -> lease.left(words[1]));
+            case "tell" -> {
+                words[3].lines().forEach(changes.members()::heard);
+                publish.accept(Channels.ofInstance(words[1]), "ack " + instance + " " + words[2]);
+            }
+            default -> {}
+        }
+    }
+
+    private void beaten(String sender, long sentAt, String service) {
+        if (!sender.equals(instance)) {
+            changes.eachLease(lease -> lease.heard(sender, service));
+        } else if (isConnected) {
+            changes.eachLease(lease -> lease.renew(sentAt));
+        }
+    }
+
+    private final class Invalidations implements Subscriber {
+        private final String channel;
+
+        Invalidations(String channel) {
+            this.channel = channel;
+        }
+
+        @Override
+        public String channel() {
+            return channel;
+        }
+
+        @Override
+        public void receive(String message) {
+            InvalidationMessage.read(message)
+                    .map(InvalidationMessage::tag)
+                    .ifPresent(tag -> {
+                        if (tag.startsWith(FLUSH)) {
+                            changes.allChanged();
+                        } else {
+                            changes.changed(tag);
+                        }
+                    });
+        }
+    }
+}

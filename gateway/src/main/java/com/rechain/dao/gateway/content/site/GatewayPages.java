@@ -1,0 +1,66 @@
+package com.rechain.dao.gateway.content.site;
+
+import com.rechain.dao.gateway.request.http.LocalPage;
+import io.vertx.core.http.HttpHeaders;
+import io.vertx.core.http.HttpMethod;
+import io.vertx.core.http.HttpServerRequest;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Finds the page for a path that no service has. Browsers get the document of the web app at {@code
+ * /} and at all paths that look like one of its pages; the app itself tells them if there is
+ * nothing. Programs get an error there.
+ */
+public final class GatewayPages {
+    private static final String START = "/";
+    private static final String HTML = "text/html";
+
+    private final Map<String, LocalPage> forPrograms;
+    private final WebApp app;
+
+    /**
+     * @param forPrograms pages with an address of their own, by path
+     */
+    public GatewayPages(Map<String, LocalPage> forPrograms, WebApp app) {
+        this.forPrograms = Map.copyOf(forPrograms);
+        this.app = app;
+    }
+
+    /** The page that answers {@code request}; null if there is none. */
+    public @Nullable LocalPage find(HttpServerRequest request) {
+        String path = request.path();
+        boolean isRead = request.method() == HttpMethod.GET || request.method() == HttpMethod.HEAD;
+        String accept = request.getHeader(HttpHeaders.ACCEPT);
+        return find(path, isRead && accept != null && accept.contains(HTML));
+    }
+
+    @Nullable LocalPage find(String path, boolean isBrowser) {
+        LocalPage page = forPrograms.get(path);
+        if (page != null && !(isBrowser && path.equals(START))) {
+            return page;
+        }
+        LocalPage file = app.file(path);
+        return file == null && isBrowser && isOfApp(path) ? app.document() : file;
+    }
+
+    /**
+     * The name of the page for {@code request} in metrics; null if there is none. All pages of the
+     * app share one name, and so do its files, because theirs change with each version.
+     */
+    public @Nullable String template(HttpServerRequest request) {
+        LocalPage page = find(request);
+        if (page == null) {
+            return null;
+        }
+        if (page == app.document()) {
+            return START;
+        }
+        return forPrograms.containsKey(request.path()) ? request.path() : "/assets/**";
+    }
+
+    /** The edge has the same rule. */
+    private static boolean isOfApp(String path) {
+        return path.lastIndexOf('.') < path.lastIndexOf('/') && !path.startsWith("/api/");
+    }
+}

@@ -1,0 +1,140 @@
+package com.rechain.dao.gateway.content.site;
+
+import com.rechain.dao.gateway.content.site.brand.BrandedSite;
+import com.rechain.dao.gateway.request.http.LocalPage;
+import com.rechain.dao.platform.brand.BrandConfig;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/** The files of the web app, as the module {@code web} has built them. All are loaded once. */
+public final class WebApp {
+    private static final String FOLDER = "site/";
+    static final String DOCUMENT = "/index.html";
+    static final String WORKER = "/worker.js";
+
+    private final Map<String, byte[]> contents;
+    private final Map<String, LocalPage> files;
+    private final LocalPage document;
+    private final @Nullable SafeApp safe;
+    private final String allowed;
+
+    private WebApp(
+            Map<String, byte[]> contents,
+            Map<String, LocalPage> files,
+            LocalPage document,
+            String allowed,
+            @Nullable SafeApp safe) {
+        this.contents = contents;
+        this.files = files;
+        this.document = document;
+        this.allowed = allowed;
+        this.safe = safe;
+    }
+
+    /**
+     * Loads the files from the class path, and gives them the look of {@code brand}. Throws an
+     * exception that says why if that cannot be used.
+     */
+    public static WebApp load(BrandConfig brand) {
+        return of(contents(brand));
+    }
+
+    /** The files by path. Compressed ones stand beside theirs. */
+    static Map<String, byte[]> contents(BrandConfig brand) {
+        try {
+            Map<String, byte[]> contents = new HashMap<>();
+            String names = new String(read("files.txt"), StandardCharsets.UTF_8);
+            for (String name : names.lines().toList()) {
+                contents.put("/" + name, read(name));
+            }
+            return BrandedSite.of(contents, brand);
+        } catch (IOException e) {
+            throw new UncheckedIOException("Failed to read the web app packed into this build", e);
+        }
+    }
+
+    /**
+     * The app with these files. Compressed ones stand beside theirs, with {@code .br} and {@code
+     * .gz} after the name.
+     */
+    static WebApp of(Map<String, byte[]> contents) {
+        return of(contents, "", null);
+    }
+
+    private static WebApp of(Map<String, byte[]> contents, String allowed, @Nullable SafeApp safe) {
+        Map<String, LocalPage> files = new HashMap<>();
+        contents.forEach((path, content) -> {
+            if (!isCompressed(path)) {
+                byte[] brotli = contents.get(path + ".br");
+                byte[] gzip = contents.get(path + ".gz");
+                WebFile file = new WebFile(path, content, brotli, gzip, allowed);
+                files.put(
+                        path,
+                        safe != null && path.equals(DOCUMENT)
+                                ? file.framedBy(safe.origin())
+                                : file);
+                if (safe != null && path.equals("/manifest.webmanifest")) {
+                    files.put(SafeApp.MANIFEST, safe.withCors(file));
+                }
+            }
+        });
+        LocalPage document = files.get(DOCUMENT);
+        if (document == null) {
+            throw new IllegalArgumentException("The web app has no " + DOCUMENT);
+        }
+        return new WebApp(contents, files, document, allowed, safe);
+    }
+
+    /** The same app with New Relic's agent. */
+    public WebApp with(NewRelicAgent agent) {
+        return of(agent.addTo(contents), agent.policy(), safe);
+    }
+
+    /** The same app as a Safe App. */
+    public WebApp with(SafeApp safeApp) {
+        return of(safeApp.addTo(contents), allowed, safeApp);
+    }
+
+    /** The templates of the addresses of all pages, such as {@code /p/:id}. */
+    public static Set<String> pages() {
+        try {
+            return new String(read("pages.txt"), StandardCharsets.UTF_8)
+                    .lines()
+                    .collect(Collectors.toUnmodifiableSet());
+        } catch (IOException e) {
+            throw new UncheckedIOException("Failed to read the web app packed into this build", e);
+        }
+    }
+
+    /** The file at {@code path}; null if there is none. */
+    @Nullable LocalPage file(String path) {
+        return files.get(path.endsWith(SafeApp.MANIFEST) ? SafeApp.MANIFEST : path);
+    }
+
+    /** The document that shows every page of the app. */
+    LocalPage document() {
+        return document;
+    }
+
+    static boolean isCompressed(String path) {
+        return List.of(".br", ".gz").stream().anyMatch(path::endsWith);
+    }
+
+    private static byte[] read(String name) throws IOException {
+        ClassLoader loader = Thread.currentThread().getContextClassLoader();
+        try (InputStream content = loader.getResourceAsStream(FOLDER + name)) {
+            if (content == null) {
+                throw new IOException("Missing from this build: " + FOLDER + name);
+            }
+            return content.readAllBytes();
+        }
+    }
+}

@@ -1,0 +1,49 @@
+package com.rechain.dao.gateway.content.site.brand;
+
+import com.rechain.dao.platform.brand.Oklch;
+import com.rechain.dao.platform.brand.Rgb;
+
+/**
+ * The shades of the brand colour for one theme. The hue stays, and the lightness changes just
+ * enough to keep all text readable.
+ *
+ * @param primary for links, lines and marks
+ * @param strong the same under the mouse
+ * @param onPrimary for text on both of them
+ * @param soft for areas behind text
+ */
+record BrandShades(Rgb primary, Rgb strong, Rgb onPrimary, Rgb soft) {
+    private static final double STRONGER = 0.07;
+
+    static BrandShades of(Rgb color, ThemeBackground ground) {
+        return switch (ground) {
+            case LIGHT -> of(Oklch.of(color), ground, false, 0.945, 0.03);
+            case DARK -> of(Oklch.of(color), ground, true, 0.345, 0.045);
+        };
+    }
+
+    /**
+     * @param lighter whether text is lighter than the ground
+     * @param soft the lightness of soft areas
+     * @param pale how colourful they may be
+     */
+    private static BrandShades of(
+            Oklch seen, ThemeBackground ground, boolean lighter, double soft, double pale) {
+        Rgb area =
+                seen.withLightness(soft)
+                        .withChromaUpTo(pale)
+                        .search(
+                                !lighter,
+                                one -> ground.texts().stream().allMatch(one::isReadableOn));
+        Rgb primary =
+                seen.search(
+                        lighter,
+                        one ->
+                                one.isReadableOn(area)
+                                        && ground.areas().stream().allMatch(one::isReadableOn));
+        Oklch found = Oklch.of(primary);
+        Rgb strong =
+                found.withLightness(found.lightness() + (lighter ? STRONGER : -STRONGER)).rgb();
+        return new BrandShades(primary, strong, lighter ? Rgb.BLACK : Rgb.WHITE, area);
+    }
+}

@@ -1,0 +1,42 @@
+package com.rechain.dao.gateway.content.site.brand;
+
+import com.rechain.dao.platform.brand.ButtonColors;
+import com.rechain.dao.platform.brand.Rgb;
+import java.util.Arrays;
+import java.util.stream.Collectors;
+
+/** Writes the CSS that overrides {@code tokens.css} with the brand colours. */
+final class StyleSheet {
+    private StyleSheet() {}
+
+    static String of(Rgb color) {
+        return Arrays.stream(ThemeBackground.values())
+                .map(ground ->
+                        rule(ground.theme(), BrandShades.of(color, ground), ButtonColors.of(color)))
+                .collect(Collectors.joining());
+    }
+
+    // More exact than the selectors of the app, so that the order of the sheets does not matter.
+    private static String rule(String theme, BrandShades shades, ButtonColors button) {
+        return """
+        html:root[data-theme="%s"] {
+          --primary: %s;
+          --primary-strong: %s;
+          --on-primary: %s;
+          --primary-soft: %s;
+          --button: %s;
+          --button-hover: %s;
+          --on-button: %s;
+        }
+        """
+                .formatted(
+                        theme,
+                        shades.primary(),
+                        shades.strong(),
+                        shades.onPrimary(),
+                        shades.soft(),
+                        button.fill(),
+                        button.hover(),
+                        button.text());
+    }
+}

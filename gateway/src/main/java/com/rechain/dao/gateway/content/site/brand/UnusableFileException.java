@@ -1,0 +1,16 @@
+package com.rechain.dao.gateway.content.site.brand;
+
+/** A file of the operator cannot be used. The gateway does not start, and this says why. */
+final class UnusableFileException extends RuntimeException {
+    private static final long serialVersionUID = 1;
+
+    /**
+     * @param file the name of the file
+     * @param reason what is wrong and how to mend it, without a full stop at the end
+     */
+    UnusableFileException(String file, String reason) {
+        super(
+                "%s in dao.brand.folder (DAO_BRAND_FOLDER) cannot be used: %s."
+                        .formatted(file, reason));
+    }
+}

@@ -1,5 +1,0 @@
-/** Readiness checks of the instances, the public health page, and the warm-up of the gateway. */
-@NullMarked
-package com.rechain.dao.gateway.health;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Keeps the parts of pages for as long as the gateway is sure to hear of their changes. */
-@NullMarked
-package com.rechain.dao.gateway.page.memory;
-
-import org.jspecify.annotations.NullMarked;

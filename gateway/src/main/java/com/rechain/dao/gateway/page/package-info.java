@@ -1,5 +1,0 @@
-/** Puts the answers that a page of the web app needs into one response. */
-@NullMarked
-package com.rechain.dao.gateway.page;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,9 +1,0 @@
-/**
- * The gateway as a Quarkus process: start and shutdown, TLS, and the management port with
- * readiness, metrics and cache operations. Only this package knows the container; everything else
- * is plain Java on Vert.x.
- */
-@NullMarked
-package com.rechain.dao.gateway.process;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,32 @@
+package com.rechain.dao.gateway.proxy.forward;
+
+import java.time.Duration;
+import java.util.Collections;
+import java.util.IdentityHashMap;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ThreadLocalRandom;
+
+/** The event streams that are open on one event loop. */
+final class EventStreams {
+    private static final long SOONEST_MILLIS = 500;
+    private static final long LATEST_MILLIS = 5_000;
+
+    private final Set<ResponseRelay> open = Collections.newSetFromMap(new IdentityHashMap<>());
+
+    void add(ResponseRelay stream) {
+        open.add(stream);
+    }
+
+    void remove(ResponseRelay stream) {
+        open.remove(stream);
+    }
+
+    /** Ends all streams. Each caller gets another time to come back, so that they do so in turn. */
+    void endAll() {
+        for (ResponseRelay stream : List.copyOf(open)) {
+            long pause = ThreadLocalRandom.current().nextLong(SOONEST_MILLIS, LATEST_MILLIS);
+            stream.endEvents(Duration.ofMillis(pause));
+        }
+    }
+}

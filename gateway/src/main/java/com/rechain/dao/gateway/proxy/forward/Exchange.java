@@ -1,0 +1,266 @@
+package com.rechain.dao.gateway.proxy.forward;
+
+import com.rechain.dao.gateway.GatewayProblem;
+import com.rechain.dao.gateway.proxy.measure.GatewayMetrics.Shed;
+import com.rechain.dao.gateway.proxy.upstream.AttemptResult;
+import com.rechain.dao.gateway.proxy.upstream.Instance;
+import com.rechain.dao.gateway.proxy.upstream.InstanceChoice;
+import com.rechain.dao.gateway.proxy.upstream.Upstream;
+import com.rechain.dao.gateway.request.http.Call;
+import com.rechain.dao.gateway.request.http.GatewayResponses;
+import com.rechain.dao.gateway.request.route.Priority;
+import com.rechain.dao.gateway.request.route.Route;
+import com.rechain.dao.gateway.request.route.Traffic;
+import com.rechain.dao.platform.problem.Problem;
+import io.vertx.core.MultiMap;
+import io.vertx.core.buffer.Buffer;
+import io.vertx.core.http.HttpClientResponse;
+import io.vertx.core.http.HttpClosedException;
+import io.vertx.core.http.HttpServerRequest;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.concurrent.TimeUnit;
+import org.jboss.logging.Logger;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Forwards one request to a service: tries instances until one responds, the time is up, or no
+ * further attempt is allowed. A failed attempt is repeated if nothing was sent or {@link
+ * Call#isRepeatable}, and if the retry budget of the service allows it. Another instance is
+ * preferred.
+ */
+final class Exchange {
+    private static final Logger LOG = Logger.getLogger(Exchange.class);
+
+    private final Forwarder forwarder;
+    private final Call call;
+    private final Route route;
+    private final ResponseHandler handler;
+    private final Upstream upstream;
+    private final Traffic traffic;
+    private final Priority priority;
+    private final long deadline;
+    private List<Instance> tried = List.of();
+    private @Nullable Buffer body;
+    private @Nullable Attempt current;
+    private boolean over;
+
+    /**
+     * @param call the request to forward
+     */
+    Exchange(Forwarder forwarder, Call call, Route route, ResponseHandler handler) {
+        this.forwarder = forwarder;
+        this.call = call;
+        this.route = route;
+        this.handler = handler;
+        this.traffic = route.trafficOf(call.request().method());
+        this.priority = route.priorityOf(call.request().method());
+        this.upstream = forwarder.upstreams.of(route.service());
+        long max = forwarder.deadlines.responseMillis(traffic);
+        this.deadline = call.startedAt() + TimeUnit.MILLISECONDS.toNanos(max);
+    }
+
+    /** Starts the exchange; it is cancelled if the caller disconnects. */
+    void startForCaller() {
+        call.end().ifCutOff(this::cancel);
+        start();
+    }
+
+    void start() {
+        forwarder.loopDelay.measure();
+        if (forwarder.loopDelay.rejects(priority)) {
+            forwarder.metrics.shed(route.service(), priority, Shed.GATEWAY);
+            finish(FailureProblems.gatewayOverloaded());
+            return;
+        }
+        upstream.retries().earn();
+        if (call.hasBody()) {
+            call.request().exceptionHandler(this::requestFailed);
+        }
+        if (call.hasBody() && call.isRepeatable()) {
+            bufferBody();
+        } else {
+            attempt(AttemptResult.ANSWERED);
+        }
+    }
+
+    /** Reads the whole body first, so that several attempts can send it. */
+    private void bufferBody() {
+        Buffer buffered = Buffer.buffer();
+        long timer = forwarder.vertx.setTimer(Math.max(1, remaining()), _ -> bodyTimedOut());
+        HttpServerRequest request = call.request();
+        request.handler(buffered::appendBuffer);
+        request.endHandler(_ -> {
+            if (forwarder.vertx.cancelTimer(timer)) {
+                body = buffered;
+                attempt(AttemptResult.ANSWERED);
+            }
+        });
+        call.sendContinue();
+        request.resume();
+    }
+
+    /** The buffered body; null if the body is streamed, which allows only one attempt. */
+    @Nullable Buffer body() {
+        return body;
+    }
+
+    Forwarder forwarder() {
+        return forwarder;
+    }
+
+    Call call() {
+        return call;
+    }
+
+    ResponseHandler handler() {
+        return handler;
+    }
+
+    Route route() {
+        return route;
+    }
+
+    Priority priority() {
+        return priority;
+    }
+
+    Traffic traffic() {
+        return traffic;
+    }
+
+    /** How many milliseconds are left until a response must begin. */
+    long remaining() {
+        return Math.max(0, TimeUnit.NANOSECONDS.toMillis(deadline - System.nanoTime()));
+    }
+
+    /** Writes the request headers of an attempt into {@code to}. */
+    void writeHeaders(MultiMap to) {
+        handler.writeHeaders(forwarder.headers, call, to, remaining());
+    }
+
+    /** Whether a slow attempt is worth giving up, because another one would follow. */
+    boolean hasAlternative() {
+        return call.isRepeatable() && mayRetry() && upstream.canRetry(tried, traffic, priority);
+    }
+
+    void responded(Attempt attempt, HttpClientResponse response) {
+        if (!over) {
+            over = true;
+            handler.responded(new ServiceResponse(attempt, response));
+        }
+    }
+
+    void failed(Attempt attempt, AttemptResult result) {
+        if (over) {
+            return;
+        }
+        if (result == AttemptResult.SLOW && attempt.awaitsCaller()) {
+            bodyTimedOut();
+            return;
+        }
+        if (isRepeatable(result) && mayRetry() && upstream.retries().trySpend()) {
+            forwarder.metrics.retried(route.service());
+            // Random, so that requests that failed together are not repeated together.
+            long max = Math.max(1, forwarder.resilience.retry().jitter().toMillis());
+            long pause = ThreadLocalRandom.current().nextLong(max) + 1;
+            forwarder.vertx.setTimer(pause, _ -> attempt(result));
+        } else {
+            finish(FailureProblems.of(result, route.service()));
+        }
+    }
+
+    void bodyTooLarge() {
+        abort(forwarder.checks.tooLarge(route));
+    }
+
+    private void attempt(AttemptResult before) {
+        if (over) {
+            return;
+        }
+        InstanceChoice choice = upstream.choose(tried, traffic, priority);
+        if (choice instanceof InstanceChoice.NoneLeft && before == AttemptResult.BROKEN) {
+            // The instance probably closed an idle connection just then. A new one will work.
+            choice = upstream.choose(List.of(), traffic, priority);
+        }
+        switch (choice) {
+            case InstanceChoice.Chosen(Instance instance) -> {
+                tried = with(tried, instance);
+                current = new Attempt(this, instance);
+                current.begin();
+            }
+            case InstanceChoice.Full _ -> {
+                forwarder.metrics.shed(route.service(), priority, Shed.SERVICE);
+                finish(FailureProblems.serviceOverloaded(route.service()));
+            }
+            case InstanceChoice.NoneLeft _ -> finish(FailureProblems.of(before, route.service()));
+        }
+    }
+
+    private boolean isRepeatable(AttemptResult result) {
+        return result == AttemptResult.UNREACHABLE || call.isRepeatable();
+    }
+
+    private boolean mayRetry() {
+        return tried.size() <= forwarder.resilience.retry().most() && remaining() > 0;
+    }
+
+    private void requestFailed(Throwable failure) {
+        if (failure instanceof HttpClosedException) {
+            cancel();
+        } else {
+            abort(
+                    GatewayProblem.MALFORMED_REQUEST.with(
+                            "The request body is not framed as HTTP requires."));
+            // The decoder closes the connection as soon as this method returns.
+            call.flush();
+        }
+    }
+
+    private void bodyTimedOut() {
+        if (!over) {
+            finish(GatewayProblem.REQUEST_TIMEOUT.with("The request body did not arrive in time."));
+        }
+    }
+
+    /** Aborts the exchange, because no caller waits for the response. */
+    void cancel() {
+        over = true;
+        if (current != null) {
+            current.cancel();
+        }
+    }
+
+    private void abort(Problem problem) {
+        boolean wasOver = over;
+        cancel();
+        call.closeAfterResponse();
+        if (!wasOver || call.response().headWritten()) {
+            GatewayResponses.problem(call, problem);
+        }
+    }
+
+    private void finish(Problem problem) {
+        over = true;
+        if (problem.status() >= 500 && !FailureProblems.isOverload(problem)) {
+            LOG.infof(
+                    "%s %s failed with %d: %s Trace %s",
+                    call.request().method(),
+                    route.template(),
+                    problem.status(),
+                    problem.detail(),
+                    call.trace().traceId());
+        }
+        handler.failed(problem);
+    }
+
+    private static List<Instance> with(List<Instance> some, Instance one) {
+        if (some.isEmpty()) {
+            return List.of(one);
+        }
+        List<Instance> more = new ArrayList<>(some);
+        more.add(one);
+        return more;
+    }
+}

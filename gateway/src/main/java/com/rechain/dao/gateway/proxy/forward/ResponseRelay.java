@@ -1,0 +1,163 @@
+package com.rechain.dao.gateway.proxy.forward;
+
+import com.rechain.dao.gateway.proxy.upstream.AttemptResult;
+import com.rechain.dao.gateway.request.http.Call;
+import com.rechain.dao.gateway.request.http.GatewayResponses;
+import com.rechain.dao.gateway.request.http.ResponseHeaders;
+import io.vertx.core.buffer.Buffer;
+import io.vertx.core.http.HttpClientResponse;
+import io.vertx.core.http.HttpHeaders;
+import io.vertx.core.http.HttpMethod;
+import io.vertx.core.http.HttpServerResponse;
+import java.time.Duration;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Streams the response of a service to the caller, with back-pressure. A caller who stops reading
+ * is cut off. Used on one event loop only.
+ */
+public final class ResponseRelay {
+    private static final String EVENT_STREAM = "text/event-stream";
+    private static final long NO_TIMER = -1;
+
+    /** The bytes of events that wait in the gateway for a slow caller. The service skips others. */
+    private static final int MAX_UNSENT_EVENTS = 16 * 1024;
+
+    private final Call call;
+    private final Attempt attempt;
+    private final HttpClientResponse from;
+    private @Nullable EventBoundary events;
+    private long stallTimer = NO_TIMER;
+    private boolean over;
+
+    private ResponseRelay(Call call, Attempt attempt, HttpClientResponse from) {
+        this.call = call;
+        this.attempt = attempt;
+        this.from = from;
+    }
+
+    /**
+     * @param received the part of the body that has already been read, if any
+     */
+    static void start(
+            Call call, Attempt attempt, HttpClientResponse from, @Nullable Buffer received) {
+        new ResponseRelay(call, attempt, from).relay(received);
+    }
+
+    /**
+     * Ends a stream of events and tells the caller to connect again after {@code pause}. An event
+     * of which only a part has been sent is dropped; the caller gets it from the next instance.
+     */
+    void endEvents(Duration pause) {
+        cancel();
+        // In the middle of an event, the text would become a part of it.
+        boolean between = events != null && events.isReached();
+        call.response().end(between ? "retry: " + pause.toMillis() + "\n\n" : "");
+        GatewayResponses.closeIfLast(call);
+    }
+
+    private void relay(@Nullable Buffer received) {
+        call.end().ifCutOff(this::cancel);
+        call.end().always(this::stop);
+        writeHead();
+        if (hasNoBody()) {
+            from.resume();
+            complete();
+            return;
+        }
+        if (!from.headers().contains(HttpHeaders.CONTENT_LENGTH)) {
+            call.response().setChunked(true);
+        }
+        if (received == null && isEventStream()) {
+            events = new EventBoundary();
+            attempt.eventStreams().add(this);
+            call.response().setWriteQueueMaxSize(MAX_UNSENT_EVENTS);
+        }
+        from.exceptionHandler(_ -> breakOff());
+        from.handler(this::pass);
+        from.endHandler(_ -> complete());
+        if (received != null) {
+            call.response().write(received);
+        }
+        from.resume();
+    }
+
+    private void writeHead() {
+        if (!attempt.requestSent()) {
+            // The service did not read the whole body, and its rest would precede the next request.
+            call.closeAfterResponse();
+        }
+        call.response().setStatusCode(from.statusCode());
+        ResponseHeaders.write(call, from.headers(), call.response().headers());
+    }
+
+    private boolean isEventStream() {
+        String type = from.getHeader(HttpHeaders.CONTENT_TYPE);
+        return type != null && type.startsWith(EVENT_STREAM);
+    }
+
+    private boolean hasNoBody() {
+        int status = from.statusCode();
+        return call.request().method() == HttpMethod.HEAD || status == 204 || status == 304;
+    }
+
+    private void pass(Buffer chunk) {
+        if (over) {
+            return;
+        }
+        if (events != null) {
+            events.passed(chunk);
+        }
+        HttpServerResponse to = call.response();
+        to.write(chunk);
+        if (!over && stallTimer == NO_TIMER && to.writeQueueFull()) {
+            from.pause();
+            stallTimer = call.vertx().setTimer(attempt.silenceMillis(), _ -> call.end().abort());
+            to.drainHandler(_ -> resume());
+        }
+    }
+
+    private void resume() {
+        cancelStallTimer();
+        from.resume();
+    }
+
+    private void complete() {
+        if (!over) {
+            over = true;
+            attempt.complete();
+            call.response().end();
+            GatewayResponses.closeIfLast(call);
+        }
+    }
+
+    private void breakOff() {
+        if (!over) {
+            over = true;
+            attempt.interrupted(
+                    call.callerDisconnected() ? AttemptResult.ABANDONED : AttemptResult.BROKEN);
+            call.end().abort();
+        }
+    }
+
+    /** The error that this causes in the service's response is no failure of the instance. */
+    private void cancel() {
+        over = true;
+        attempt.cancel();
+    }
+
+    private void stop() {
+        over = true;
+        cancelStallTimer();
+        if (events != null) {
+            attempt.eventStreams().remove(this);
+        }
+    }
+
+    private void cancelStallTimer() {
+        if (stallTimer != NO_TIMER) {
+            call.vertx().cancelTimer(stallTimer);
+            stallTimer = NO_TIMER;
+        }
+    }
+}

@@ -1,0 +1,85 @@
+package com.rechain.dao.gateway.proxy.forward.connection;
+
+import com.rechain.dao.gateway.proxy.upstream.ResilienceConfig;
+import com.rechain.dao.gateway.request.route.Traffic;
+import io.vertx.core.Vertx;
+import io.vertx.core.http.HttpClient;
+import io.vertx.core.http.HttpClientOptions;
+import io.vertx.core.http.PoolOptions;
+import java.util.EnumMap;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * The HTTP clients of one event loop with their pools of connections to the instances. There is one
+ * client per kind of traffic, because their timeouts are different.
+ */
+public final class HttpClients {
+    /**
+     * Less than the idle timeout of the services, so that we rarely use a connection they close.
+     */
+    private static final long LONGEST_KEEP_ALIVE_SECONDS = 30;
+
+    private static final int STREAM_BUFFER = 16 * 1024;
+
+    private final Map<Traffic, HttpClient> clients = new EnumMap<>(Traffic.class);
+
+    public HttpClients(Vertx vertx, DeadlineConfig deadlines, ResilienceConfig resilience) {
+        for (Traffic traffic : Traffic.values()) {
+            // The limit of an instance is checked before, so no request ever waits for the pool.
+            PoolOptions pool = new PoolOptions().setHttp1MaxSize(max(resilience, traffic));
+            HttpClient client = vertx.createHttpClient(options(deadlines, traffic), pool);
+            // A failed connection is reported to the request that uses it. Idle ones do not matter.
+            client.connectionHandler(connection -> connection.exceptionHandler(_ -> {}));
+            clients.put(traffic, client);
+        }
+    }
+
+    /** The client for requests of this kind. */
+    public HttpClient of(Traffic traffic) {
+        HttpClient client = clients.get(traffic);
+        if (client == null) {
+            throw new IllegalStateException("No HTTP client for " + traffic);
+        }
+        return client;
+    }
+
+    public void close() {
+        clients.values().forEach(HttpClient::close);
+    }
+
+    private static int max(ResilienceConfig resilience, Traffic traffic) {
+        return switch (traffic) {
+            case PLAIN, BULK -> resilience.maxRequests();
+            case UPLOAD -> resilience.maxUploads();
+            case STREAM -> resilience.maxStreams();
+        };
+    }
+
+    private static HttpClientOptions options(Traffic traffic) {
+        HttpClientOptions options = new HttpClientOptions();
+        // If a caller is slow, old events must not fill the buffers of the connection: the service
+        // skips those that it has not sent yet.
+        return traffic == Traffic.STREAM ? options.setReceiveBufferSize(STREAM_BUFFER) : options;
+    }
+
+    static HttpClientOptions options(DeadlineConfig deadlines, Traffic traffic) {
+        long responseTime = deadlines.responseMillis(traffic) + 1_000;
+        long readIdle = deadlines.silenceMillis(traffic);
+        // The idle time counts from the last response. A request that takes a connection out of the
+        // pool must still have the full time until its own response.
+        long keepAlive = Math.min(LONGEST_KEEP_ALIVE_SECONDS, (readIdle - responseTime) / 1_000);
+        return options(traffic)
+                .setConnectTimeout((int) deadlines.connect().toMillis())
+                .setKeepAlive(true)
+                .setKeepAliveTimeout((int) keepAlive)
+                .setPipelining(false)
+                .setIdleTimeoutUnit(TimeUnit.MILLISECONDS)
+                .setReadIdleTimeout((int) readIdle)
+                .setMaxHeaderSize(64 * 1024)
+                // Each chunk is a write to the caller.
+                .setMaxChunkSize(64 * 1024)
+                .setDecoderInitialBufferSize(512)
+                .setTcpNoDelay(true);
+    }
+}

@@ -1,0 +1,11 @@
+/**
+ * What lies between the gateway and an instance: the {@link
+ * com.rechain.dao.gateway.proxy.forward.connection.HttpClients connections}, the {@link
+ * com.rechain.dao.gateway.proxy.forward.connection.RequestBody body} that is streamed over them,
+ * and {@link com.rechain.dao.gateway.proxy.forward.connection.DeadlineConfig how long} that may
+ * take.
+ */
+@NullMarked
+package com.rechain.dao.gateway.proxy.forward.connection;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,117 @@
+package com.rechain.dao.gateway.proxy.load;
+
+/**
+ * Limits the number of concurrent requests to an instance. The limit rises step by step while short
+ * requests get their response in time, and falls by a factor if too many do not, or if the instance
+ * reports that it is overloaded. So requests do not queue up, and the throughput of the instance
+ * stays at its maximum.
+ *
+ * <p>After D.-M. Chiu and R. Jain, "Analysis of the increase and decrease algorithms for congestion
+ * avoidance in computer networks" (1989), who show that this is the only linear control that
+ * converges to a fair and efficient share. Applied to requests in flight as in E. Landau, W.
+ * Thurston and T. Bozarth, "Performance under load" (Netflix, 2018), but with a fixed time limit
+ * instead of a gradient: voting-service writes in batches, so its response times rise with the load
+ * while its throughput still grows.
+ *
+ * <p>Thread-safe.
+ */
+public final class AdaptiveLimit {
+    private static final int MIN_SAMPLES = 10;
+    private static final double DECREASE = 0.9;
+    private static final double MAX_LATE = 0.1;
+    private static final double IN_USE = 0.5;
+
+    /** A response that takes so many times as long as it may is very late. */
+    private static final int VERY = 3;
+
+    /** After so many windows in a row in which most responses were very late, a queue stands. */
+    private static final int STANDING = 3;
+
+    private static final double MOSTLY = 0.5;
+    private static final double DECREASE_STANDING = 0.6;
+
+    /** Fewer requests than this many times the lowest limit are no queue. */
+    private static final int SHORTEST_QUEUE = 4;
+
+    private static final int STEPS = 64;
+    private static final int STEPS_UNUSED = 8;
+
+    private final int min;
+    private final int max;
+    private final long inTimeNanos;
+    private final long windowNanos;
+    private volatile int limit;
+    private long windowBegan;
+    private int samples;
+    private int late;
+    private int veryLate;
+    private int peak;
+    private int lateWindows;
+
+    /**
+     * @param min the lowest limit
+     * @param max the highest limit, which is also the first
+     * @param inTimeNanos how long a short request may take
+     * @param windowNanos how often the limit is adjusted
+     */
+    public AdaptiveLimit(int min, int max, long inTimeNanos, long windowNanos) {
+        this.min = Math.min(min, max);
+        this.max = max;
+        this.inTimeNanos = inTimeNanos;
+        this.windowNanos = windowNanos;
+        this.limit = max;
+    }
+
+    public int get() {
+        return limit;
+    }
+
+    /** Records a short request that took {@code nanos}, with {@code inFlight} requests in total. */
+    public void responded(long nanos, int inFlight, long now) {
+        sample(nanos > inTimeNanos, nanos > VERY * inTimeNanos, inFlight, now);
+    }
+
+    /** Records that the instance reported an overload, or did not respond in time. */
+    public void overloaded(int inFlight, long now) {
+        sample(true, true, inFlight, now);
+    }
+
+    private synchronized void sample(boolean isLate, boolean isVeryLate, int inFlight, long now) {
+        if (samples == 0) {
+            windowBegan = now;
+        }
+        samples++;
+        late += isLate ? 1 : 0;
+        veryLate += isVeryLate ? 1 : 0;
+        peak = Math.max(peak, inFlight);
+        if (now - windowBegan >= windowNanos && samples >= MIN_SAMPLES) {
+            adjust();
+            samples = 0;
+            late = 0;
+            veryLate = 0;
+            peak = 0;
+        }
+    }
+
+    /**
+     * The limit falls only if it is in use, or a queue stands: else the load is not what makes the
+     * instance slow. A slow instance would have seconds of work before its first limit is in use.
+     */
+    private void adjust() {
+        boolean inUse = peak >= limit * IN_USE;
+        lateWindows = veryLate > samples * MOSTLY ? lateWindows + 1 : 0;
+        if (lateWindows >= STANDING && peak > SHORTEST_QUEUE * min) {
+            int down = (int) (Math.min(limit, peak) * DECREASE_STANDING);
+            limit = Math.min(limit, Math.max(SHORTEST_QUEUE * min, down));
+            lateWindows = 0;
+        } else if (late > samples * MAX_LATE) {
+            int down = (int) Math.floor(Math.min(limit, peak) * DECREASE);
+            limit = inUse ? Math.max(min, down) : limit;
+        } else {
+            // If the limit is not in use, it rises faster: the next load peak must not start with a
+            // limit that belongs to the last one.
+            int steps = inUse ? STEPS : STEPS_UNUSED;
+            limit = Math.min(max, limit + Math.max(1, limit / steps));
+        }
+    }
+}

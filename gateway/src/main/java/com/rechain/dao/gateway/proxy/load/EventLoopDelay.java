@@ -1,0 +1,83 @@
+package com.rechain.dao.gateway.proxy.load;
+
+import com.rechain.dao.gateway.request.route.Priority;
+import io.vertx.core.Vertx;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * Measures how long events wait for an event loop, and decides which requests to reject if that is
+ * too long. As in CoDel (K. Nichols and V. Jacobson, "Controlling queue delay", 2012), the loop is
+ * overloaded if even the shortest delay of an interval exceeds the target: a burst is processed
+ * soon, a standing queue is not. Each overloaded interval rejects one more priority, and each good
+ * one accepts one again. Votes are never rejected here. Without requests nothing is measured. Used
+ * on one event loop only.
+ */
+public final class EventLoopDelay {
+    private static final long PROBE_MILLIS = 10;
+    private static final int PROBES = 10;
+
+    private final Vertx vertx;
+    private final long targetNanos;
+    private long due;
+    private long timer;
+    private int probes;
+
+    private int rejected;
+    private boolean measuring;
+    private boolean requested;
+
+    public EventLoopDelay(Vertx vertx, long targetNanos) {
+        this.vertx = vertx;
+        this.targetNanos = targetNanos;
+    }
+
+    /** Measures the delay for now; must be called again in each interval to continue. */
+    public void measure() {
+        requested = true;
+        if (!measuring) {
+            measuring = true;
+            scheduleProbe(PROBE_MILLIS);
+        }
+    }
+
+    private void scheduleProbe(long millis) {
+        due = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(millis);
+        // Not a periodic timer: that one makes up for missed runs, which would hide the delay.
+        timer = vertx.setTimer(millis, _ -> probe());
+    }
+
+    public void stop() {
+        vertx.cancelTimer(timer);
+    }
+
+    /** Whether requests of {@code priority} are rejected at the moment. */
+    public boolean rejects(Priority priority) {
+        return priority.compareTo(Priority.VOTE) < 0 && priority.ordinal() < rejected;
+    }
+
+    private void probe() {
+        long pause = delayed(Math.max(0, System.nanoTime() - due));
+        if (probes == 0) {
+            measuring = requested || rejected > 0;
+            requested = false;
+        }
+        if (measuring) {
+            scheduleProbe(pause);
+        }
+    }
+
+    /**
+     * Records that a timer ran {@code nanos} late. Returns the milliseconds until the next probe:
+     * after a punctual one, the rest of the interval needs none.
+     */
+    long delayed(long nanos) {
+        boolean isLate = nanos > targetNanos;
+        int remaining = PROBES - ++probes;
+        if (isLate && remaining > 0) {
+            return PROBE_MILLIS;
+        }
+        rejected = Math.clamp(isLate ? rejected + 1 : rejected - 1, 0, Priority.VOTE.ordinal());
+        probes = 0;
+        return (remaining + 1) * PROBE_MILLIS;
+    }
+}

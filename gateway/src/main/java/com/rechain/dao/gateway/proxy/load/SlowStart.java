@@ -1,0 +1,59 @@
+package com.rechain.dao.gateway.proxy.load;
+
+import java.time.Duration;
+
+/**
+ * Gives an instance fewer requests after its start. The share depends on how fast it is compared
+ * with the others: a new process compiles its code while it runs, which takes seconds or a minute,
+ * and only its response times show when that is over. Thread-safe.
+ */
+public final class SlowStart {
+    private static final double MIN_SHARE = 0.1;
+    private static final long NEVER = Long.MIN_VALUE;
+
+    private final long maxNanos;
+    private final AverageTime usual;
+    private final AverageTime own = new AverageTime();
+    private volatile long began = NEVER;
+
+    /**
+     * @param max after this time it gets its full share, however slow it is
+     * @param usual the response times of the other instances of the service; shared by all
+     */
+    public SlowStart(Duration max, AverageTime usual) {
+        this.maxNanos = max.toNanos();
+        this.usual = usual;
+    }
+
+    /** Starts at {@code now}, which may be in the future. */
+    public void begin(long now) {
+        own.reset();
+        began = now == NEVER ? now + 1 : now;
+    }
+
+    /** Records how long a short request took. */
+    public void responded(long nanos) {
+        (began == NEVER ? usual : own).add(nanos);
+    }
+
+    /**
+     * The share of a full load, from 0.1 to 1. It is 1 once the instance is as fast as the others.
+     * As long as there are too few responses to compare, the share grows linearly with time.
+     */
+    public double share(long now) {
+        long start = began;
+        if (start == NEVER) {
+            return 1;
+        }
+        long elapsed = now - start;
+        if (elapsed >= maxNanos) {
+            began = NEVER;
+            return 1;
+        }
+        double share =
+                own.isKnown() && usual.isKnown()
+                        ? usual.nanos() / own.nanos()
+                        : MIN_SHARE + (1 - MIN_SHARE) * Math.max(0, elapsed) / maxNanos;
+        return Math.clamp(share, MIN_SHARE, 1);
+    }
+}

@@ -1,0 +1,52 @@
+package com.rechain.dao.gateway.proxy.measure;
+
+import com.github.benmanes.caffeine.cache.Ticker;
+import com.rechain.dao.gateway.proxy.measure.BrowserReport.ScriptError;
+import java.util.HashSet;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import org.jboss.logging.Logger;
+
+/**
+ * Logs the source positions of errors that browsers report: each position once an hour, and at most
+ * fifty, because callers can invent them. Thread-safe.
+ */
+final class BrowserErrorLog {
+    private static final Logger LOG = Logger.getLogger(BrowserErrorLog.class);
+    private static final int MAX_PLACES = 50;
+    private static final long HOUR = TimeUnit.HOURS.toNanos(1);
+
+    private final Ticker ticker;
+    private final Set<ScriptError> written = new HashSet<>();
+    private long begin;
+
+    BrowserErrorLog(Ticker ticker) {
+        this.ticker = ticker;
+        this.begin = ticker.read();
+    }
+
+    /** Writes {@code error}. Blocks, because it looks for the line in our sources. */
+    void write(ScriptError error) {
+        LOG.warnf(
+                "Browsers report an error: %s in %s, on the page %s",
+                error.kind(), place(error), error.page());
+    }
+
+    static String place(ScriptError error) {
+        String place = "%s:%d:%d".formatted(error.file(), error.line(), error.column());
+        return SourceMap.of(error.file())
+                .flatMap(map -> map.find(error.line(), error.column()))
+                .map(source -> "%s (%s)".formatted(source, place))
+                .orElse(place);
+    }
+
+    /** Whether {@code error} should be written. True only once for the same one. */
+    synchronized boolean isNew(ScriptError error) {
+        long now = ticker.read();
+        if (now - begin >= HOUR) {
+            written.clear();
+            begin = now;
+        }
+        return written.size() < MAX_PLACES && written.add(error);
+    }
+}

@@ -1,0 +1,118 @@
+package com.rechain.dao.gateway.proxy.measure;
+
+import java.util.List;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The report of a browser, as {@code contracts/openapi/gateway.yaml} describes it. The constructors
+ * throw an {@link IllegalArgumentException} with a message for the caller if a value is missing or
+ * out of its range.
+ */
+record BrowserReport(List<View> views, List<ApiCall> calls, List<ScriptError> errors) {
+    private static final int MAX_VIEWS = 50;
+    private static final int MAX_CALLS = 50;
+    private static final int MAX_ERRORS = 10;
+    private static final int LONGEST_NAME = 200;
+    private static final int MAX_MILLIS = 60_000;
+    private static final int MAX_SHIFT = 100;
+    private static final int LAST_PLACE = 10_000_000;
+    private static final Pattern FILE = Pattern.compile("[\\w.-]{1,100}");
+
+    BrowserReport {
+        views = limited("views", views, MAX_VIEWS);
+        calls = limited("calls", calls, MAX_CALLS);
+        errors = limited("errors", errors, MAX_ERRORS);
+    }
+
+    /**
+     * A page while it was shown.
+     *
+     * @param page the template of its address, as the browser names it
+     * @param largestPaint in milliseconds
+     * @param interactionDelay in milliseconds
+     */
+    record View(
+            String page,
+            @Nullable Integer largestPaint,
+            @Nullable Integer interactionDelay,
+            @Nullable Double layoutShift) {
+        View {
+            checkName("views.page", page);
+            checkRange("views.largestPaint", largestPaint, MAX_MILLIS);
+            checkRange("views.interactionDelay", interactionDelay, MAX_MILLIS);
+            checkRange("views.layoutShift", layoutShift, MAX_SHIFT);
+        }
+    }
+
+    /** What a request to the API led to. */
+    enum Outcome {
+        /** An answer, also one that refuses the request. */
+        ANSWERED,
+        /** An answer that the platform has failed. */
+        FAILED,
+        /** No answer. */
+        LOST
+    }
+
+    /**
+     * A request to the API.
+     *
+     * @param path the template of its path, as the contracts name it
+     */
+    record ApiCall(String path, Outcome outcome, Integer millis) {
+        ApiCall {
+            checkName("calls.path", path);
+            check(outcome != null, "`calls.outcome`: missing.");
+            check(millis != null, "`calls.millis`: missing.");
+            checkRange("calls.millis", millis, MAX_MILLIS);
+        }
+    }
+
+    /**
+     * An error in a script of the app.
+     *
+     * @param page the template of the address where it occurred
+     * @param kind the name of its type
+     */
+    record ScriptError(String page, String kind, String file, int line, int column) {
+        ScriptError {
+            checkName("errors.page", page);
+            checkName("errors.kind", kind);
+            check(
+                    file != null && FILE.matcher(file).matches(),
+                    "`errors.file`: expected the name of a file, such as main-K3TZQ6AB.js.");
+            checkRange("errors.line", line, LAST_PLACE);
+            checkRange("errors.column", column, LAST_PLACE);
+        }
+    }
+
+    // Missing values are null here, against the types: Jackson calls the constructors.
+    private static <T> List<T> limited(String name, @Nullable List<T> all, int most) {
+        if (all == null) {
+            return List.of();
+        }
+        check(all.size() <= most, "`%s`: expected at most %d.".formatted(name, most));
+        check(all.stream().noneMatch(one -> one == null), "`%s`: has a null.".formatted(name));
+        return List.copyOf(all);
+    }
+
+    private static void checkName(String field, @Nullable String name) {
+        check(
+                name != null && name.length() <= LONGEST_NAME,
+                "`%s`: expected a text of at most %d characters.".formatted(field, LONGEST_NAME));
+    }
+
+    private static void checkRange(String field, @Nullable Number value, int most) {
+        // Written so that it is false for what is not a number.
+        boolean isInRange =
+                value == null || value.doubleValue() >= 0 && value.doubleValue() <= most;
+        check(isInRange, "`%s`: expected 0 to %d.".formatted(field, most));
+    }
+
+    private static void check(boolean isRight, String message) {
+        if (!isRight) {
+            throw new IllegalArgumentException(message);
+        }
+    }
+}

@@ -1,0 +1,214 @@
+package com.rechain.dao.gateway.proxy.measure;
+
+import com.rechain.dao.gateway.proxy.upstream.AttemptResult;
+import com.rechain.dao.gateway.proxy.upstream.Instance;
+import com.rechain.dao.gateway.proxy.upstream.Readiness;
+import com.rechain.dao.gateway.proxy.upstream.Upstream;
+import com.rechain.dao.gateway.proxy.upstream.Upstreams;
+import com.rechain.dao.gateway.request.route.Priority;
+import com.rechain.dao.gateway.request.route.PublicRoutes;
+import com.rechain.dao.gateway.request.route.Service;
+import com.rechain.dao.gateway.request.route.Traffic;
+import io.micrometer.core.instrument.Counter;
+import io.micrometer.core.instrument.Gauge;
+import io.micrometer.core.instrument.MeterRegistry;
+import io.micrometer.core.instrument.Timer;
+import io.vertx.core.http.HttpMethod;
+import java.util.EnumMap;
+import java.util.HashMap;
+import java.util.Locale;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+import java.util.function.IntSupplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Counts and times requests. Labels come from the route table, the services and status codes, never
+ * from the request itself, so their number is limited.
+ */
+public final class GatewayMetrics {
+    /** Which part of the platform is overloaded when a request is rejected. */
+    public enum Shed {
+        /** The instances of the service. */
+        SERVICE,
+        /** The gateway itself. */
+        GATEWAY
+    }
+
+    private final MeterRegistry registry;
+    private final Map<ResponseKey, Timer> responses = new ConcurrentHashMap<>();
+    private final Map<Service, Map<AttemptResult, Timer>> attempts = new EnumMap<>(Service.class);
+    private final Map<Shedding, Counter> sheds = new HashMap<>();
+    private final Map<Service, Counter> retries = new EnumMap<>(Service.class);
+    private final Map<Service, Counter> ejections = new EnumMap<>(Service.class);
+
+    public GatewayMetrics(MeterRegistry registry, Upstreams upstreams) {
+        this.registry = registry;
+        for (Service service : Service.values()) {
+            retries.put(service, counter("dao.gateway.retries", service));
+            ejections.put(service, counter("dao.gateway.ejections", service));
+            attempts.put(service, attemptTimers(service));
+            watch(upstreams.of(service));
+            for (Priority priority : Priority.values()) {
+                for (Shed where : Shed.values()) {
+                    Shedding shedding = new Shedding(service, priority, where);
+                    sheds.put(shedding, counter(shedding));
+                }
+            }
+        }
+    }
+
+    /**
+     * Records a response that was sent after {@code nanos}.
+     *
+     * @param uri the template of the route, or the path of a page; null if neither exists
+     */
+    public void responded(@Nullable String uri, HttpMethod method, int status, long nanos) {
+        String template = uri == null ? "NONE" : uri;
+        responses
+                .computeIfAbsent(
+                        new ResponseKey(template, PublicRoutes.nameOf(method), status),
+                        this::responseTimer)
+                .record(nanos, TimeUnit.NANOSECONDS);
+    }
+
+    /** Deletes all recorded responses, because those of the warm-up must not count. */
+    public void forgetResponses() {
+        responses.values().forEach(registry::remove);
+        responses.clear();
+    }
+
+    /** Adds gauges for open connections, for their requests and for users with a valid token. */
+    public void watchCallers(IntSupplier connections, IntSupplier requests, IntSupplier users) {
+        Gauge.builder("dao.gateway.open.requests", requests::getAsInt).register(registry);
+        Gauge.builder("dao.gateway.connections", connections::getAsInt).register(registry);
+        Gauge.builder("dao.gateway.users", users::getAsInt).register(registry);
+    }
+
+    /** Records an attempt at {@code service} that ended after {@code nanos}. */
+    public void attempted(Service service, AttemptResult result, long nanos) {
+        Map<AttemptResult, Timer> timers = attempts.get(service);
+        Timer timer = timers == null ? null : timers.get(result);
+        if (timer != null) {
+            timer.record(nanos, TimeUnit.NANOSECONDS);
+        }
+    }
+
+    /** Counts a retry of a request to {@code service}. */
+    public void retried(Service service) {
+        increment(retries.get(service));
+    }
+
+    /**
+     * Counts a request to {@code service} that was rejected because {@code where} is overloaded.
+     */
+    public void shed(Service service, Priority priority, Shed where) {
+        increment(sheds.get(new Shedding(service, priority, where)));
+    }
+
+    /** Counts the ejection of an instance of {@code service}. */
+    public void ejected(Service service) {
+        increment(ejections.get(service));
+    }
+
+    private static void increment(@Nullable Counter counter) {
+        if (counter != null) {
+            counter.increment();
+        }
+    }
+
+    private Counter counter(String name, Service service) {
+        return Counter.builder(name).tag("service", service.label()).register(registry);
+    }
+
+    private Counter counter(Shedding shedding) {
+        return Counter.builder("dao.gateway.shed")
+                .tag("service", shedding.service().label())
+                .tag("priority", shedding.priority().name().toLowerCase(Locale.ROOT))
+                .tag("where", shedding.where().name().toLowerCase(Locale.ROOT))
+                .register(registry);
+    }
+
+    private Timer responseTimer(ResponseKey response) {
+        return Timer.builder("http.server.requests")
+                .tag("uri", response.uri())
+                .tag("method", response.method())
+                .tag("status", Integer.toString(response.status()))
+                .tag("outcome", outcome(response.status()))
+                .register(registry);
+    }
+
+    private Map<AttemptResult, Timer> attemptTimers(Service service) {
+        Map<AttemptResult, Timer> timers = new EnumMap<>(AttemptResult.class);
+        for (AttemptResult result : AttemptResult.values()) {
+            Timer timer =
+                    Timer.builder("dao.gateway.attempts")
+                            .tag("service", service.label())
+                            .tag("result", result.name().toLowerCase(Locale.ROOT))
+                            .register(registry);
+            timers.put(result, timer);
+        }
+        return timers;
+    }
+
+    private void watch(Upstream upstream) {
+        String service = upstream.service().label();
+        Gauge.builder("dao.gateway.in.flight", upstream, GatewayMetrics::requests)
+                .tag("service", service)
+                .register(registry);
+        Gauge.builder("dao.gateway.streams", upstream, GatewayMetrics::streams)
+                .tag("service", service)
+                .register(registry);
+        Gauge.builder("dao.gateway.uploads", upstream, GatewayMetrics::uploads)
+                .tag("service", service)
+                .register(registry);
+        Gauge.builder("dao.gateway.limit", upstream, GatewayMetrics::limit)
+                .tag("service", service)
+                .register(registry);
+        for (Readiness readiness : Readiness.values()) {
+            Gauge.builder("dao.gateway.instances", upstream, u -> count(u, readiness))
+                    .tag("service", service)
+                    .tag("readiness", readiness.name().toLowerCase(Locale.ROOT))
+                    .register(registry);
+        }
+    }
+
+    private static double requests(Upstream upstream) {
+        return upstream.instances().stream().mapToInt(Instance::inFlight).sum();
+    }
+
+    private static double limit(Upstream upstream) {
+        return upstream.instances().stream().mapToInt(Instance::limit).sum();
+    }
+
+    private static double streams(Upstream upstream) {
+        return inFlight(upstream, Traffic.STREAM);
+    }
+
+    private static double uploads(Upstream upstream) {
+        return inFlight(upstream, Traffic.UPLOAD);
+    }
+
+    private static double inFlight(Upstream upstream, Traffic traffic) {
+        return upstream.instances().stream().mapToInt(i -> i.inFlight(traffic)).sum();
+    }
+
+    private static double count(Upstream upstream, Readiness readiness) {
+        return upstream.instances().stream().filter(i -> i.readiness() == readiness).count();
+    }
+
+    private static String outcome(int status) {
+        return switch (status / 100) {
+            case 1 -> "INFORMATIONAL";
+            case 2 -> "SUCCESS";
+            case 3 -> "REDIRECTION";
+            case 4 -> "CLIENT_ERROR";
+            default -> "SERVER_ERROR";
+        };
+    }
+
+    private record Shedding(Service service, Priority priority, Shed where) {}
+
+    private record ResponseKey(String uri, String method, int status) {}
+}

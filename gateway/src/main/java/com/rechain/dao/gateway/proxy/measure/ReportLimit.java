@@ -1,0 +1,37 @@
+package com.rechain.dao.gateway.proxy.measure;
+
+import com.github.benmanes.caffeine.cache.Cache;
+import com.github.benmanes.caffeine.cache.Caffeine;
+import com.github.benmanes.caffeine.cache.Ticker;
+import com.rechain.dao.platform.request.Networks;
+import java.time.Duration;
+import java.util.concurrent.atomic.AtomicInteger;
+
+/**
+ * Limits how many reports one address can send in a minute. People in one office share an address,
+ * and it does not matter if some of their reports are missing. Thread-safe.
+ */
+final class ReportLimit {
+    static final int PER_MINUTE = 60;
+    static final Duration WINDOW = Duration.ofMinutes(1);
+    private static final int MAX_ADDRESSES = 20_000;
+
+    private final Cache<String, AtomicInteger> sent;
+
+    ReportLimit(Ticker ticker) {
+        sent =
+                Caffeine.newBuilder()
+                        .maximumSize(MAX_ADDRESSES)
+                        .expireAfterWrite(WINDOW)
+                        .ticker(ticker)
+                        .build();
+    }
+
+    /** Counts a report of {@code address}; returns false if it has sent too many. */
+    boolean allows(String address) {
+        return sent.asMap()
+                        .computeIfAbsent(Networks.of(address), _ -> new AtomicInteger())
+                        .incrementAndGet()
+                <= PER_MINUTE;
+    }
+}

@@ -1,0 +1,83 @@
+package com.rechain.dao.gateway.proxy.measure;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.util.Optional;
+
+/**
+ * Maps a position in a bundled script to the line in our sources (ECMA-426). The module {@code web}
+ * packs one for each script.
+ */
+record SourceMap(JsonNode map) {
+    private static final ObjectMapper JSON = new ObjectMapper();
+    private static final String DIGITS =
+            "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/";
+    private static final int BITS = 5;
+    private static final int MORE = 1 << BITS;
+
+    /** The numbers of a segment: column, source, line in the source, column in the source. */
+    private static final int FIELDS = 4;
+
+    /** The map of the script {@code file}; empty if this version of the app has no such file. */
+    static Optional<SourceMap> of(String file) {
+        ClassLoader loader = Thread.currentThread().getContextClassLoader();
+        try (InputStream map = loader.getResourceAsStream("source-maps/" + file + ".map")) {
+            return map == null ? Optional.empty() : Optional.of(new SourceMap(JSON.readTree(map)));
+        } catch (IOException e) {
+            throw new UncheckedIOException("Failed to read the source map of " + file, e);
+        }
+    }
+
+    /** The source of a place, such as {@code src/pages/home/home.tsx:42}. Places begin at 1. */
+    Optional<String> find(int line, int column) {
+        String[] lines = map.path("mappings").asText().split(";", -1);
+        if (line < 1 || line > lines.length) {
+            return Optional.empty();
+        }
+        int[] place = new int[FIELDS];
+        Optional<String> source = Optional.empty();
+        for (int i = 0; i < line; i++) {
+            // Only the column begins anew with each line.
+            place[0] = 0;
+            source = Optional.empty();
+            for (String segment : lines[i].split(",", -1)) {
+                boolean hasSource = move(place, segment) >= FIELDS;
+                if (i == line - 1 && place[0] >= column) {
+                    return source;
+                }
+                source = hasSource ? Optional.of(name(place)) : Optional.empty();
+            }
+        }
+        return source;
+    }
+
+    private String name(int[] place) {
+        String source = map.path("sources").path(place[1]).asText();
+        return source.replaceFirst("^(\\.\\./)+", "") + ":" + (place[2] + 1);
+    }
+
+    /** Adds the numbers in {@code segment} to {@code place}, and returns how many there are. */
+    private static int move(int[] place, String segment) {
+        int field = 0;
+        int number = 0;
+        int shift = 0;
+        for (int i = 0; i < segment.length(); i++) {
+            int digit = DIGITS.indexOf(segment.charAt(i));
+            number |= (digit & (MORE - 1)) << shift;
+            shift += BITS;
+            if ((digit & MORE) == 0) {
+                if (field < FIELDS) {
+                    // The lowest bit is the sign.
+                    place[field] += (number & 1) == 0 ? number >> 1 : -(number >> 1);
+                }
+                field++;
+                number = 0;
+                shift = 0;
+            }
+        }
+        return field;
+    }
+}

@@ -1,0 +1,62 @@
+package com.rechain.dao.gateway.proxy.upstream;
+
+import java.time.Duration;
+
+/**
+ * Leaves out an instance after several failures in a row, each time twice as long up to a maximum.
+ * Only real requests count, and one successful response resets everything. Thread-safe.
+ */
+final class Ejection {
+    private final int threshold;
+    private final long shortest;
+    private final long longest;
+    private int failuresInARow;
+    private int series;
+    private long until;
+    private boolean ejected;
+
+    Ejection(int threshold, Duration shortest, Duration longest) {
+        this.threshold = threshold;
+        this.shortest = shortest.toNanos();
+        this.longest = longest.toNanos();
+    }
+
+    synchronized boolean isEjected(long now) {
+        return ejected && now - until < 0;
+    }
+
+    /** When the last ejection ends or ended. */
+    synchronized long endsAt() {
+        return until;
+    }
+
+    /** Records a result; returns whether it ejects the instance. */
+    synchronized boolean record(AttemptResult result, long now) {
+        if (result == AttemptResult.ANSWERED) {
+            reset();
+        } else if (result.isFailure() && !isEjected(now)) {
+            failuresInARow++;
+            // After an ejection, a single failure is enough for the next one.
+            if (failuresInARow >= threshold || ejected) {
+                eject(now);
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /** Forgets all failures, because the instance has restarted or responds again. */
+    synchronized void reset() {
+        failuresInARow = 0;
+        series = 0;
+        ejected = false;
+    }
+
+    private void eject(long now) {
+        long pause = Math.min(longest, shortest << Math.min(series, 20));
+        series++;
+        failuresInARow = 0;
+        ejected = true;
+        until = now + pause;
+    }
+}

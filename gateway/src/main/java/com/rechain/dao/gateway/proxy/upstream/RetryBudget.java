@@ -1,0 +1,42 @@
+package com.rechain.dao.gateway.proxy.upstream;
+
+import java.util.concurrent.atomic.AtomicLong;
+
+/**
+ * Limits retries to a small share of all requests, so that they do not double the load on a failing
+ * service. Every request earns a fraction of a retry, and every retry spends one. Thread-safe.
+ */
+public final class RetryBudget {
+    private static final long ONE = 1_000;
+
+    private final long earned;
+    private final long max;
+    private final AtomicLong balance;
+
+    /**
+     * @param ratio what each request earns, in retries
+     * @param reserve the retries available at the start, and the most that can be saved
+     */
+    public RetryBudget(double ratio, int reserve) {
+        this.earned = Math.round(ratio * ONE);
+        this.max = reserve * ONE;
+        this.balance = new AtomicLong(max);
+    }
+
+    /** Records a request. */
+    public void earn() {
+        // The budget is mostly full, and a read does not slow down other threads.
+        if (balance.get() < max) {
+            balance.updateAndGet(now -> Math.min(max, now + earned));
+        }
+    }
+
+    boolean isSpent() {
+        return balance.get() < ONE;
+    }
+
+    /** Spends one retry; returns false if none is left. */
+    public boolean trySpend() {
+        return balance.getAndUpdate(now -> now >= ONE ? now - ONE : now) >= ONE;
+    }
+}

@@ -1,0 +1,36 @@
+package com.rechain.dao.gateway.request.http;
+
+import io.vertx.core.MultiMap;
+import io.vertx.core.http.HttpHeaders;
+import java.util.List;
+import java.util.regex.Pattern;
+
+/**
+ * Lets people sign in while the web app runs as a Safe App. Browsers drop strict cookies in another
+ * site's frame, so these become partitioned: they then exist only below that site.
+ */
+final class FramedCookies {
+    /**
+     * The framed app sets this partitioned cookie. Its prefix keeps other hosts from setting it.
+     */
+    private static final Pattern MARK = Pattern.compile("(^|; ?)__Host-dao_framed=");
+
+    private static final Pattern REPLACED = Pattern.compile("(?i); *(SameSite=\\w+|Secure)(?=;|$)");
+
+    private FramedCookies() {}
+
+    static void partition(MultiMap request, MultiMap response) {
+        if (!response.contains(HttpHeaders.SET_COOKIE)
+                || request.getAll(HttpHeaders.COOKIE).stream().noneMatch(MARK.asPredicate())) {
+            return;
+        }
+        List<String> cookies = List.copyOf(response.getAll(HttpHeaders.SET_COOKIE));
+        response.remove(HttpHeaders.SET_COOKIE);
+        for (String cookie : cookies) {
+            response.add(
+                    HttpHeaders.SET_COOKIE,
+                    REPLACED.matcher(cookie).replaceAll("")
+                            + "; Secure; SameSite=None; Partitioned");
+        }
+    }
+}

@@ -1,0 +1,111 @@
+package com.rechain.dao.gateway.request.http.header;
+
+import com.rechain.dao.platform.request.RequestIds;
+import io.netty.util.AsciiString;
+import io.vertx.core.MultiMap;
+import io.vertx.core.http.HttpHeaders;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+
+/** Knows which header fields the gateway does not pass on. */
+public final class DroppedHeaders {
+    /** Valid for one connection only: RFC 9110, 7.6.1, and older ones that are still sent. */
+    private static final HeaderNameSet HOP_BY_HOP =
+            HeaderNameSet.of(
+                    "Connection",
+                    "Keep-Alive",
+                    "Proxy-Authenticate",
+                    "Proxy-Authorization",
+                    "Proxy-Connection",
+                    "TE",
+                    "Trailer",
+                    "Transfer-Encoding",
+                    "Upgrade",
+                    "HTTP2-Settings");
+
+    /**
+     * Set by the gateway itself, or able to make a service handle another request than the one that
+     * was checked.
+     */
+    private static final HeaderNameSet OURS =
+            HeaderNameSet.of(
+                    "Host",
+                    "Content-Length",
+                    "Expect",
+                    "Forwarded",
+                    "Via",
+                    "X-Request-Id",
+                    "traceparent",
+                    "Dao-Deadline-Ms",
+                    "X-Real-IP",
+                    "X-Client-IP",
+                    "X-Cluster-Client-IP",
+                    "True-Client-IP",
+                    "CF-Connecting-IP",
+                    "X-Rewrite-URL",
+                    "X-HTTP-Method",
+                    "X-HTTP-Method-Override",
+                    "X-Method-Override");
+
+    private static final List<String> OUR_PREFIXES =
+            List.of("X-Forwarded-", "X-User-", "X-Original-", "X-Envoy-", "Dao-Internal-");
+
+    /** Reveals internals; {@code Cache-Tag} is meant for the micro-cache only. */
+    private static final HeaderNameSet REVEALING =
+            HeaderNameSet.of("Server", "X-Powered-By", "Via", "Cache-Tag", RequestIds.HEADER);
+
+    private DroppedHeaders() {}
+
+    /** Whether a header of this name is dropped from requests. */
+    public static boolean isDroppedFromRequests(CharSequence name) {
+        // Some servers treat an underscore as a hyphen.
+        CharSequence plain =
+                AsciiString.indexOf(name, '_', 0) < 0 ? name : name.toString().replace('_', '-');
+        return HOP_BY_HOP.contains(plain) || OURS.contains(plain) || hasOurPrefix(plain);
+    }
+
+    /** Whether a header of this name is dropped from responses. */
+    public static boolean isDroppedFromResponses(CharSequence name) {
+        return HOP_BY_HOP.contains(name)
+                || REVEALING.contains(name)
+                || startsWith(name, "Dao-Internal-");
+    }
+
+    /** Further headers that are valid for one connection only, as {@code Connection} lists them. */
+    public static Set<String> namedByConnection(MultiMap headers) {
+        String first = headers.get(HttpHeaders.CONNECTION);
+        if (first == null
+                || first.equalsIgnoreCase("keep-alive")
+                || first.equalsIgnoreCase("close")) {
+            return Set.of();
+        }
+        Set<String> names = ignoringCase();
+        for (String value : headers.getAll(HttpHeaders.CONNECTION)) {
+            for (String name : value.split(",")) {
+                names.add(name.trim());
+            }
+        }
+        return names;
+    }
+
+    private static boolean hasOurPrefix(CharSequence name) {
+        for (int i = 0; i < OUR_PREFIXES.size(); i++) {
+            if (startsWith(name, OUR_PREFIXES.get(i))) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    private static boolean startsWith(CharSequence name, String prefix) {
+        return name.length() > prefix.length()
+                && AsciiString.regionMatches(name, true, 0, prefix, 0, prefix.length());
+    }
+
+    private static Set<String> ignoringCase(String... names) {
+        Set<String> set = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
+        set.addAll(List.of(names));
+        return set;
+    }
+}

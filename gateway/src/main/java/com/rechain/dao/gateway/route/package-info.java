@@ -1,8 +1,0 @@
-/**
- * The public paths: the table that maps them to services, and the check that a path has only one
- * meaning.
- */
-@NullMarked
-package com.rechain.dao.gateway.route;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,276 @@
+package com.rechain.dao.gateway.runtime.server;
+
+import com.github.benmanes.caffeine.cache.Ticker;
+import com.rechain.dao.gateway.admission.auth.KeyRefresh;
+import com.rechain.dao.gateway.admission.auth.PublishedKeys;
+import com.rechain.dao.gateway.admission.auth.TokenCheck;
+import com.rechain.dao.gateway.admission.auth.UserServiceSessions;
+import com.rechain.dao.gateway.admission.rate.Buckets;
+import com.rechain.dao.gateway.admission.rate.RateLimiter;
+import com.rechain.dao.gateway.channel.ChannelListener;
+import com.rechain.dao.gateway.channel.Subscriber;
+import com.rechain.dao.gateway.content.cache.MicroCache;
+import com.rechain.dao.gateway.content.cache.purge.PurgeListener;
+import com.rechain.dao.gateway.content.page.Pages;
+import com.rechain.dao.gateway.content.page.memory.Changes;
+import com.rechain.dao.gateway.content.page.memory.LeaseHolder;
+import com.rechain.dao.gateway.content.site.GatewayPages;
+import com.rechain.dao.gateway.content.site.NewRelicAgent;
+import com.rechain.dao.gateway.content.site.SafeApp;
+import com.rechain.dao.gateway.content.site.WebApp;
+import com.rechain.dao.gateway.proxy.forward.Forwarder;
+import com.rechain.dao.gateway.proxy.health.HealthPage;
+import com.rechain.dao.gateway.proxy.health.ReadinessChecks;
+import com.rechain.dao.gateway.proxy.health.WarmUp;
+import com.rechain.dao.gateway.proxy.measure.BrowserReportPage;
+import com.rechain.dao.gateway.proxy.measure.GatewayMetrics;
+import com.rechain.dao.gateway.proxy.upstream.Upstreams;
+import com.rechain.dao.gateway.request.http.LimitsConfig;
+import com.rechain.dao.gateway.request.http.LocalPage;
+import com.rechain.dao.gateway.request.http.RequestChecks;
+import com.rechain.dao.gateway.request.http.RequestHeaders;
+import com.rechain.dao.gateway.request.http.TrustedProxies;
+import com.rechain.dao.gateway.request.route.PublicRoutes;
+import com.rechain.dao.gateway.request.route.RouteTable;
+import com.rechain.dao.platform.security.session.EndedSessions;
+import com.rechain.dao.platform.telemetry.Tracing;
+import io.micrometer.core.instrument.MeterRegistry;
+import io.vertx.core.DeploymentOptions;
+import io.vertx.core.Future;
+import io.vertx.core.Vertx;
+import io.vertx.core.http.HttpServerOptions;
+import io.vertx.redis.client.Command;
+import io.vertx.redis.client.Redis;
+import io.vertx.redis.client.Request;
+import java.time.Clock;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Builds the whole gateway from its configuration. Needs only Vert.x, so that tests can start it.
+ */
+public final class Gateway {
+    private final Vertx vertx;
+    private final GatewayConfig config;
+    private final Upstreams upstreams;
+    private final RouteTable routes = PublicRoutes.table();
+    private final GatewayPages pages;
+    private final RequestChecks checks;
+    private final RequestHeaders headers;
+    private final PublishedKeys keys = new PublishedKeys();
+    private final EndedSessions ended;
+    private final TokenCheck tokens;
+    private final Buckets buckets;
+    private final RateLimiter limiter;
+    private final GatewayMetrics metrics;
+    private final Tracing tracing;
+    private final MicroCache cache;
+    private final Changes changes = new Changes(System::nanoTime);
+    private final Pages appPages;
+    private final @Nullable Redis redis;
+    private final Draining draining = new Draining();
+    private final WarmUp warmUp = new WarmUp();
+    private final ConnectionLimit connections;
+    private final Consumer<HttpServerOptions> tls;
+    private volatile int port;
+    private final List<String> deployments = new CopyOnWriteArrayList<>();
+
+    /**
+     * @param pages the pages for programs, by path; {@code /health} and the one for measurements
+     *     are added
+     * @param app what browsers get
+     * @param redis carries purges of the micro-cache and counts of requests; null if there is no
+     *     Redis
+     * @param tls configures the server for TLS if TLS is configured
+     */
+    public Gateway(
+            Vertx vertx,
+            GatewayConfig config,
+            MeterRegistry registry,
+            Tracing tracing,
+            Map<String, LocalPage> pages,
+            WebApp app,
+            @Nullable Redis redis,
+            Consumer<HttpServerOptions> tls) {
+        this.vertx = vertx;
+        this.config = config;
+        this.upstreams = new Upstreams(config.services(), config.resilience());
+        this.checks = new RequestChecks(config.limits());
+        List<String> proxies = config.forwarded().trustedProxies().orElse(List.of());
+        this.headers = new RequestHeaders(new TrustedProxies(proxies));
+        this.ended = new EndedSessions(new UserServiceSessions(upstreams, config.auth()));
+        this.tokens = new TokenCheck(keys, ended::contains, config.auth(), Clock.systemUTC());
+        this.buckets = new Buckets(config.rateLimits(), Ticker.systemTicker(), this::shareCount);
+        this.limiter = new RateLimiter(buckets, config.rateLimits(), headers, registry);
+        this.metrics = new GatewayMetrics(registry, upstreams);
+        this.tracing = tracing;
+        this.cache = new MicroCache(config.cache(), routes.routes(), registry);
+        this.appPages = new Pages(routes, changes, config.cache(), registry);
+        ended.observeMembers(changes.members()::listed);
+        this.redis = redis;
+        this.connections = new ConnectionLimit(config.http().maxConnections());
+        metrics.watchCallers(connections::open, draining::inFlight, tokens::activeUsers);
+        Map<String, LocalPage> forPrograms = new HashMap<>(pages);
+        forPrograms.put("/health", new HealthPage(upstreams));
+        forPrograms.put(
+                BrowserReportPage.PATH,
+                new BrowserReportPage(headers, registry, routes, WebApp.pages()));
+        WebApp site = config.safeApp().origin().map(SafeApp::new).map(app::with).orElse(app);
+        this.pages =
+                new GatewayPages(
+                        forPrograms,
+                        NewRelicAgent.of(config.newRelic()).map(site::with).orElse(site));
+        this.tls = tls;
+    }
+
+    /** Listens on {@code eventLoops} event loops; completes once it does. */
+    public Future<Void> start(int eventLoops) {
+        DeploymentOptions instances = new DeploymentOptions().setInstances(eventLoops);
+        return vertx.deployVerticle(this::backgroundTasks, new DeploymentOptions())
+                .onSuccess(deployments::add)
+                .compose(_ -> vertx.deployVerticle(() -> new FrontVerticle(this), instances))
+                .onSuccess(deployments::add)
+                .mapEmpty();
+    }
+
+    /** Stops listening and closes all connections, also those with requests in flight. */
+    public Future<Void> stop() {
+        return Future.join(deployments.stream().map(vertx::undeploy).toList()).mapEmpty();
+    }
+
+    /** The port it listens on. */
+    public int port() {
+        return port;
+    }
+
+    /** The micro-cache for public responses. */
+    public MicroCache cache() {
+        return cache;
+    }
+
+    /** What outdates the parts of pages that it keeps. */
+    public Changes changes() {
+        return changes;
+    }
+
+    public Draining draining() {
+        return draining;
+    }
+
+    public WarmUp warmUp() {
+        return warmUp;
+    }
+
+    /** Whether load balancers should send it requests. */
+    public boolean isReady() {
+        return port != 0 && warmUp.isOver() && !keys.awaited() && !draining.hasBegun();
+    }
+
+    /** Whether access tokens can be checked. */
+    public boolean hasKeys() {
+        return keys.loaded();
+    }
+
+    public Upstreams upstreams() {
+        return upstreams;
+    }
+
+    RouteTable routes() {
+        return routes;
+    }
+
+    GatewayPages pages() {
+        return pages;
+    }
+
+    Pages appPages() {
+        return appPages;
+    }
+
+    RequestChecks checks() {
+        return checks;
+    }
+
+    RequestHeaders headers() {
+        return headers;
+    }
+
+    TokenCheck tokens() {
+        return tokens;
+    }
+
+    RateLimiter limiter() {
+        return limiter;
+    }
+
+    public GatewayMetrics metrics() {
+        return metrics;
+    }
+
+    Tracing tracing() {
+        return tracing;
+    }
+
+    ConnectionLimit connections() {
+        return connections;
+    }
+
+    HttpConfig http() {
+        return config.http();
+    }
+
+    LimitsConfig limits() {
+        return config.limits();
+    }
+
+    Consumer<HttpServerOptions> tls() {
+        return tls;
+    }
+
+    void listensOn(int actualPort) {
+        port = actualPort;
+    }
+
+    /** A forwarder for the event loop of {@code ofLoop}. */
+    Forwarder forwarder(Vertx ofLoop) {
+        return new Forwarder(
+                ofLoop,
+                upstreams,
+                checks,
+                headers,
+                config.deadlines(),
+                config.resilience(),
+                metrics,
+                tracing);
+    }
+
+    /** A count that is lost lets a caller send a few more requests. */
+    private void shareCount(String message) {
+        publish(Buckets.CHANNEL, message);
+    }
+
+    private void publish(String channel, String message) {
+        if (redis != null) {
+            redis.send(Request.cmd(Command.PUBLISH).arg(channel).arg(message));
+        }
+    }
+
+    private BackgroundTasks backgroundTasks() {
+        KeyRefresh refresh = new KeyRefresh(vertx, upstreams, keys, config.auth());
+        ReadinessChecks readiness = new ReadinessChecks(vertx, upstreams, config.health());
+        PurgeListener purges = new PurgeListener(vertx, config.cache().purgePause(), cache);
+        List<Subscriber> subscribers = new ArrayList<>(List.of(purges, buckets));
+        if (config.cache().enabled()) {
+            subscribers.addAll(new LeaseHolder(changes, this::publish).subscribers());
+        }
+        ChannelListener channels =
+                redis == null ? null : new ChannelListener(vertx, redis, subscribers);
+        return new BackgroundTasks(
+                upstreams, refresh, ended, readiness, channels, config.services().resolveEvery());
+    }
+}

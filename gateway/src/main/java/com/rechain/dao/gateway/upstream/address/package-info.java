@@ -1,5 +1,0 @@
-/** The addresses of the instances, from the configuration and from DNS. */
-@NullMarked
-package com.rechain.dao.gateway.upstream.address;
-
-import org.jspecify.annotations.NullMarked;
