@@ -1,10 +1,10 @@
 package com.rechain.dao.media.pdf;
 
-import com.rechain.dao.media.content.ContentStore;
-import com.rechain.dao.media.file.ReadableFile;
-import com.rechain.dao.media.picture.EncodedPicture.Format;
-import com.rechain.dao.media.picture.PictureWidth;
-import com.rechain.dao.media.store.FileStore.StoredFile;
+import com.rechain.dao.media.processing.picture.EncodedPicture.Format;
+import com.rechain.dao.media.processing.picture.PictureWidth;
+import com.rechain.dao.media.storage.content.ContentStore;
+import com.rechain.dao.media.storage.file.ReadableFile;
+import com.rechain.dao.media.storage.store.FileStore.StoredFile;
 import com.rechain.dao.platform.file.FileKey;
 import com.rechain.dao.platform.problem.PlatformProblem;
 import com.rechain.dao.platform.problem.ProblemException;

@@ -1,7 +1,7 @@
 package com.rechain.dao.media.pdf;
 
-import com.rechain.dao.media.address.Addresses;
-import com.rechain.dao.media.file.ReadableFile;
+import com.rechain.dao.media.delivery.address.Addresses;
+import com.rechain.dao.media.storage.file.ReadableFile;
 import com.rechain.dao.platform.problem.PlatformProblem;
 import com.rechain.dao.platform.problem.ProblemException;
 import jakarta.annotation.PreDestroy;

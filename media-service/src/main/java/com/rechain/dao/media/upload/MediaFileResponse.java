@@ -1,7 +1,7 @@
 package com.rechain.dao.media.upload;
 
-import com.rechain.dao.media.file.FileView;
-import com.rechain.dao.media.file.MediaFile;
+import com.rechain.dao.media.storage.file.FileView;
+import com.rechain.dao.media.storage.file.MediaFile;
 import com.rechain.dao.platform.http.Caching;
 import jakarta.ws.rs.core.HttpHeaders;
 import jakarta.ws.rs.core.MediaType;

@@ -1,9 +1,9 @@
 package com.rechain.dao.media.upload;
 
-import com.rechain.dao.media.file.FileCatalogue;
-import com.rechain.dao.media.file.FileState;
-import com.rechain.dao.media.file.FileView;
-import com.rechain.dao.media.space.SpaceAccess;
+import com.rechain.dao.media.storage.file.FileCatalogue;
+import com.rechain.dao.media.storage.file.FileState;
+import com.rechain.dao.media.storage.file.FileView;
+import com.rechain.dao.media.storage.space.SpaceAccess;
 import com.rechain.dao.media.upload.body.BodyReceiver;
 import com.rechain.dao.media.upload.body.UploadSlots;
 import com.rechain.dao.platform.http.Caching;

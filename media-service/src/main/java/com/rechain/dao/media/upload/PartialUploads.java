@@ -1,8 +1,8 @@
 package com.rechain.dao.media.upload;
 
 import com.rechain.dao.media.MediaConfig;
-import com.rechain.dao.media.content.DiscardedContents;
-import com.rechain.dao.media.store.UploadParts;
+import com.rechain.dao.media.storage.content.DiscardedContents;
+import com.rechain.dao.media.storage.store.UploadParts;
 import com.rechain.dao.media.upload.PartOutcome.Continued;
 import com.rechain.dao.media.upload.PartOutcome.Mismatch;
 import com.rechain.dao.media.upload.PartOutcome.TooLong;

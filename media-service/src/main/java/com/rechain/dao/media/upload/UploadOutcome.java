@@ -1,6 +1,6 @@
 package com.rechain.dao.media.upload;
 
-import com.rechain.dao.media.file.MediaFile;
+import com.rechain.dao.media.storage.file.MediaFile;
 import com.rechain.dao.platform.problem.Problem;
 
 /** The result of checking and storing a complete upload. */

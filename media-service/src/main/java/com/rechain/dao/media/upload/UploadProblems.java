@@ -1,11 +1,11 @@
 package com.rechain.dao.media.upload;
 
 import com.rechain.dao.media.MediaProblem;
-import com.rechain.dao.media.format.FileCheck;
-import com.rechain.dao.media.format.FileVerdict;
-import com.rechain.dao.media.format.document.OfficeArchive;
-import com.rechain.dao.media.picture.PictureRefusal;
-import com.rechain.dao.media.store.StoreException;
+import com.rechain.dao.media.processing.format.FileCheck;
+import com.rechain.dao.media.processing.format.FileVerdict;
+import com.rechain.dao.media.processing.format.document.OfficeArchive;
+import com.rechain.dao.media.processing.picture.PictureRefusal;
+import com.rechain.dao.media.storage.store.StoreException;
 import com.rechain.dao.media.upload.body.BodyReceiver;
 import com.rechain.dao.platform.problem.PlatformProblem;
 import com.rechain.dao.platform.problem.Problem;

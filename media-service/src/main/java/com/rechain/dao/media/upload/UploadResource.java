@@ -1,7 +1,7 @@
 package com.rechain.dao.media.upload;
 
-import com.rechain.dao.media.file.FileView;
-import com.rechain.dao.media.space.SpaceAccess;
+import com.rechain.dao.media.storage.file.FileView;
+import com.rechain.dao.media.storage.space.SpaceAccess;
 import com.rechain.dao.media.upload.Uploads.Received;
 import com.rechain.dao.media.upload.body.BodyReceiver;
 import com.rechain.dao.media.upload.body.FileName;

@@ -3,7 +3,7 @@ package com.rechain.dao.media.upload;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import com.rechain.dao.media.store.UploadParts;
+import com.rechain.dao.media.storage.store.UploadParts;
 import com.rechain.dao.media.support.Parts;
 import com.rechain.dao.media.support.SamplePictures;
 import com.rechain.dao.test.fake.FakeSpace;

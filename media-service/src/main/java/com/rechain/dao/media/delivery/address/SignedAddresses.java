@@ -1,0 +1,76 @@
+package com.rechain.dao.media.delivery.address;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.rechain.dao.media.MediaConfig;
+import com.rechain.dao.platform.encoding.Digests;
+import com.rechain.dao.platform.file.FileKey;
+import com.rechain.dao.platform.runtime.InternalConfig;
+import jakarta.enterprise.context.ApplicationScoped;
+import java.security.MessageDigest;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.Base64;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Signs the addresses of files, so that nothing has to be stored about them. An address holds for
+ * all sizes and formats of its file.
+ */
+@ApplicationScoped
+public class SignedAddresses {
+    private static final String PURPOSE = "dao-media-address";
+
+    private final byte[] key;
+    private final Duration validFor;
+    private final Clock clock;
+
+    SignedAddresses(MediaConfig config, InternalConfig internal, Clock clock) {
+        String source = config.signingSecret().or(internal::secret).orElse("");
+        this.key = Digests.hmacSha256(("dao:" + source).getBytes(UTF_8), PURPOSE.getBytes(UTF_8));
+        this.validFor = config.signedFor();
+        this.clock = clock;
+    }
+
+    /**
+     * Until when an address works that is signed now. It is a full hour, so that a page that is
+     * opened again has the same addresses, and the browser has their files.
+     */
+    public Instant end() {
+        Instant earliest = clock.instant().plus(validFor);
+        Instant hour = earliest.truncatedTo(ChronoUnit.HOURS);
+        return hour.equals(earliest) ? hour : hour.plus(1, ChronoUnit.HOURS);
+    }
+
+    /** The query of the address of a file that works until {@code end}. */
+    public String query(FileKey file, Instant end) {
+        return "until=%d&signature=%s"
+                .formatted(end.getEpochSecond(), signature(file, end.getEpochSecond()));
+    }
+
+    /**
+     * How long an address works from now on; empty if it has no valid signature, or does not work
+     * any more.
+     */
+    public Optional<Duration> remaining(
+            FileKey file, @Nullable String until, @Nullable String signature) {
+        if (until == null || signature == null || !until.matches("[0-9]{1,12}")) {
+            return Optional.empty();
+        }
+        long end = Long.parseLong(until);
+        boolean valid =
+                MessageDigest.isEqual(
+                        signature(file, end).getBytes(UTF_8), signature.getBytes(UTF_8));
+        Duration left = Duration.between(clock.instant(), Instant.ofEpochSecond(end));
+        return valid && left.isPositive() ? Optional.of(left) : Optional.empty();
+    }
+
+    private String signature(FileKey file, long until) {
+        return Base64.getUrlEncoder()
+                .withoutPadding()
+                .encodeToString(Digests.hmacSha256(key, (file + "\n" + until).getBytes(UTF_8)));
+    }
+}

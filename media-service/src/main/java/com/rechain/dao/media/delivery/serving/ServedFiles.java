@@ -1,0 +1,112 @@
+package com.rechain.dao.media.delivery.serving;
+
+import com.rechain.dao.media.processing.format.FileType;
+import com.rechain.dao.media.processing.picture.EncodedPicture.Format;
+import com.rechain.dao.media.storage.content.ContentStore;
+import com.rechain.dao.media.storage.file.ReadableFile;
+import com.rechain.dao.media.storage.store.FileStore.StoredFile;
+import com.rechain.dao.platform.http.export.DownloadName;
+import com.rechain.dao.platform.request.IfNoneMatch;
+import io.vertx.core.http.HttpMethod;
+import io.vertx.core.http.HttpServerRequest;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.ws.rs.core.HttpHeaders;
+import jakarta.ws.rs.core.Response;
+import jakarta.ws.rs.core.Response.ResponseBuilder;
+import jakarta.ws.rs.core.StreamingOutput;
+import java.util.Optional;
+
+/**
+ * Answers with the content of files. Browsers must neither guess its type nor run anything in it,
+ * and documents are always downloads.
+ */
+@ApplicationScoped
+class ServedFiles {
+    private static final String POLICY = "default-src 'none'; sandbox";
+
+    private final ContentStore contents;
+
+    ServedFiles(ContentStore contents) {
+        this.contents = contents;
+    }
+
+    /**
+     * The answer with a file.
+     *
+     * @param caching who may keep it, and for how long
+     */
+    Response of(
+            RequestedFile requested, ReadableFile file, String caching, HttpServerRequest request) {
+        return file.key().picture() == null
+                ? document(file, caching, request)
+                : picture(requested, file, caching, request);
+    }
+
+    private Response picture(
+            RequestedFile requested, ReadableFile file, String caching, HttpServerRequest request) {
+        Format format = requested.formatFor(request.getHeader(HttpHeaders.ACCEPT));
+        String name = "%s-%d.%s".formatted(file.id(), requested.width(), format.suffix());
+        ResponseBuilder response = response(name, caching);
+        if (requested.format() == null) {
+            response.header(HttpHeaders.VARY, HttpHeaders.ACCEPT);
+        }
+        return isKnown(request, name)
+                ? response.status(Response.Status.NOT_MODIFIED).build()
+                : send(
+                        response.type(format.contentType()),
+                        contents.picture(file.id(), requested.width(), format),
+                        request);
+    }
+
+    private Response document(ReadableFile file, String caching, HttpServerRequest request) {
+        FileType type = FileType.ofName(file.name()).orElse(FileType.PDF);
+        String name = file.id() + "." + type.extension();
+        ResponseBuilder response = response(name, caching);
+        return isKnown(request, name)
+                ? response.status(Response.Status.NOT_MODIFIED).build()
+                : send(
+                        response.type(type.contentType())
+                                .header(
+                                        HttpHeaders.CONTENT_DISPOSITION,
+                                        DownloadName.header(file.name())),
+                        contents.document(file.id()),
+                        request);
+    }
+
+    /** Content never changes under its name, so the name is a strong entity tag. */
+    private static ResponseBuilder response(String name, String caching) {
+        return Response.ok()
+                .header(HttpHeaders.CACHE_CONTROL, caching)
+                .header(HttpHeaders.ETAG, tag(name))
+                .header("X-Content-Type-Options", "nosniff")
+                .header("Content-Security-Policy", POLICY);
+    }
+
+    private static boolean isKnown(HttpServerRequest request, String name) {
+        return IfNoneMatch.names(request.getHeader(HttpHeaders.IF_NONE_MATCH), tag(name));
+    }
+
+    private static String tag(String name) {
+        return '"' + name + '"';
+    }
+
+    private static Response send(
+            ResponseBuilder response, Optional<StoredFile> content, HttpServerRequest request) {
+        if (content.isEmpty()) {
+            return NoSuchFile.response();
+        }
+        StoredFile file = content.get();
+        response.header(HttpHeaders.CONTENT_LENGTH, file.length());
+        if (request.method().equals(HttpMethod.HEAD)) {
+            file.close();
+            return response.build();
+        }
+        StreamingOutput body =
+                output -> {
+                    try (file) {
+                        file.content().transferTo(output);
+                    }
+                };
+        return response.entity(body).build();
+    }
+}

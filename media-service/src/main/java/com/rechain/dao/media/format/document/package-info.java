@@ -1,9 +1,0 @@
-/**
- * Tells which document a file is, and refuses those with macros, scripts or programs. Documents are
- * stored as they are and only ever downloaded, so these checks protect the people who open them,
- * not the platform (ADR 0070).
- */
-@NullMarked
-package com.rechain.dao.media.format.document;
-
-import org.jspecify.annotations.NullMarked;

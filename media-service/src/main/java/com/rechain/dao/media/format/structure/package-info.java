@@ -1,8 +1,0 @@
-/**
- * Reads the structure of files, without decoding them: how large a picture is, whether it is
- * complete, and what else a file may be. All classes read mapped files, so they need little memory.
- */
-@NullMarked
-package com.rechain.dao.media.format.structure;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** What this service stores about a person: handing it out, and removing it. */
-@NullMarked
-package com.rechain.dao.media.personaldata;
-
-import org.jspecify.annotations.NullMarked;

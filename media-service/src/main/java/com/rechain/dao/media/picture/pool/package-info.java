@@ -1,9 +1,0 @@
-/**
- * The processes that decode pictures, seen from the service. {@link
- * com.rechain.dao.media.picture.pool.DecoderPool} lends them out, {@code WorkerProcess} talks to
- * one and kills it when it is too slow.
- */
-@NullMarked
-package com.rechain.dao.media.picture.pool;
-
-import org.jspecify.annotations.NullMarked;

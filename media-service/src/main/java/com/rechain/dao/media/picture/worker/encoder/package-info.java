@@ -1,5 +1,0 @@
-/** What all encoders share: their contract, the sizes of pictures and their average colour. */
-@NullMarked
-package com.rechain.dao.media.picture.worker.encoder;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,132 @@
+package com.rechain.dao.media.processing.format;
+
+import com.rechain.dao.media.processing.format.FileVerdict.Accepted;
+import com.rechain.dao.media.processing.format.FileVerdict.Refused;
+import com.rechain.dao.media.processing.format.document.BinaryOfficeFile;
+import com.rechain.dao.media.processing.format.document.OfficeArchive;
+import com.rechain.dao.media.processing.format.document.PdfFile;
+import com.rechain.dao.media.processing.format.document.TextFile;
+import com.rechain.dao.media.processing.format.structure.BadFileException;
+import com.rechain.dao.media.processing.format.structure.PictureHeader;
+import com.rechain.dao.media.processing.format.structure.PolyglotCheck;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.lang.foreign.Arena;
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
+import java.nio.channels.FileChannel.MapMode;
+import java.nio.file.Path;
+import java.util.Optional;
+
+/**
+ * Decides by the content of a received file what it is, and refuses what is not safe to decode or
+ * to pass on. No picture is decoded here.
+ */
+public final class FileCheck {
+    /** The largest pictures that are decoded, such as 7,300 x 5,475. */
+    public static final long MAX_PIXELS = 40_000_000;
+
+    /** The longest side that a JPEG can have. Keys of pictures have no space for more. */
+    private static final long LONGEST_SIDE = 65_535;
+
+    private FileCheck() {}
+
+    /**
+     * Checks a complete file.
+     *
+     * @param name as the person sent it, perhaps with folders; empty if there is none
+     */
+    public static FileVerdict check(Path received, String name) {
+        try (FileChannel channel = FileChannel.open(received);
+                Arena arena = Arena.ofConfined()) {
+            ByteBuffer file =
+                    channel.map(MapMode.READ_ONLY, 0, channel.size(), arena).asByteBuffer();
+            return check(received, file, name);
+        } catch (BadFileException e) {
+            return refusal(e.flaw());
+        } catch (IOException e) {
+            throw new UncheckedIOException("Failed to read a received file", e);
+        }
+    }
+
+    /** Reads the header of a picture. Throws {@link BadFileException}. */
+    public static PictureHeader header(FileType picture, ByteBuffer file) {
+        return switch (picture) {
+            case JPEG -> PictureHeader.ofJpeg(file);
+            case PNG -> PictureHeader.ofPng(file);
+            case WEBP -> PictureHeader.ofWebp(file);
+            default -> throw new IllegalArgumentException("A document has no pixels.");
+        };
+    }
+
+    private static FileVerdict check(Path path, ByteBuffer file, String name) throws IOException {
+        byte[] first = new byte[Math.min(FileType.FIRST_BYTES, file.limit())];
+        file.get(0, first);
+        Optional<FileType> signed = FileType.of(first);
+        if (signed.isPresent()) {
+            return checked(signed.get(), file, name);
+        }
+        if (OfficeArchive.begins(file)) {
+            return office(OfficeArchive.check(path), name);
+        }
+        if (BinaryOfficeFile.begins(file)) {
+            return office(BinaryOfficeFile.check(file), name);
+        }
+        Optional<FileType> namedText = FileType.ofName(name).filter(FileType::isText);
+        boolean isText = TextFile.isText(file);
+        // A text may quote the header of a PDF.
+        if (PdfFile.hasHeader(file) && !(isText && namedText.isPresent())) {
+            return checked(FileType.PDF, file, name);
+        }
+        // Drawings, pages and scripts are text too. Only their names tell what they are meant as.
+        return isText && named(namedText.orElse(FileType.TXT), name) instanceof Accepted text
+                ? text
+                : Refused.NOT_SUPPORTED;
+    }
+
+    private static FileVerdict checked(FileType type, ByteBuffer file, String name) {
+        return refusal(type, file)
+                .<FileVerdict>map(refused -> refused)
+                .orElseGet(() -> named(type, name));
+    }
+
+    private static FileVerdict office(String contentType, String name) {
+        return FileType.ofContentType(contentType)
+                .filter(FileType::isOffice)
+                .map(type -> named(type, name))
+                .orElse(Refused.NOT_SUPPORTED);
+    }
+
+    private static Refused refusal(BadFileException.Flaw flaw) {
+        return switch (flaw) {
+            case DAMAGED -> Refused.DAMAGED;
+            case NOT_SUPPORTED -> Refused.NOT_SUPPORTED;
+            case ACTIVE_CONTENT -> Refused.ACTIVE_CONTENT;
+            case MACROS -> Refused.MACROS;
+            case ENCRYPTED -> Refused.ENCRYPTED;
+            case UNPACKS_TOO_LARGE -> Refused.UNPACKS_TOO_LARGE;
+        };
+    }
+
+    private static FileVerdict named(FileType type, String name) {
+        return FileExtensionCheck.fitting(type, name)
+                .<FileVerdict>map(fitting -> new Accepted(type, fitting))
+                .orElse(Refused.DISGUISED);
+    }
+
+    private static Optional<Refused> refusal(FileType type, ByteBuffer file) {
+        if (type == FileType.PDF) {
+            if (PolyglotCheck.isArchive(file)) {
+                return Optional.of(Refused.DISGUISED);
+            }
+            PdfFile.check(file);
+            return Optional.empty();
+        }
+        PictureHeader header = header(type, file);
+        boolean isTooLong = Math.max(header.width(), header.height()) > LONGEST_SIDE;
+        if (isTooLong || header.width() * header.height() > MAX_PIXELS) {
+            return Optional.of(Refused.TOO_MANY_PIXELS);
+        }
+        return PolyglotCheck.isIn(file) ? Optional.of(Refused.DISGUISED) : Optional.empty();
+    }
+}

@@ -1,0 +1,85 @@
+package com.rechain.dao.media.processing.format;
+
+import java.util.Locale;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** Compares the names of received files with their types. */
+final class FileExtensionCheck {
+    private static final int MAX_CHARACTERS = 120;
+
+    /** Letters and digits after the last dot. "Agenda 3. June" has no such end. */
+    private static final Pattern EXTENSION = Pattern.compile("(.*)\\.([A-Za-z][A-Za-z0-9]{0,9})");
+
+    private static final Pattern UNSAFE =
+            Pattern.compile(
+                    "[\\p{Cntrl}\\p{Cs}\\u200e\\u200f\\u202a-\\u202e\\u2066-\\u2069<>:\"|?*]");
+
+    private FileExtensionCheck() {}
+
+    /** Pictures that browsers and phones turn into one of our types, often without a new name. */
+    private static final Set<String> OTHER_PICTURES =
+            Set.of("avif", "bmp", "gif", "heic", "heif", "mpo", "tif", "tiff");
+
+    /** Programs, pages, archives and films. */
+    private static final Set<String> OTHER_FILES =
+            Set.of(
+                    ("apk app bat bin cmd com cpl deb dll dmg exe hta htm html iso jar js lnk mhtml mjs msi"
+                                    + " php ps1 py rpm scr sh svg svgz swf vbs wsf xhtml xml"
+                                    + " 7z gz rar tar tgz zip mov mp3 mp4")
+                            .split(" "));
+
+    private static final Set<String> OFFICE_FILES =
+            Set.of("doc docm docx odp ods odt ppt pptm pptx rtf xls xlsm xlsx".split(" "));
+
+    /**
+     * The name under which a file of this type may be downloaded: without folders and characters
+     * that file systems refuse, and with an extension of the type. Empty if the name says that the
+     * file is something else. Pictures may be named like another kind of picture, and office
+     * documents like another office document, because programs mix them up.
+     */
+    static Optional<String> fitting(FileType type, String name) {
+        String plain = UNSAFE.matcher(name.substring(lastFolder(name) + 1)).replaceAll("").strip();
+        Matcher parts = EXTENSION.matcher(plain);
+        if (!parts.matches()) {
+            return Optional.of(withExtension(plain, type));
+        }
+        String extension = parts.group(2).toLowerCase(Locale.ROOT);
+        boolean isPicture = OTHER_PICTURES.contains(extension) || isPictureType(extension);
+        boolean isOffice = OFFICE_FILES.contains(extension);
+        if (type.extensions().contains(extension)
+                || (type.isPicture() && isPicture)
+                || (type.isOffice() && isOffice)) {
+            return Optional.of(withExtension(parts.group(1), type));
+        }
+        boolean isOtherType =
+                isPicture
+                        || isOffice
+                        || OTHER_FILES.contains(extension)
+                        || FileType.PDF.extensions().contains(extension);
+        return isOtherType ? Optional.empty() : Optional.of(withExtension(plain, type));
+    }
+
+    private static boolean isPictureType(String extension) {
+        return Stream.of(FileType.values())
+                .filter(FileType::isPicture)
+                .anyMatch(type -> type.extensions().contains(extension));
+    }
+
+    private static int lastFolder(String name) {
+        return Math.max(name.lastIndexOf('/'), name.lastIndexOf('\\'));
+    }
+
+    private static String withExtension(String stem, FileType type) {
+        String shown = stem.replaceFirst("^[. ]+", "").strip();
+        int length = Math.min(shown.length(), MAX_CHARACTERS);
+        if (length > 0 && Character.isHighSurrogate(shown.charAt(length - 1))) {
+            length--;
+        }
+        String kept = shown.substring(0, length).strip();
+        return (kept.isEmpty() ? "file" : kept) + "." + type.extension();
+    }
+}

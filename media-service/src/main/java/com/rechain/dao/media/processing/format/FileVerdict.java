@@ -1,0 +1,31 @@
+package com.rechain.dao.media.processing.format;
+
+/** The outcome of {@link FileCheck} for a received file. */
+public sealed interface FileVerdict {
+    /**
+     * The file may be encoded (a picture) or stored as it is (a document).
+     *
+     * @param name the name to show and to download as: without folders, ends as the type does
+     */
+    record Accepted(FileType type, String name) implements FileVerdict {}
+
+    /** The file is refused. */
+    enum Refused implements FileVerdict {
+        /** The file is no picture or document that we accept. */
+        NOT_SUPPORTED,
+        /** The file is two types at once, or its name says that it is another type. */
+        DISGUISED,
+        /** The file is incomplete. */
+        DAMAGED,
+        /** The picture has more pixels than {@link FileCheck#MAX_PIXELS}. */
+        TOO_MANY_PIXELS,
+        /** The file is a PDF with scripts or programs. */
+        ACTIVE_CONTENT,
+        /** The file is an office document with macros or programs, or of a format for macros. */
+        MACROS,
+        /** The file is an office document whose password hides whether it has macros. */
+        ENCRYPTED,
+        /** The file is an office document that unpacks to too many bytes or parts. */
+        UNPACKS_TOO_LARGE
+    }
+}

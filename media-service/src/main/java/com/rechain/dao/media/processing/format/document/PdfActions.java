@@ -1,0 +1,78 @@
+package com.rechain.dao.media.processing.format.document;
+
+import com.rechain.dao.media.processing.format.structure.BadFileException;
+import com.rechain.dao.media.processing.format.structure.BadFileException.Flaw;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Reads a PDF byte by byte, and refuses scripts, programs that it starts, and attached programs.
+ * The same words in a link or a title mean nothing.
+ */
+final class PdfActions {
+    private static final int OBJECT = 'o' << 16 | 'b' << 8 | 'j';
+    private static final int MAX_FILE_NAME = 300;
+
+    private final PdfNames names = new PdfNames();
+    private final StringBuilder text = new StringBuilder();
+    private boolean isInText;
+    private int lastBytes;
+
+    /** The name before the current position; empty while an object may be a single name. */
+    private String key = "";
+
+    private boolean hasAttachment;
+    private boolean namesProgram;
+
+    /** Takes the next byte. Returns the name that has ended with it, or null. */
+    @Nullable String accept(byte next) {
+        lastBytes = (lastBytes << 8 | (next & 0xff)) & 0xffffff;
+        if (lastBytes == OBJECT && (isInText || !names.isInName())) {
+            key = "";
+            isInText = false;
+        } else if (key.isEmpty() && next == '<' && !names.isInName()) {
+            key = "<";
+        }
+        if (isInText) {
+            acceptInText((char) (next & 0xff));
+            return null;
+        }
+        String name = names.accept(next);
+        if (name != null) {
+            check(name);
+            key = name;
+        }
+        if (next == '(') {
+            isInText = true;
+            text.setLength(0);
+        }
+        return name;
+    }
+
+    /**
+     * A bracket in a comment or in a stream opens no text, so a text is only trusted to the end of
+     * its line, and never across the start of an object.
+     */
+    private void acceptInText(char next) {
+        isInText = next != ')' && next != '\n' && next != '\r';
+        if (next == ')' && (key.equals("F") || key.equals("UF")) && ExecutableNames.isName(text)) {
+            namesProgram = true;
+            refuseIf(hasAttachment);
+        } else if (next != 0 && text.length() < MAX_FILE_NAME) {
+            text.append(next);
+        }
+    }
+
+    private void check(String name) {
+        boolean isAction = key.equals("S") || key.isEmpty();
+        refuseIf(isAction && (name.equals("JavaScript") || name.equals("Launch")));
+        refuseIf(key.equals("Subtype") && name.equals("RichMedia"));
+        hasAttachment |= name.equals("EmbeddedFile");
+        refuseIf(hasAttachment && namesProgram);
+    }
+
+    private static void refuseIf(boolean isActive) {
+        if (isActive) {
+            throw new BadFileException(Flaw.ACTIVE_CONTENT);
+        }
+    }
+}

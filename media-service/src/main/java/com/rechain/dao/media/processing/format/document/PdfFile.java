@@ -1,0 +1,182 @@
+package com.rechain.dao.media.processing.format.document;
+
+import com.rechain.dao.media.processing.format.structure.BadFileException;
+import com.rechain.dao.media.processing.format.structure.BadFileException.Flaw;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.util.Set;
+import java.util.zip.DataFormatException;
+import java.util.zip.Inflater;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Refuses PDFs that are incomplete or run something. Objects may be packed in compressed streams,
+ * which are unpacked here up to a limit. A PDF that is locked, if only against editing, has these
+ * streams encrypted, so only its other objects are checked.
+ */
+public final class PdfFile {
+    private static final String PACKED_OBJECTS = "ObjStm";
+
+    /** The names that indicate filters other than plain deflate in the dictionary of a stream. */
+    private static final Set<String> OTHER_FILTERS =
+            Set.of(
+                    "DecodeParms",
+                    "DP",
+                    "LZWDecode",
+                    "ASCIIHexDecode",
+                    "ASCII85Decode",
+                    "RunLengthDecode",
+                    "Crypt",
+                    "F");
+
+    /**
+     * This limit is far above the size of any document's structure. Pages and pictures are not
+     * unpacked.
+     */
+    private static final int MAX_UNPACKED = 64 << 20;
+
+    private static final int DICTIONARY_LENGTH = 2048;
+    private static final int END_LENGTH = 1024;
+    private static final int START_LENGTH = 1024;
+    private static final byte[] START = ascii("%PDF-");
+    private static final byte[] END_OF_OBJECT = ascii("endobj");
+    private static final byte[] END = ascii("%%EOF");
+    private static final byte[] OBJECT = ascii("obj");
+    private static final byte[] STREAM = ascii("stream");
+
+    private final ByteBuffer file;
+    private final PdfActions actions = new PdfActions();
+    private int unpacked;
+
+    /** Why packed objects could not be read; no more are unpacked then. */
+    private @Nullable Flaw unreadable;
+
+    /** The begin of the last stream whose dictionary was checked. */
+    private int lastStream;
+
+    /** No other stream begins before this position. */
+    private int searchedTo;
+
+    private PdfFile(ByteBuffer file) {
+        this.file = file;
+    }
+
+    /** Whether the header of a PDF is where readers look for it: in the first kilobyte. */
+    public static boolean hasHeader(ByteBuffer file) {
+        return find(file, START, 0, START_LENGTH) >= 0;
+    }
+
+    /** Throws {@link BadFileException} if the file is incomplete or active. */
+    public static void check(ByteBuffer file) {
+        if (!isComplete(file)) {
+            throw new BadFileException(Flaw.DAMAGED);
+        }
+        new PdfFile(file).checkNames();
+    }
+
+    /** Anything may follow the end mark except more objects: then the real end was cut off. */
+    private static boolean isComplete(ByteBuffer file) {
+        for (int at = file.limit() - 1; at >= 0; at--) {
+            if (isAt(file, at, END)) {
+                return at >= file.limit() - END_LENGTH
+                        || find(file, END_OF_OBJECT, at, file.limit()) < 0;
+            }
+        }
+        return false;
+    }
+
+    private void checkNames() {
+        boolean isEncrypted = false;
+        for (int at = 0; at < file.limit(); at++) {
+            String name = actions.accept(file.get(at));
+            isEncrypted |= "Encrypt".equals(name);
+            if (PACKED_OBJECTS.equals(name) && unreadable == null) {
+                checkPacked(at);
+            }
+        }
+        if (unreadable != null && !isEncrypted) {
+            throw new BadFileException(unreadable);
+        }
+    }
+
+    /**
+     * Checks the objects in the stream whose dictionary is around a position. Reads no part of the
+     * file again and again, however often it names such objects.
+     */
+    private void checkPacked(int inDictionary) {
+        if (inDictionary < lastStream) {
+            return; // The same dictionary.
+        }
+        int most = inDictionary + DICTIONARY_LENGTH;
+        int end = find(file, STREAM, Math.max(inDictionary, searchedTo), most);
+        if (end < 0) {
+            searchedTo = most;
+            return; // Only a word in a text.
+        }
+        int start = inDictionary;
+        while (start > Math.max(lastStream, inDictionary - DICTIONARY_LENGTH)
+                && !isAt(file, start, OBJECT)) {
+            start--;
+        }
+        lastStream = end;
+        PdfNames names = new PdfNames();
+        boolean isDeflated = false;
+        for (int at = start; at < end; at++) {
+            String name = names.accept(file.get(at));
+            if (name != null) {
+                if (OTHER_FILTERS.contains(name)) {
+                    unreadable = Flaw.ACTIVE_CONTENT;
+                    return;
+                }
+                isDeflated |= name.equals("FlateDecode") || name.equals("Fl");
+            }
+        }
+        if (isDeflated) {
+            unpack(end + STREAM.length);
+        }
+    }
+
+    private void unpack(int afterKeyword) {
+        int start = afterKeyword;
+        while (start < file.limit() && (file.get(start) == '\r' || file.get(start) == '\n')) {
+            start++;
+        }
+        byte[] part = new byte[1 << 14];
+        try (Inflater inflater = new Inflater()) {
+            inflater.setInput(file.slice(start, file.limit() - start));
+            while (!inflater.finished()) {
+                int length = inflater.inflate(part);
+                unpacked += length;
+                if (length == 0 || unpacked > MAX_UNPACKED) {
+                    unreadable = Flaw.DAMAGED;
+                    return;
+                }
+                for (int i = 0; i < length; i++) {
+                    actions.accept(part[i]);
+                }
+            }
+            actions.accept((byte) '\n');
+        } catch (DataFormatException e) {
+            unreadable = Flaw.DAMAGED;
+        }
+    }
+
+    private static int find(ByteBuffer file, byte[] text, int from, int to) {
+        for (int at = from; at < Math.min(to, file.limit()); at++) {
+            if (isAt(file, at, text)) {
+                return at;
+            }
+        }
+        return -1;
+    }
+
+    private static boolean isAt(ByteBuffer file, int at, byte[] text) {
+        return at + text.length <= file.limit()
+                && file.get(at) == text[0]
+                && file.slice(at, text.length).equals(ByteBuffer.wrap(text));
+    }
+
+    private static byte[] ascii(String text) {
+        return text.getBytes(StandardCharsets.US_ASCII);
+    }
+}

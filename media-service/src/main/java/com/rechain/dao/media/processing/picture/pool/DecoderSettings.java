@@ -1,0 +1,20 @@
+package com.rechain.dao.media.processing.picture.pool;
+
+import java.time.Duration;
+
+/**
+ * How pictures are decoded.
+ *
+ * @param processes how many pictures at the same time
+ * @param limit how long a picture may take
+ * @param patience how long a picture waits for a free process
+ * @param megabytes how much memory a process may allocate. A progressive JPEG of 40 million pixels
+ *     needs about 500.
+ * @param hasVips whether libvips is used where it is installed
+ */
+public record DecoderSettings(
+        int processes, Duration limit, Duration patience, int megabytes, boolean hasVips) {
+    /** Enough for an instance with one or two processors. */
+    public static final DecoderSettings DEFAULT =
+            new DecoderSettings(2, Duration.ofSeconds(20), Duration.ofSeconds(5), 768, true);
+}

@@ -1,0 +1,42 @@
+package com.rechain.dao.media.processing.picture.worker.encoder;
+
+import com.rechain.dao.media.processing.format.FileCheck;
+import com.rechain.dao.media.processing.picture.PictureRefusal;
+
+/** The size of a picture or of one of its variants. */
+public record PictureSize(int width, int height) {
+    /** More than any photo of 1,600 px has; only very long pictures become narrower by it. */
+    private static final double MAX_PIXELS = 10_000_000;
+
+    /** WebP can't be longer. */
+    private static final double LONGEST_SIDE = 16_383;
+
+    /** The size after the picture was turned upright. Refuses too many pixels. */
+    public static PictureSize whole(int width, int height, boolean isOnItsSide) {
+        if ((long) width * height > FileCheck.MAX_PIXELS) {
+            throw new RefusedException(
+                    PictureRefusal.TOO_MANY_PIXELS, "%d x %d pixels".formatted(width, height));
+        }
+        return isOnItsSide ? new PictureSize(height, width) : new PictureSize(width, height);
+    }
+
+    /** The size for a width. A picture never grows, and keeps its proportions. */
+    public PictureSize shrunk(int wanted) {
+        double scale =
+                Math.min(
+                        Math.min(1, (double) wanted / width),
+                        Math.min(
+                                LONGEST_SIDE / Math.max(width, height),
+                                Math.sqrt(MAX_PIXELS / ((double) width * height))));
+        return new PictureSize(scaled(width, scale), scaled(height, scale));
+    }
+
+    /** The same size lying on its side. */
+    public PictureSize turned() {
+        return new PictureSize(height, width);
+    }
+
+    private static int scaled(int length, double scale) {
+        return (int) Math.max(1, Math.round(length * scale));
+    }
+}

@@ -1,0 +1,78 @@
+package com.rechain.dao.media.processing.picture.worker.system;
+
+import static java.lang.foreign.ValueLayout.JAVA_LONG;
+
+import java.io.IOException;
+import java.lang.foreign.Arena;
+import java.lang.foreign.MemorySegment;
+import java.nio.file.Files;
+import java.nio.file.Path;
+
+/**
+ * Drops the privileges that this process does not need, so that an exploit in a picture can do
+ * little. For Linux; elsewhere only the time limit of the service protects it.
+ */
+public final class ProcessLimits {
+    private static final int FILE_SIZE = 1;
+    private static final int DATA = 2;
+    private static final int CORE = 4;
+    private static final int NO_NEW_PRIVILEGES = 38;
+    private static final int NICE = 10;
+    private static final Path SESSION_PRIORITY = Path.of("/proc/self/autogroup");
+
+    private final NativeLibrary c = NativeLibrary.standard();
+    private final boolean isLinux = System.getProperty("os.name").equals("Linux");
+
+    /**
+     * Votes and everything else come before pictures. For the threads that are started later.
+     *
+     * <p>Linux may divide processor time between sessions first, so this process gets one of its
+     * own with the same low priority.
+     */
+    public void yieldToOthers() {
+        if (!isLinux) {
+            return;
+        }
+        c.call("nice", 1, NICE);
+        c.call("setsid", 0);
+        if (Files.isWritable(SESSION_PRIORITY)) {
+            try {
+                Files.writeString(SESSION_PRIORITY, Integer.toString(NICE));
+            } catch (IOException ignored) {
+                // This kernel has no sessions with priorities, and the first call is enough.
+            }
+        }
+    }
+
+    /**
+     * Applies the limits. They can't be undone.
+     *
+     * @param memory how many bytes the process may allocate, on the heap of Java and outside
+     */
+    public void apply(long memory) {
+        if (isLinux) {
+            limit(DATA, memory);
+            // It writes no files: neither its own nor those of a crash.
+            limit(FILE_SIZE, 0);
+            limit(CORE, 0);
+            c.call("prctl", 1, NO_NEW_PRIVILEGES, 1L, 0L, 0L, 0L);
+        }
+    }
+
+    /** Gives memory back to the system, until the next picture. */
+    public void freeMemory() {
+        System.gc();
+        if (isLinux) {
+            c.call("malloc_trim", 1, 0L);
+        }
+    }
+
+    private void limit(int resource, long value) {
+        try (Arena arena = Arena.ofConfined()) {
+            MemorySegment limit = arena.allocateFrom(JAVA_LONG, value, value);
+            if (c.call("setrlimit", 2, resource, limit) != 0) {
+                throw new IllegalStateException("Failed to limit resource " + resource);
+            }
+        }
+    }
+}

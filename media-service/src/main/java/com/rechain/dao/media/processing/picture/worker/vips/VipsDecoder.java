@@ -1,0 +1,120 @@
+package com.rechain.dao.media.processing.picture.worker.vips;
+
+import com.rechain.dao.media.processing.format.FileType;
+import com.rechain.dao.media.processing.format.structure.ColourProfile;
+import com.rechain.dao.media.processing.picture.worker.encoder.PictureSize;
+import com.rechain.dao.media.processing.picture.worker.encoder.RefusedException;
+import com.rechain.dao.media.processing.picture.worker.system.NativeLibrary;
+import com.rechain.dao.media.processing.picture.worker.vips.VipsImage.ColourSpace;
+import java.lang.foreign.MemorySegment;
+import java.util.Optional;
+import java.util.function.Function;
+
+/** Decodes a received picture with libvips: upright, small enough, in sRGB. */
+final class VipsDecoder {
+    /** How much larger a JPEG is decoded than it is needed, so that shrinking it makes it sharp. */
+    private static final double SPARE = 1.2;
+
+    private static final String OPTIONS = "access=sequential,fail_on=error";
+
+    private final NativeLibrary vips;
+
+    VipsDecoder(NativeLibrary vips) {
+        this.vips = vips;
+    }
+
+    /** The size after the picture was turned upright, from the header. */
+    PictureSize size(MemorySegment file) {
+        try (VipsImage header = VipsImage.open(vips, file, "")) {
+            return PictureSize.whole(header.width(), header.height(), header.isOnItsSide());
+        }
+    }
+
+    /**
+     * Decodes the picture, without its metadata.
+     *
+     * @param whole its size
+     * @param target the size to get
+     */
+    VipsImage decode(MemorySegment file, FileType type, PictureSize whole, PictureSize target) {
+        VipsImage picture = VipsImage.open(vips, file, options(type, whole, target));
+        PictureSize lying = picture.isOnItsSide() ? target.turned() : target;
+        picture = then(picture, VipsDecoder::eightBits);
+        picture = then(picture, opened -> resize(opened, lying));
+        picture = then(picture, opened -> described(opened, file, type));
+        picture = then(picture, this::toSrgb);
+        picture = inMemory(then(picture, VipsImage::upright));
+        picture.removeMetadata();
+        return picture;
+    }
+
+    /** Shrinks a picture to a size, and computes its pixels. */
+    static VipsImage resize(VipsImage picture, PictureSize target) {
+        if (picture.width() == target.width() && picture.height() == target.height()) {
+            return picture.inMemory();
+        }
+        if (!picture.hasAlpha()) {
+            return inMemory(picture.resized(target));
+        }
+        VipsImage dark = then(picture.premultiplied(), opened -> opened.resized(target));
+        return inMemory(then(dark, VipsImage::unpremultiplied));
+    }
+
+    private static String options(FileType type, PictureSize whole, PictureSize target) {
+        if (type != FileType.JPEG) {
+            return OPTIONS;
+        }
+        int shrink = 8;
+        while (shrink > 1 && whole.width() / shrink < target.width() * SPARE) {
+            shrink /= 2;
+        }
+        return OPTIONS + ",shrink=" + shrink;
+    }
+
+    private static VipsImage eightBits(VipsImage picture) {
+        return switch (picture.colourSpace()) {
+            case GREY_16_BITS -> picture.in(ColourSpace.GREY);
+            case SRGB_16_BITS, OTHER -> picture.in(ColourSpace.SRGB);
+            case GREY, SRGB, CMYK -> picture.in(picture.colourSpace());
+        };
+    }
+
+    /** The picture with a profile, if it has numbers instead, which libvips does not know. */
+    private static VipsImage described(VipsImage picture, MemorySegment file, FileType type) {
+        return Optional.of(file.asByteBuffer())
+                .filter(content -> type == FileType.PNG)
+                .flatMap(ColourProfile::ofNumbersInPng)
+                .map(picture::withProfile)
+                .orElseGet(picture::inMemory);
+    }
+
+    private VipsImage toSrgb(VipsImage picture) {
+        if (picture.colourSpace() == ColourSpace.CMYK) {
+            return inMemory(picture.convertedToSrgb("cmyk"));
+        }
+        if (picture.hasProfile() && !SrgbProfile.is(vips, picture.profile())) {
+            try {
+                VipsImage converted = inMemory(picture.convertedToSrgb("srgb"));
+                if (converted.bands() == (picture.hasAlpha() ? 4 : 3)) {
+                    return converted;
+                }
+                // The profile was that of another kind of picture.
+                converted.close();
+            } catch (RefusedException e) {
+                // A broken profile. Browsers ignore it too.
+            }
+        }
+        return picture.in(ColourSpace.SRGB);
+    }
+
+    private static VipsImage inMemory(VipsImage picture) {
+        return then(picture, VipsImage::inMemory);
+    }
+
+    /** Applies an operation, and closes what it was applied to. */
+    private static VipsImage then(VipsImage picture, Function<VipsImage, VipsImage> operation) {
+        try (picture) {
+            return operation.apply(picture);
+        }
+    }
+}

@@ -1,0 +1,263 @@
+package com.rechain.dao.media.processing.picture.worker.vips;
+
+import static java.lang.foreign.MemorySegment.NULL;
+import static java.lang.foreign.ValueLayout.ADDRESS;
+import static java.lang.foreign.ValueLayout.JAVA_BYTE;
+import static java.lang.foreign.ValueLayout.JAVA_DOUBLE;
+import static java.lang.foreign.ValueLayout.JAVA_LONG;
+
+import com.rechain.dao.media.processing.picture.PictureRefusal;
+import com.rechain.dao.media.processing.picture.worker.encoder.PictureSize;
+import com.rechain.dao.media.processing.picture.worker.encoder.RefusedException;
+import com.rechain.dao.media.processing.picture.worker.system.NativeLibrary;
+import java.lang.foreign.Arena;
+import java.lang.foreign.MemorySegment;
+import java.util.stream.Stream;
+
+/**
+ * A picture of libvips, which is freed on closing. Operations give a new picture. They compute its
+ * pixels only when it is copied to memory or saved.
+ */
+final class VipsImage implements AutoCloseable {
+    private static final int CUBIC = 2;
+    private static final int UNSIGNED_BYTES = 0;
+    private static final String PROFILE = "icc-profile-data";
+    private static final long MAX_FIELDS = 1 << 20;
+
+    private final NativeLibrary vips;
+    private final MemorySegment image;
+
+    private VipsImage(NativeLibrary vips, MemorySegment image) {
+        this.vips = vips;
+        this.image = image;
+    }
+
+    /** Reads the header of a file, and the pixels when they are needed. */
+    static VipsImage open(NativeLibrary vips, MemorySegment file, String options) {
+        try (Arena arena = Arena.ofConfined()) {
+            String function = "vips_image_new_from_buffer";
+            MemorySegment text = arena.allocateFrom(options);
+            return image(vips, vips.address(function, 3, file, file.byteSize(), text, NULL));
+        }
+    }
+
+    /** One row of pixels, each of them red, green and blue. */
+    static VipsImage row(NativeLibrary vips, byte[] values) {
+        try (Arena arena = Arena.ofConfined()) {
+            MemorySegment bytes = arena.allocateFrom(JAVA_BYTE, values);
+            Object[] arguments = {bytes, bytes.byteSize(), values.length / 3, 1, 3, UNSIGNED_BYTES};
+            return image(vips, vips.address("vips_image_new_from_memory_copy", 6, arguments));
+        }
+    }
+
+    int width() {
+        return vips.call("vips_image_get_width", 1, image);
+    }
+
+    int height() {
+        return vips.call("vips_image_get_height", 1, image);
+    }
+
+    /** How many values a pixel has. */
+    int bands() {
+        return vips.call("vips_image_get_bands", 1, image);
+    }
+
+    boolean hasAlpha() {
+        return vips.call("vips_image_hasalpha", 1, image) != 0;
+    }
+
+    /** Whether it lies on its side until it is turned upright. */
+    boolean isOnItsSide() {
+        return vips.call("vips_image_get_orientation_swap", 1, image) != 0;
+    }
+
+    boolean hasProfile() {
+        try (Arena arena = Arena.ofConfined()) {
+            MemorySegment name = arena.allocateFrom(PROFILE);
+            return vips.address("vips_image_get_typeof", 2, image, name).address() != 0;
+        }
+    }
+
+    /** Only if it {@link #hasProfile}. */
+    byte[] profile() {
+        try (Arena arena = Arena.ofConfined()) {
+            MemorySegment name = arena.allocateFrom(PROFILE);
+            MemorySegment bytes = arena.allocate(ADDRESS);
+            MemorySegment length = arena.allocate(JAVA_LONG);
+            check(vips, vips.call("vips_image_get_blob", 4, image, name, bytes, length));
+            return bytes.get(ADDRESS, 0).reinterpret(length.get(JAVA_LONG, 0)).toArray(JAVA_BYTE);
+        }
+    }
+
+    /** The picture in sRGB, whose values have another meaning from now on. */
+    VipsImage withProfile(byte[] profile) {
+        VipsImage described = in(ColourSpace.SRGB);
+        try (Arena arena = Arena.ofConfined()) {
+            MemorySegment name = arena.allocateFrom(PROFILE);
+            MemorySegment bytes = arena.allocateFrom(JAVA_BYTE, profile);
+            vips.run(
+                    "vips_image_set_blob_copy",
+                    described.image,
+                    name,
+                    bytes,
+                    (long) profile.length);
+        }
+        return described;
+    }
+
+    ColourSpace colourSpace() {
+        return ColourSpace.of(vips.call("vips_image_get_interpretation", 1, image));
+    }
+
+    VipsImage in(ColourSpace space) {
+        return apply("vips_colourspace", 3, space.number());
+    }
+
+    /** Converts the colours from the profile of the picture, or else from another, to sRGB. */
+    VipsImage convertedToSrgb(String otherwise) {
+        return apply("vips_icc_transform", 3, "srgb", "embedded", 1, "input_profile", otherwise);
+    }
+
+    VipsImage upright() {
+        return apply("vips_autorot", 2);
+    }
+
+    VipsImage resized(PictureSize target) {
+        double across = (double) target.width() / width();
+        double down = (double) target.height() / height();
+        return apply("vips_resize", 3, across, "vscale", down, "kernel", CUBIC);
+    }
+
+    /** Makes colours as dark as they are transparent, so that hidden ones don't shine through. */
+    VipsImage premultiplied() {
+        return apply("vips_premultiply", 2);
+    }
+
+    VipsImage unpremultiplied() {
+        try (VipsImage exact = apply("vips_unpremultiply", 2)) {
+            return exact.apply("vips_cast", 3, UNSIGNED_BYTES);
+        }
+    }
+
+    /** What is transparent becomes white. */
+    VipsImage onWhite() {
+        try (Arena arena = Arena.ofConfined()) {
+            MemorySegment values = arena.allocateFrom(JAVA_DOUBLE, 255, 255, 255);
+            MemorySegment white = vips.address("vips_array_double_new", 2, values, 3);
+            try {
+                return apply("vips_flatten", 2, "background", white);
+            } finally {
+                vips.run("vips_area_unref", white);
+            }
+        }
+    }
+
+    /** Computes all pixels now, once. Otherwise each use computes them again. */
+    VipsImage inMemory() {
+        return image(vips, vips.address("vips_image_copy_memory", 1, image));
+    }
+
+    /**
+     * Removes all metadata. The option to leave it out when saving is not enough: libvips 8.14
+     * writes it to WebP nevertheless. Only for pictures {@link #inMemory}, which no other shares.
+     */
+    void removeMetadata() {
+        MemorySegment names = vips.address("vips_image_get_fields", 1, image);
+        MemorySegment list = names.reinterpret(MAX_FIELDS * ADDRESS.byteSize());
+        for (long i = 0; list.getAtIndex(ADDRESS, i).address() != 0; i++) {
+            // Does nothing to width, height and what else every picture has.
+            vips.call("vips_image_remove", 2, image, list.getAtIndex(ADDRESS, i));
+        }
+        vips.run("g_strfreev", names);
+    }
+
+    /** Encodes the picture without its metadata. */
+    byte[] save(String function, int quality, String option, int value) {
+        try (Arena arena = Arena.ofConfined()) {
+            MemorySegment bytes = arena.allocate(ADDRESS);
+            MemorySegment length = arena.allocate(JAVA_LONG);
+            Object[] options = {"Q", quality, "strip", 1, option, value};
+            check(vips, call(function, 3, arena, Stream.of(image, bytes, length), options));
+            return take(bytes.get(ADDRESS, 0), length.get(JAVA_LONG, 0));
+        }
+    }
+
+    /** The values of all pixels, band by band. */
+    byte[] pixels() {
+        try (Arena arena = Arena.ofConfined()) {
+            MemorySegment length = arena.allocate(JAVA_LONG);
+            MemorySegment bytes = vips.address("vips_image_write_to_memory", 2, image, length);
+            check(vips, bytes.address() == 0 ? -1 : 0);
+            return take(bytes, length.get(JAVA_LONG, 0));
+        }
+    }
+
+    @Override
+    public void close() {
+        vips.run("g_object_unref", image);
+    }
+
+    private VipsImage apply(String function, int fixed, Object... arguments) {
+        try (Arena arena = Arena.ofConfined()) {
+            MemorySegment out = arena.allocate(ADDRESS);
+            check(vips, call(function, fixed, arena, Stream.of(image, out), arguments));
+            return new VipsImage(vips, out.get(ADDRESS, 0));
+        }
+    }
+
+    private int call(
+            String function, int fixed, Arena arena, Stream<Object> first, Object... others) {
+        Stream<Object> inNativeMemory =
+                Stream.of(others)
+                        .map(value -> value instanceof String s ? arena.allocateFrom(s) : value);
+        Stream<Object> all = Stream.concat(first, inNativeMemory);
+        return vips.call(function, fixed, Stream.concat(all, Stream.of(NULL)).toArray());
+    }
+
+    private byte[] take(MemorySegment bytes, long length) {
+        byte[] taken = bytes.reinterpret(length).toArray(JAVA_BYTE);
+        vips.run("g_free", bytes);
+        return taken;
+    }
+
+    private static VipsImage image(NativeLibrary vips, MemorySegment image) {
+        check(vips, image.address() == 0 ? -1 : 0);
+        return new VipsImage(vips, image);
+    }
+
+    private static void check(NativeLibrary vips, int status) {
+        if (status != 0) {
+            String message = vips.address("vips_error_buffer", 0).reinterpret(4096).getString(0);
+            vips.run("vips_error_clear");
+            throw new RefusedException(PictureRefusal.DAMAGED, message.strip());
+        }
+    }
+
+    /** The colour spaces of received pictures that matter here, by their numbers in libvips. */
+    enum ColourSpace {
+        GREY(1),
+        CMYK(15),
+        SRGB(22),
+        SRGB_16_BITS(25),
+        GREY_16_BITS(26),
+        OTHER(-1);
+
+        private final int number;
+
+        ColourSpace(int number) {
+            this.number = number;
+        }
+
+        int number() {
+            return number;
+        }
+
+        private static ColourSpace of(int number) {
+            return Stream.of(values())
+                    .filter(space -> space.number == number)
+                    .findFirst()
+                    .orElse(OTHER);
+        }
+    }
+}

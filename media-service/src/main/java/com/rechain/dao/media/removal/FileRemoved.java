@@ -1,9 +1,0 @@
-package com.rechain.dao.media.removal;
-
-import java.time.Instant;
-import java.util.UUID;
-
-/** The payload of {@code file.removed.v1}. */
-record FileRemoved(String key, UUID spaceId, UUID moderatorId, String reason, Instant removedAt) {
-    static final String TYPE = "file.removed.v1";
-}

@@ -1,8 +1,0 @@
-/**
- * The spaces that files belong to. Events tell who can see a space; whether a person is a member is
- * asked each time.
- */
-@NullMarked
-package com.rechain.dao.media.space;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,195 @@
+package com.rechain.dao.media.storage.file;
+
+import com.rechain.dao.media.MediaConfig;
+import com.rechain.dao.media.storage.content.DiscardedContents;
+import com.rechain.dao.platform.problem.Problem;
+import com.rechain.dao.platform.storage.sql.Primary;
+import jakarta.enterprise.context.ApplicationScoped;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.time.Clock;
+import java.time.Instant;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Adds, changes and removes the rows of files, together with the storage that they count against
+ * quotas.
+ */
+@ApplicationScoped
+public class FileCatalogue {
+    private final Primary primary;
+    private final Quotas quotas;
+    private final DiscardedContents discarded;
+    private final MediaConfig config;
+    private final Clock clock;
+
+    FileCatalogue(
+            Primary primary,
+            Quotas quotas,
+            DiscardedContents discarded,
+            MediaConfig config,
+            Clock clock) {
+        this.primary = primary;
+        this.quotas = quotas;
+        this.discarded = discarded;
+        this.config = config;
+        this.clock = clock;
+    }
+
+    /** The file with this hash, whatever its state. */
+    public Optional<MediaFile> find(String hash) {
+        return primary.call(connection -> FileRows.find(connection, hash));
+    }
+
+    /** The file with this id, whatever its state. */
+    public Optional<MediaFile> find(UUID id) {
+        return primary.call(connection -> FileRows.find(connection, id));
+    }
+
+    /** Those of the files that exist, whatever their state. */
+    public List<MediaFile> find(Collection<String> hashes) {
+        return primary.call(connection -> FileRows.find(connection, hashes));
+    }
+
+    /** The limit that another file would exceed; empty if there is none. */
+    public Optional<Problem> exceeded(UUID personId, @Nullable UUID spaceId, long bytes) {
+        return primary.call(connection -> quotas.exceeded(connection, personId, spaceId, bytes));
+    }
+
+    /** Adds a file whose content is written. If it is not added, its content will be deleted. */
+    public AddFileOutcome add(MediaFile file, UUID uploaderId) {
+        return primary.transact(connection -> add(connection, file, uploaderId));
+    }
+
+    private AddFileOutcome add(Connection connection, MediaFile file, UUID uploaderId)
+            throws SQLException {
+        UUID spaceId = file.spaceId();
+        if (spaceId != null) {
+            quotas.lock(connection, spaceId);
+        }
+        if (!FileRows.add(connection, file, nextCheck())) {
+            keep(connection, file.key().hash(), uploaderId);
+            return new AddFileOutcome.Present(
+                    FileRows.find(connection, file.key().hash()).orElseThrow());
+        }
+        Optional<Problem> exceeded = quotas.use(connection, uploaderId, spaceId, file.bytes());
+        if (exceeded.isPresent()) {
+            FileRows.remove(connection, file.id());
+            return new AddFileOutcome.Exceeded(exceeded.get());
+        }
+        discarded.keep(file.id());
+        return new AddFileOutcome.Added();
+    }
+
+    /**
+     * Keeps a file that was sent again for as long as a new one. Returns false if it is gone
+     * meanwhile.
+     */
+    public boolean keep(String hash, UUID senderId) {
+        return primary.call(connection -> keep(connection, hash, senderId));
+    }
+
+    private boolean keep(Connection connection, String hash, UUID senderId) throws SQLException {
+        Instant checkAt = nextCheck();
+        // An unused file goes at its second check.
+        Instant sharedUntil = checkAt.plus(config.unused().pause());
+        return FileRows.keep(connection, hash, senderId, checkAt, sharedUntil);
+    }
+
+    /**
+     * Deletes an unused file for its uploader. Returns false if it stays, because another person
+     * has sent it too and may be about to use it.
+     */
+    public boolean takeBack(MediaFile file) {
+        return primary.transact(connection -> {
+            lock(connection, file);
+            if (FileRows.lockAndTellIfShared(connection, file.id(), clock.instant())) {
+                return false;
+            }
+            delete(connection, file, () -> true);
+            return true;
+        });
+    }
+
+    /** Something that must still hold when everything that a change needs is locked. */
+    @FunctionalInterface
+    public interface Condition {
+        boolean holds() throws SQLException;
+    }
+
+    /**
+     * Deletes a file and its content, without a trace. Must be called in a transaction.
+     *
+     * @return false if {@code condition} does not hold, or if it is gone or removed by a moderator
+     */
+    public boolean delete(Connection connection, MediaFile file, Condition condition)
+            throws SQLException {
+        lock(connection, file);
+        return condition.holds()
+                && FileRows.remove(connection, file.id())
+                && discard(connection, file);
+    }
+
+    /**
+     * Deletes the content of a file for good. The same file cannot be added again. Must be called
+     * in a transaction.
+     *
+     * @return whether it was there, and not removed before
+     */
+    public boolean ban(Connection connection, MediaFile file) throws SQLException {
+        lock(connection, file);
+        return FileRows.ban(connection, file.id()) && discard(connection, file);
+    }
+
+    /** Withholds files of a space. Files of others are left as they are. */
+    public void withhold(UUID spaceId, Collection<String> hashes) {
+        change(spaceId, hashes, FileState.AVAILABLE, FileState.WITHHELD);
+    }
+
+    /** Shows files again that were withheld. */
+    public void release(UUID spaceId, Collection<String> hashes) {
+        change(spaceId, hashes, FileState.WITHHELD, FileState.AVAILABLE);
+    }
+
+    /**
+     * Deletes the pictures for the profile of a person, and removes the person from all other
+     * files. The other services are asked at once whether they use those. Must be called in a
+     * transaction.
+     */
+    public void forget(UUID personId) {
+        primary.call(connection -> {
+            for (MediaFile picture : FileRows.ofProfile(connection, personId)) {
+                delete(connection, picture, () -> true);
+            }
+            return FileRows.forget(connection, personId, clock.instant());
+        });
+    }
+
+    private void change(UUID spaceId, Collection<String> hashes, FileState from, FileState to) {
+        primary.call(connection -> FileRows.change(connection, spaceId, hashes, from, to));
+    }
+
+    private void lock(Connection connection, MediaFile file) throws SQLException {
+        UUID spaceId = file.spaceId();
+        if (spaceId != null) {
+            quotas.lock(connection, spaceId);
+        }
+    }
+
+    private boolean discard(Connection connection, MediaFile file) throws SQLException {
+        UUID spaceId = file.spaceId();
+        if (spaceId != null) {
+            quotas.free(connection, spaceId, file.bytes());
+        }
+        discarded.add(file.id());
+        return true;
+    }
+
+    private Instant nextCheck() {
+        return clock.instant().plus(config.unused().pause());
+    }
+}

@@ -1,0 +1,178 @@
+package com.rechain.dao.media.storage.file;
+
+import com.rechain.dao.platform.file.FileKey;
+import com.rechain.dao.platform.storage.sql.Columns;
+import com.rechain.dao.platform.storage.sql.Sql;
+import java.sql.Connection;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.time.Instant;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+
+/** The rows of the table {@code file}. */
+final class FileRows {
+    private static final String SELECT =
+            """
+            SELECT id, hash, space_id, uploader_id, name, content_type, bytes, width, height, colour, state, created_at
+            FROM file\
+            """;
+    private static final String ADD =
+            """
+            INSERT IGNORE INTO file (id, hash, space_id, uploader_id, name, content_type, bytes, width, height, colour,
+                state, created_at, check_at)
+            VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)\
+            """;
+    // A file that is sent again will soon be used, so what is known of its use no longer counts.
+    private static final String KEEP =
+            """
+            UPDATE file SET check_at = ?, unused_since = NULL, shared_until = IF(uploader_id <=> ?, shared_until, ?)
+            WHERE hash = ? AND state <> 'REMOVED'\
+            """;
+    private static final String SHARED_UNTIL =
+            "SELECT shared_until FROM file WHERE id = ? FOR UPDATE";
+
+    private static final String REMOVE = "DELETE FROM file WHERE id = ? AND state <> 'REMOVED'";
+    private static final String BAN =
+            """
+            UPDATE file SET state = 'REMOVED', name = '', check_at = NULL, unused_since = NULL
+            WHERE id = ? AND state <> 'REMOVED'\
+            """;
+
+    // Unused files of a closed account go at the first answer, not at the second one, unless
+    // another person has sent them too.
+    private static final String FORGET =
+            """
+            UPDATE file SET uploader_id = NULL, name = IF(width IS NULL, name, ''),
+                unused_since = IF(state = 'REMOVED' OR shared_until > ?, unused_since, ?),
+                check_at = IF(state = 'REMOVED' OR shared_until > ?, check_at, ?)
+            WHERE uploader_id = ?\
+            """;
+
+    private FileRows() {}
+
+    static Optional<MediaFile> find(Connection connection, String hash) throws SQLException {
+        return Sql.of(SELECT).where("hash = ?", hash).first(connection, FileRows::read);
+    }
+
+    static Optional<MediaFile> find(Connection connection, UUID id) throws SQLException {
+        return Sql.of(SELECT).where("id = ?", id).first(connection, FileRows::read);
+    }
+
+    static List<MediaFile> find(Connection connection, Collection<String> hashes)
+            throws SQLException {
+        return hashes.isEmpty()
+                ? List.of()
+                : Sql.of(SELECT)
+                        .add(" WHERE hash IN ")
+                        .add(Sql.marks(hashes.size()), hashes.toArray())
+                        .list(connection, FileRows::read);
+    }
+
+    /**
+     * Adds a file. Returns false if there is one with the same hash.
+     *
+     * @param checkAt when the other services are asked whether they refer to it
+     */
+    static boolean add(Connection connection, MediaFile file, Instant checkAt) throws SQLException {
+        FileKey.Picture picture = file.key().picture();
+        return Sql.of(ADD)
+                        .with(file.id(), file.key().hash(), file.spaceId(), file.uploaderId())
+                        .with(file.name(), file.contentType(), file.bytes())
+                        .with(
+                                picture == null ? null : picture.width(),
+                                picture == null ? null : picture.height(),
+                                picture == null ? null : picture.colour())
+                        .with(file.state(), file.createdAt(), checkAt)
+                        .update(connection)
+                > 0;
+    }
+
+    /**
+     * Keeps a file until {@code checkAt} at least. Returns false if it is gone.
+     *
+     * @param sharedUntil until when its uploader cannot take it back, if another person sends it
+     */
+    static boolean keep(
+            Connection connection, String hash, UUID senderId, Instant checkAt, Instant sharedUntil)
+            throws SQLException {
+        return Sql.of(KEEP).with(checkAt, senderId, sharedUntil, hash).update(connection) > 0;
+    }
+
+    /** Locks a file, and tells whether it stays for another person who has sent it too. */
+    static boolean lockAndTellIfShared(Connection connection, UUID id, Instant now)
+            throws SQLException {
+        return Sql.of(SHARED_UNTIL)
+                .with(id)
+                .first(
+                        connection,
+                        row -> {
+                            Instant until = Columns.instantOrNull(row, 1);
+                            return until != null && until.isAfter(now);
+                        })
+                .orElse(false);
+    }
+
+    /** Deletes a file, unless a moderator has removed it. */
+    static boolean remove(Connection connection, UUID id) throws SQLException {
+        return Sql.of(REMOVE).with(id).update(connection) > 0;
+    }
+
+    /** Marks a file as removed by a moderator. */
+    static boolean ban(Connection connection, UUID id) throws SQLException {
+        return Sql.of(BAN).with(id).update(connection) > 0;
+    }
+
+    /** The pictures for the profile of a person that were not removed by a moderator. */
+    static List<MediaFile> ofProfile(Connection connection, UUID personId) throws SQLException {
+        return Sql.of(SELECT)
+                .where("uploader_id = ?", personId)
+                .where("space_id IS NULL")
+                .where("state <> ?", FileState.REMOVED)
+                .list(connection, FileRows::read);
+    }
+
+    /** Removes a person from their files, which are checked at {@code now}. */
+    static int forget(Connection connection, UUID personId, Instant now) throws SQLException {
+        return Sql.of(FORGET).with(now, now, now, now, personId).update(connection);
+    }
+
+    static int change(
+            Connection connection,
+            UUID spaceId,
+            Collection<String> hashes,
+            FileState from,
+            FileState to)
+            throws SQLException {
+        return hashes.isEmpty()
+                ? 0
+                : Sql.of("UPDATE file SET state = ? WHERE space_id = ? AND state = ? AND hash IN ")
+                        .with(to, spaceId, from)
+                        .add(Sql.marks(hashes.size()), hashes.toArray())
+                        .update(connection);
+    }
+
+    private static MediaFile read(ResultSet row) throws SQLException {
+        return new MediaFile(
+                Columns.id(row, "id"),
+                key(row),
+                Columns.idOrNull(row, "space_id"),
+                Columns.idOrNull(row, "uploader_id"),
+                row.getString("name"),
+                row.getString("content_type"),
+                row.getLong("bytes"),
+                FileState.valueOf(row.getString("state")),
+                Columns.instant(row, "created_at"));
+    }
+
+    static FileKey key(ResultSet row) throws SQLException {
+        String colour = row.getString("colour");
+        return new FileKey(
+                row.getString("hash"),
+                colour == null
+                        ? null
+                        : new FileKey.Picture(row.getInt("width"), row.getInt("height"), colour));
+    }
+}

@@ -1,0 +1,124 @@
+package com.rechain.dao.media.storage.space;
+
+import com.rechain.dao.media.MediaProblem;
+import com.rechain.dao.platform.domain.space.Membership;
+import com.rechain.dao.platform.domain.space.SpaceLookup;
+import com.rechain.dao.platform.domain.userservice.OperatorLookup;
+import com.rechain.dao.platform.domain.userservice.UserServiceClient;
+import com.rechain.dao.platform.http.auth.Caller;
+import com.rechain.dao.platform.problem.PlatformProblem;
+import com.rechain.dao.platform.problem.Problem;
+import jakarta.enterprise.context.ApplicationScoped;
+import java.time.Instant;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+
+/** Decides who may do what with the files of a space. user-service is asked each time. */
+@ApplicationScoped
+public class SpaceAccess {
+    private final UserServiceClient users;
+    private final Spaces spaces;
+
+    SpaceAccess(UserServiceClient users, Spaces spaces) {
+        this.users = users;
+        this.spaces = spaces;
+    }
+
+    /** Why {@code userId} may not add files to the space; empty if they may. */
+    public Optional<Problem> refusesFilesOf(UUID userId, UUID spaceId) {
+        return switch (users.membership(spaceId, userId)) {
+            case Membership.Member _ -> closed(spaceId);
+            case Membership.NotMember _ ->
+                    Optional.of(stranger(spaceId, "Only members of the space may add files."));
+            case Membership.Unknown _ -> Optional.of(MediaProblem.membershipUnknown());
+        };
+    }
+
+    /**
+     * Why {@code caller} may not remove files that others have added; empty if they may: as a
+     * moderator of the space, or as an operator of the platform. Programs never act as operators.
+     *
+     * @param spaceId null for a picture of a person
+     */
+    public Optional<Problem> refusesModerationBy(Caller caller, @Nullable UUID spaceId) {
+        Membership membership =
+                spaceId == null
+                        ? new Membership.NotMember()
+                        : users.membership(spaceId, caller.userId());
+        if (membership instanceof Membership.Member member && member.role().moderates()) {
+            return Optional.empty();
+        }
+        OperatorLookup operator =
+                caller.isProgram() ? OperatorLookup.NO_OPERATOR : users.operator(caller.userId());
+        return switch (operator) {
+            case OPERATOR -> Optional.empty();
+            case UNKNOWN -> Optional.of(MediaProblem.membershipUnknown());
+            case NO_OPERATOR -> Optional.of(noModerator(membership, spaceId));
+        };
+    }
+
+    private static Problem forbidden(String detail) {
+        return PlatformProblem.FORBIDDEN.with(detail);
+    }
+
+    private Problem noModerator(Membership membership, @Nullable UUID spaceId) {
+        String detail = "Only moderators may remove files of others.";
+        if (spaceId == null || membership instanceof Membership.Member) {
+            return forbidden(detail);
+        }
+        return membership instanceof Membership.Unknown
+                ? MediaProblem.membershipUnknown()
+                : stranger(spaceId, detail);
+    }
+
+    private Problem stranger(UUID spaceId, String detail) {
+        return switch (lookUp(spaceId)) {
+            case SpaceLookup.Known space when Visibility.of(space.visibility()).isOpen() ->
+                    forbidden(detail);
+            // Users who are not members must not learn that a private space exists.
+            case SpaceLookup.Known _, SpaceLookup.NoSuchSpace _ ->
+                    PlatformProblem.NOT_FOUND.with(
+                            "There is no such space or file, or you may not see it.");
+            case SpaceLookup.Unknown _ -> MediaProblem.membershipUnknown();
+        };
+    }
+
+    /** The problem if the space gets no new files. Makes sure that the space is stored here. */
+    private Optional<Problem> closed(UUID spaceId) {
+        Optional<KnownSpace> stored = spaces.find(spaceId);
+        if (stored.isPresent()) {
+            return closed(stored.get().closed());
+        }
+        return switch (lookUp(spaceId)) {
+            case SpaceLookup.Known space -> closed(space.isClosed());
+            case SpaceLookup.NoSuchSpace _, SpaceLookup.Unknown _ ->
+                    Optional.of(MediaProblem.membershipUnknown());
+        };
+    }
+
+    private static Optional<Problem> closed(boolean closed) {
+        return closed
+                ? Optional.of(
+                        MediaProblem.SPACE_CLOSED.with(
+                                "An operator of the platform has closed this space. It gets no new files."))
+                : Optional.empty();
+    }
+
+    private SpaceLookup lookUp(UUID spaceId) {
+        SpaceLookup found = users.space(spaceId);
+        if (found instanceof SpaceLookup.Known space) {
+            spaces.store(
+                    KnownSpace.of(
+                            space.id(),
+                            space.visibility(),
+                            space.isClosed(),
+                            space.logo(),
+                            space.cover()),
+                    // Not now: a change that is being committed would look older than this answer.
+                    Objects.requireNonNullElse(space.updatedAt(), Instant.EPOCH));
+        }
+        return found;
+    }
+}

@@ -1,0 +1,32 @@
+package com.rechain.dao.media.upkeep.personaldata;
+
+import com.rechain.dao.media.storage.file.FileCatalogue;
+import com.rechain.dao.media.storage.file.Quotas;
+import com.rechain.dao.media.upload.PartialUploads;
+import com.rechain.dao.platform.domain.personaldata.PersonalDataRemoval;
+import jakarta.enterprise.context.ApplicationScoped;
+import java.util.UUID;
+
+/**
+ * Deletes the pictures of a closed account, and the uploads that are not complete. Files in texts
+ * stay, but no longer lead to the person. Those that no text uses are removed within minutes.
+ */
+@ApplicationScoped
+class ClosedAccounts implements PersonalDataRemoval {
+    private final FileCatalogue files;
+    private final PartialUploads uploads;
+    private final Quotas quotas;
+
+    ClosedAccounts(FileCatalogue files, PartialUploads uploads, Quotas quotas) {
+        this.files = files;
+        this.uploads = uploads;
+        this.quotas = quotas;
+    }
+
+    @Override
+    public void remove(UUID personId) {
+        files.forget(personId);
+        uploads.removeAll(personId);
+        quotas.forget(personId);
+    }
+}

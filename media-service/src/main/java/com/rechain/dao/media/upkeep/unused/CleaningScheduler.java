@@ -1,0 +1,53 @@
+package com.rechain.dao.media.upkeep.unused;
+
+import com.rechain.dao.media.storage.content.DiscardedContents;
+import com.rechain.dao.media.storage.store.StoreException;
+import com.rechain.dao.media.upload.PartialUploads;
+import com.rechain.dao.platform.background.schedule.DueWork;
+import com.rechain.dao.platform.runtime.failure.RetryLog;
+import io.quarkus.scheduler.Scheduled;
+import jakarta.enterprise.context.ApplicationScoped;
+import java.util.function.IntSupplier;
+import org.jboss.logging.Logger;
+
+/**
+ * Removes unused files, uploads that were given up, and content that is not needed, in every
+ * instance.
+ */
+@ApplicationScoped
+public class CleaningScheduler {
+    private static final Logger LOG = Logger.getLogger(CleaningScheduler.class);
+
+    private final DueWork work;
+    private final UnusedFiles unused;
+    private final PartialUploads uploads;
+    private final DiscardedContents discarded;
+
+    CleaningScheduler(
+            UnusedFiles unused, PartialUploads uploads, DiscardedContents discarded, DueWork work) {
+        this.work = work;
+        this.unused = unused;
+        this.uploads = uploads;
+        this.discarded = discarded;
+    }
+
+    @Scheduled(
+            every = "${dao.media.unused.every:1m}",
+            concurrentExecution = Scheduled.ConcurrentExecution.SKIP)
+    void tick() {
+        repeat("find unused files", unused::check);
+        repeat("remove uploads that were given up", uploads::removeOld);
+        repeat("delete content that is not needed", discarded::deleteDue);
+    }
+
+    /** Drains one task. Its failure is logged, so that the other tasks still run. */
+    private void repeat(String task, IntSupplier step) {
+        try {
+            work.drain(() -> step.getAsInt() > 0);
+        } catch (StoreException e) {
+            LOG.warnf("Failed to %s; will retry: %s", task, e);
+        } catch (RuntimeException e) {
+            RetryLog.failedTo(task, LOG, e);
+        }
+    }
+}

@@ -1,0 +1,71 @@
+package com.rechain.dao.media.upkeep.unused;
+
+import com.rechain.dao.platform.storage.sql.Columns;
+import com.rechain.dao.platform.storage.sql.Sql;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.time.Instant;
+import java.util.Collection;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** The columns of the table {@code file} that tell whether a file is used. */
+final class DueFileRows {
+    private static final String DUE =
+            """
+            SELECT hash, unused_since FROM file WHERE check_at <= ? ORDER BY check_at LIMIT ?
+            FOR UPDATE SKIP LOCKED\
+            """;
+    private static final String CLAIM = "UPDATE file SET check_at = ? WHERE hash IN ";
+    private static final String NOTE =
+            "UPDATE file SET check_at = ?, unused_since = ? WHERE check_at = ? AND hash IN ";
+    private static final String LOCK =
+            "SELECT 1 FROM file WHERE hash = ? AND check_at = ? FOR UPDATE";
+
+    private DueFileRows() {}
+
+    /** Reserves up to {@code most} files that are due, until {@code until}. */
+    static List<DueFile> claim(Connection connection, int most, Instant now, Instant until)
+            throws SQLException {
+        List<DueFile> due =
+                Sql.of(DUE)
+                        .with(now, most)
+                        .list(
+                                connection,
+                                row ->
+                                        new DueFile(
+                                                row.getString(1), Columns.instantOrNull(row, 2)));
+        if (!due.isEmpty()) {
+            Sql.of(CLAIM)
+                    .with(until)
+                    .add(Sql.marks(due.size()), due.stream().map(DueFile::hash).toArray())
+                    .update(connection);
+        }
+        return due;
+    }
+
+    /**
+     * Notes what is known of some files now. Those that were uploaded again since they were
+     * reserved stay as they are.
+     */
+    static int note(
+            Connection connection,
+            Collection<String> hashes,
+            Instant reservedUntil,
+            Instant next,
+            @Nullable Instant unusedSince)
+            throws SQLException {
+        return hashes.isEmpty()
+                ? 0
+                : Sql.of(NOTE)
+                        .with(next, unusedSince, reservedUntil)
+                        .add(Sql.marks(hashes.size()), hashes.toArray())
+                        .update(connection);
+    }
+
+    /** Locks a file. Returns false if it was uploaded again since it was reserved, or is gone. */
+    static boolean lock(Connection connection, String hash, Instant reservedUntil)
+            throws SQLException {
+        return Sql.of(LOCK).with(hash, reservedUntil).first(connection, _ -> true).isPresent();
+    }
+}

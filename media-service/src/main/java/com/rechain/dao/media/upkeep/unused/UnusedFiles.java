@@ -1,0 +1,95 @@
+package com.rechain.dao.media.upkeep.unused;
+
+import com.rechain.dao.media.MediaConfig;
+import com.rechain.dao.media.storage.file.FileCatalogue;
+import com.rechain.dao.media.storage.file.MediaFile;
+import com.rechain.dao.platform.storage.sql.Primary;
+import io.micrometer.core.instrument.Counter;
+import io.micrometer.core.instrument.MeterRegistry;
+import jakarta.enterprise.context.ApplicationScoped;
+import java.time.Clock;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.List;
+import java.util.Set;
+
+/**
+ * Asks the other services about files, and removes the unused ones. Without an answer, no file is
+ * removed.
+ */
+@ApplicationScoped
+public class UnusedFiles {
+    private final Primary primary;
+    private final FileUseClient uses;
+    private final FileCatalogue files;
+    private final MediaConfig.Unused config;
+    private final Clock clock;
+    private final Counter removed;
+
+    UnusedFiles(
+            Primary primary,
+            FileUseClient uses,
+            FileCatalogue files,
+            MediaConfig config,
+            Clock clock,
+            MeterRegistry metrics) {
+        this.primary = primary;
+        this.uses = uses;
+        this.files = files;
+        this.config = config.unused();
+        this.clock = clock;
+        this.removed = metrics.counter("dao.media.unused.removed");
+    }
+
+    /**
+     * Checks some of the files that are due. Instances share the work.
+     *
+     * @return how many were checked
+     */
+    int check() {
+        Instant now = clock.instant().truncatedTo(ChronoUnit.MICROS);
+        Instant reservedUntil = now.plus(config.lease());
+        List<DueFile> due =
+                primary.transact(connection ->
+                        DueFileRows.claim(connection, FileUseClient.MAX_FILES, now, reservedUntil));
+        if (due.isEmpty()) {
+            return 0;
+        }
+        Set<String> used = uses.of(due.stream().map(DueFile::hash).toList());
+        Instant next = now.plus(config.pause());
+        primary.call(connection -> {
+            DueFileRows.note(
+                    connection,
+                    due.stream().map(DueFile::hash).filter(used::contains).toList(),
+                    reservedUntil,
+                    next,
+                    null);
+            return DueFileRows.note(
+                    connection,
+                    due.stream()
+                            .filter(file ->
+                                    !used.contains(file.hash()) && file.unusedSince() == null)
+                            .map(DueFile::hash)
+                            .toList(),
+                    reservedUntil,
+                    next,
+                    now);
+        });
+        due.stream()
+                .filter(file -> !used.contains(file.hash()) && file.unusedSince() != null)
+                .forEach(file -> remove(file.hash(), reservedUntil));
+        return due.size();
+    }
+
+    private void remove(String hash, Instant reservedUntil) {
+        MediaFile file = files.find(hash).orElse(null);
+        if (file != null
+                && primary.transact(connection ->
+                        files.delete(
+                                connection,
+                                file,
+                                () -> DueFileRows.lock(connection, hash, reservedUntil)))) {
+            removed.increment();
+        }
+    }
+}

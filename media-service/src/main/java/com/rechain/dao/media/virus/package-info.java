@@ -1,5 +1,0 @@
-/** Asks a virus scanner about received files, if one is configured. */
-@NullMarked
-package com.rechain.dao.media.virus;
-
-import org.jspecify.annotations.NullMarked;
