@@ -22,6 +22,10 @@ class ArchitectureTest {
                     "com.rechain.dao.user", "shared", "chain", "identity", "spaces", "operator");
 
     @ArchTest
+    static final ArchRule FEATURES_OF_SPACES_HAVE_NO_CYCLES =
+            slices().matching("com.rechain.dao.user.spaces.(*).(*)..").should().beFreeOfCycles();
+
+    @ArchTest
     static final ArchRule FEATURES_HAVE_NO_CYCLES =
             slices().matching("com.rechain.dao.user.(*).(*)..").should().beFreeOfCycles();
 }

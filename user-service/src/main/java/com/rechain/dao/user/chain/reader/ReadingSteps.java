@@ -143,7 +143,7 @@ final class ReadingSteps {
         long number = contract.deploymentBlock(deployed);
         if (deployment == null || number < deployment.block()) {
             Block first = Blocks.byNumber(nodes, number);
-            primary.call(c -> TokenRows.deployed(c, token.id(), first));
+            primary.call(c -> TokenRows.markDeployed(c, token.id(), first));
             deployment = new Token.Deployment(number, first.time());
         }
     }
@@ -155,7 +155,7 @@ final class ReadingSteps {
         primary.call(c -> AddressRows.add(c, token, step.addresses()));
         return save(
                 Progress.begin(at.block(), step.lastBlock(), at.rescans()),
-                c -> TokenRows.scanned(c, token.id(), step.lastBlock()));
+                c -> TokenRows.markScanned(c, token.id(), step.lastBlock()));
     }
 
     private StepOutcome read(Progress at) {

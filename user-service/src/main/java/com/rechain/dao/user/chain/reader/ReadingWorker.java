@@ -185,7 +185,7 @@ class ReadingWorker {
             if (!turn.lease().complete(c) || !turn.isDaily()) {
                 return 0;
             }
-            TokenRows.ready(c, tokenId, result.sum());
+            TokenRows.markReady(c, tokenId, result.sum());
             // Requests that have just found the older reading can still finish.
             ReadingRows.supersede(c, tokenId, turn.reading().id(), now.plus(HOUR));
             return ReadingRows.addDaily(c, tokenId, now.plus(DAY), now);
@@ -207,7 +207,7 @@ class ReadingWorker {
 
     /** Refuses the token until a daily reading adds up, and makes that due within an hour. */
     private void stopPublishing(Token token, TokenProblem problem) {
-        primary.call(c -> TokenRows.refused(c, token, problem));
+        primary.call(c -> TokenRows.markRefused(c, token, problem));
         Instant due = clock.instant().plus(HOUR);
         primary.call(c -> ReadingRows.pendingDaily(c, token.id()))
                 .ifPresent(next -> primary.call(c -> ReadingQueue.hasten(c, next.id(), due)));
@@ -228,7 +228,7 @@ class ReadingWorker {
             if (!turn.lease().discard(c)) {
                 return 0;
             }
-            TokenRows.refused(c, token, problem);
+            TokenRows.markRefused(c, token, problem);
             boolean hasAddedUp = ReadingRows.newest(c, token.id()).isPresent();
             return ReadingRows.addDaily(c, token.id(), now.plus(hasAddedUp ? HOUR : DAY), now);
         });

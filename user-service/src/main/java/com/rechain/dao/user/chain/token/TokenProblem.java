@@ -30,7 +30,7 @@ public record TokenProblem(
 
     /** Bounds the detail, which may quote a node. */
     public TokenProblem {
-        detail = TokenRows.line(detail, MAX_DETAIL);
+        detail = TokenRows.truncateLine(detail, MAX_DETAIL);
     }
 
     public static TokenProblem nodesFailing(String detail) {

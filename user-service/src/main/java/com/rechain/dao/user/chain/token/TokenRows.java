@@ -53,7 +53,10 @@ public final class TokenRows {
         TokenFacts facts = token.facts();
         return Sql.of(INSERT)
                         .with(token.id(), token.chainId(), token.contract().bytes())
-                        .with(line(facts.name(), 100), line(facts.symbol(), 20), facts.decimals())
+                        .with(
+                                truncateLine(facts.name(), 100),
+                                truncateLine(facts.symbol(), 20),
+                                facts.decimals())
                         .with(
                                 facts.totalSupply(),
                                 facts.delegates(),
@@ -67,7 +70,8 @@ public final class TokenRows {
      * Notes that a person wants the token, which postpones its deletion. Returns false if it is
      * unknown.
      */
-    public static boolean asked(Connection connection, long chainId, Address contract, Instant now)
+    public static boolean markAsked(
+            Connection connection, long chainId, Address contract, Instant now)
             throws SQLException {
         return Sql.of("UPDATE chain_token SET asked_at = ? WHERE contract = ? AND chain_id = ?")
                         .with(now, contract.bytes(), chainId)
@@ -75,13 +79,14 @@ public final class TokenRows {
                 == 1;
     }
 
-    public static int deployed(Connection connection, UUID id, Block first) throws SQLException {
+    public static int markDeployed(Connection connection, UUID id, Block first)
+            throws SQLException {
         return Sql.of("UPDATE chain_token SET first_block = ?, deployed_at = ? WHERE id = ?")
                 .with(first.number(), first.time(), id)
                 .update(connection);
     }
 
-    public static int scanned(Connection connection, UUID id, long block) throws SQLException {
+    public static int markScanned(Connection connection, UUID id, long block) throws SQLException {
         return Sql.of("UPDATE chain_token SET scanned_block = ? WHERE id = ? AND scanned_block < ?")
                 .with(block, id, block)
                 .update(connection);
@@ -93,11 +98,12 @@ public final class TokenRows {
                 .update(connection);
     }
 
-    public static int ready(Connection connection, UUID id, BigInteger supply) throws SQLException {
+    public static int markReady(Connection connection, UUID id, BigInteger supply)
+            throws SQLException {
         return Sql.of(CONCLUDE).with(Token.State.READY, supply, null, null, id).update(connection);
     }
 
-    public static int refused(Connection connection, Token token, TokenProblem why)
+    public static int markRefused(Connection connection, Token token, TokenProblem why)
             throws SQLException {
         return Sql.of(CONCLUDE)
                 .with(
@@ -126,7 +132,7 @@ public final class TokenRows {
     }
 
     /** Fits a text from a contract or node into a column. */
-    static String line(String text, int most) {
+    static String truncateLine(String text, int most) {
         return WrittenText.cleanLine(text)
                 .codePoints()
                 .mapToObj(Character::toString)

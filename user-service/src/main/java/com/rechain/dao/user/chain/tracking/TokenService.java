@@ -52,7 +52,7 @@ public class TokenService {
      * @param field the field of the request that errors name
      */
     public Token track(Chain chain, Address contract, UUID accountId, String field) {
-        if (!primary.call(c -> TokenRows.asked(c, chain.id(), contract, clock.instant()))) {
+        if (!primary.call(c -> TokenRows.markAsked(c, chain.id(), contract, clock.instant()))) {
             add(lookup.find(chain, contract, accountId, field));
         }
         Token token = primary.call(c -> TokenRows.find(c, chain.id(), contract)).orElseThrow();

@@ -1,7 +1,7 @@
 package com.rechain.dao.user.operator.space;
 
 import com.fasterxml.jackson.annotation.JsonIgnore;
-import com.rechain.dao.user.spaces.limit.Limits;
+import com.rechain.dao.user.spaces.core.limit.Limits;
 import java.util.UUID;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.jspecify.annotations.Nullable;

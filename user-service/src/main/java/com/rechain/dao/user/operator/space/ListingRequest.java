@@ -1,6 +1,6 @@
 package com.rechain.dao.user.operator.space;
 
-import com.rechain.dao.user.spaces.space.lookup.Placement;
+import com.rechain.dao.user.spaces.core.space.lookup.Placement;
 import jakarta.validation.constraints.NotNull;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
 

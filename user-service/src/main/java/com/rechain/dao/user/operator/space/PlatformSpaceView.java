@@ -1,9 +1,9 @@
 package com.rechain.dao.user.operator.space;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
-import com.rechain.dao.user.spaces.space.lookup.Placement;
-import com.rechain.dao.user.spaces.space.lookup.SpaceToken;
-import com.rechain.dao.user.spaces.space.lookup.Visibility;
+import com.rechain.dao.user.spaces.core.space.lookup.Placement;
+import com.rechain.dao.user.spaces.core.space.lookup.SpaceToken;
+import com.rechain.dao.user.spaces.core.space.lookup.Visibility;
 import java.time.Instant;
 import java.util.UUID;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;

@@ -191,8 +191,8 @@ class ReadingTurnsIT {
         api.awaitShown("/problem/code", "not-final");
         LocalChain.Block minted = SharedChain.get().latest();
         Block late = new Block(minted.number() + 1, minted.hash(), minted.time());
-        primary.call(
-                c -> TokenRows.deployed(c, TokenRows.find(c, api.rule()).orElseThrow().id(), late));
+        primary.call(c ->
+                TokenRows.markDeployed(c, TokenRows.find(c, api.rule()).orElseThrow().id(), late));
 
         SharedChain.get().mine(3);
 

@@ -2,8 +2,8 @@ package com.rechain.dao.user.spaces.meeting.link;
 
 import com.rechain.dao.platform.http.internal.InternalOnly;
 import com.rechain.dao.user.shared.web.NoStoreResponses;
-import com.rechain.dao.user.spaces.ballotlink.BallotLinks;
-import com.rechain.dao.user.spaces.ballotlink.InternalBallotLinkResource;
+import com.rechain.dao.user.spaces.members.ballotlink.BallotLinks;
+import com.rechain.dao.user.spaces.members.ballotlink.InternalBallotLinkResource;
 import io.smallrye.common.annotation.RunOnVirtualThread;
 import jakarta.validation.Valid;
 import jakarta.validation.constraints.NotNull;

@@ -1,6 +1,6 @@
 package com.rechain.dao.user.spaces.meeting.link;
 
-import com.rechain.dao.user.spaces.ballotlink.BallotAccessView;
+import com.rechain.dao.user.spaces.members.ballotlink.BallotAccessView;
 import java.util.UUID;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
 

@@ -1,7 +1,7 @@
 package com.rechain.dao.user.spaces.meeting.link;
 
 import com.rechain.dao.platform.openapi.Problems;
-import com.rechain.dao.user.spaces.ballotlink.ExchangeResponses;
+import com.rechain.dao.user.spaces.members.ballotlink.ExchangeResponses;
 import io.smallrye.common.annotation.RunOnVirtualThread;
 import jakarta.validation.Valid;
 import jakarta.validation.constraints.NotNull;

@@ -2,8 +2,8 @@ package com.rechain.dao.user.spaces.meeting.register;
 
 import com.rechain.dao.platform.http.internal.InternalOnly;
 import com.rechain.dao.platform.id.Ids;
-import com.rechain.dao.user.spaces.ballotlink.VoteClient;
 import com.rechain.dao.user.spaces.meeting.register.RegisterView.Entry;
+import com.rechain.dao.user.spaces.members.ballotlink.VoteClient;
 import io.smallrye.common.annotation.RunOnVirtualThread;
 import jakarta.validation.Valid;
 import jakarta.validation.constraints.NotNull;

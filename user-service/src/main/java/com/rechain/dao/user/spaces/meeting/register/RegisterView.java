@@ -1,8 +1,8 @@
 package com.rechain.dao.user.spaces.meeting.register;
 
+import com.rechain.dao.user.spaces.core.register.MemberDetails;
+import com.rechain.dao.user.spaces.core.weight.Weight;
 import com.rechain.dao.user.spaces.meeting.link.LetterCodes;
-import com.rechain.dao.user.spaces.register.MemberDetails;
-import com.rechain.dao.user.spaces.weight.Weight;
 import java.time.Instant;
 import java.util.List;
 import java.util.UUID;

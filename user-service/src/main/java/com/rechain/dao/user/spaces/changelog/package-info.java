@@ -1,9 +1,0 @@
-/**
- * Who changed which weight, role or rule of a space. An entry commits together with its change.
- * This package depends on no other feature, so that all can use it; {@code changehistory} lists the
- * entries.
- */
-@NullMarked
-package com.rechain.dao.user.spaces.changelog;
-
-import org.jspecify.annotations.NullMarked;

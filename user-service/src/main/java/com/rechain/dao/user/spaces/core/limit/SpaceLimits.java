@@ -1,0 +1,163 @@
+package com.rechain.dao.user.spaces.core.limit;
+
+import com.rechain.dao.platform.problem.Problem;
+import com.rechain.dao.platform.problem.ProblemException;
+import com.rechain.dao.platform.storage.sql.Columns;
+import com.rechain.dao.platform.storage.sql.Primary;
+import com.rechain.dao.platform.storage.sql.Sql;
+import com.rechain.dao.user.shared.web.UserProblem;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.transaction.Transactional;
+import jakarta.transaction.Transactional.TxType;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Optional;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Refuses what a closed space or one at its limits may not do. The refusals are exceptions, so that
+ * they also undo what the current transaction has written before. Reads the primary.
+ */
+@ApplicationScoped
+public class SpaceLimits {
+    private static final String TERMS =
+            """
+            SELECT s.closed_reason, l.members, l.open_proposals, l.invitations_per_day
+            FROM space s LEFT JOIN space_limits l ON l.space_id = s.id WHERE s.id = ?\
+            """;
+    private static final String MEMBERS =
+            "SELECT COUNT(*) FROM membership WHERE space_id = ? AND state = 'ACTIVE'";
+    private static final String INVITATIONS =
+            """
+            SELECT COUNT(*) FROM invitation
+            WHERE space_id = ? AND sent_at > ? AND kind <> 'LINK'\
+            """;
+    private static final Duration DAY = Duration.ofDays(1);
+
+    private final Primary primary;
+    private final LimitConfig defaults;
+    private final MemberQuota places = new MemberQuota();
+    private final Clock clock;
+
+    SpaceLimits(Primary primary, LimitConfig defaults, Clock clock) {
+        this.primary = primary;
+        this.defaults = defaults;
+        this.clock = clock;
+    }
+
+    /** What operators allow the space now; empty if there is no such space. */
+    public Optional<SpaceTerms> find(UUID spaceId) {
+        return primary.call(c -> Sql.of(TERMS).with(spaceId).first(c, this::terms));
+    }
+
+    /** The limits of spaces for which operators have set no other ones. */
+    public Limits defaults() {
+        return new Limits(
+                defaults.members(), defaults.openProposals(), defaults.invitationsPerDay());
+    }
+
+    /**
+     * Requires that the space is open.
+     *
+     * @throws ProblemException {@code space-closed}
+     */
+    public void requireOpen(UUID spaceId) {
+        open(spaceId);
+    }
+
+    /**
+     * Requires that the space is open and can have one more member. Needs the lock of the space's
+     * roster.
+     *
+     * @throws ProblemException {@code space-closed} or {@code space-limit-reached}
+     */
+    @Transactional(TxType.MANDATORY)
+    public void requirePlace(UUID spaceId) {
+        int most = open(spaceId).members();
+        Instant now = clock.instant();
+        if (!places.take(spaceId, most, now)) {
+            int members = count(Sql.of(MEMBERS).with(spaceId));
+            if (members >= most) {
+                throw new ProblemException(reached("members", most, "members"));
+            }
+            places.counted(spaceId, most, members, now);
+        }
+    }
+
+    /**
+     * Requires that the space is open and has not invited too many people in the last 24 hours.
+     * Call it after writing invitations: it counts them too.
+     *
+     * @throws ProblemException {@code space-closed} or {@code space-limit-reached}
+     */
+    @Transactional(TxType.MANDATORY)
+    public void requireFewInvitations(UUID spaceId) {
+        int most = open(spaceId).invitationsPerDay();
+        if (invitedToday(spaceId) > most) {
+            throw new ProblemException(
+                    reached("invitationsPerDay", most, "invitations in 24 hours"));
+        }
+    }
+
+    /**
+     * How many more people the space can invite today.
+     *
+     * @throws ProblemException {@code space-closed}
+     */
+    @Transactional(TxType.MANDATORY)
+    public int invitationsLeft(UUID spaceId) {
+        return Math.max(0, open(spaceId).invitationsPerDay() - invitedToday(spaceId));
+    }
+
+    private int invitedToday(UUID spaceId) {
+        return count(Sql.of(INVITATIONS).with(spaceId, clock.instant().minus(DAY)));
+    }
+
+    /** The problem of a request that a closed space refuses. */
+    static Problem closed(String reason) {
+        return UserProblem.SPACE_CLOSED
+                .with("An operator of the platform has closed this space: " + reason)
+                .and("reason", reason);
+    }
+
+    private static Problem reached(String limit, int most, String counted) {
+        return UserProblem.SPACE_LIMIT_REACHED
+                .with(
+                        "This space can have at most %d %s. Ask the operators of the platform for more."
+                                .formatted(most, counted))
+                .and("limit", limit)
+                .and("most", most);
+    }
+
+    private Limits open(UUID spaceId) {
+        SpaceTerms terms = find(spaceId).orElseGet(() -> new SpaceTerms(null, defaults()));
+        String reason = terms.closedReason();
+        if (reason != null) {
+            throw new ProblemException(closed(reason));
+        }
+        return terms.limits();
+    }
+
+    private int count(Sql select) {
+        return primary.call(c -> select.first(c, row -> row.getInt(1))).orElse(0);
+    }
+
+    private SpaceTerms terms(ResultSet row) throws SQLException {
+        return new SpaceTerms(
+                row.getString("closed_reason"),
+                new Limits(
+                        or(Columns.integerOrNull(row, "members"), defaults.members()),
+                        or(Columns.integerOrNull(row, "open_proposals"), defaults.openProposals()),
+                        or(
+                                Columns.integerOrNull(row, "invitations_per_day"),
+                                defaults.invitationsPerDay())));
+    }
+
+    private static int or(@Nullable Integer own, int usual) {
+        return own == null ? usual : own;
+    }
+}

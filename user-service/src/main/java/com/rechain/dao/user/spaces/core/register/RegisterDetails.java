@@ -1,0 +1,141 @@
+package com.rechain.dao.user.spaces.core.register;
+
+import com.rechain.dao.platform.storage.sql.Columns;
+import com.rechain.dao.platform.storage.sql.Primary;
+import com.rechain.dao.platform.storage.sql.Sql;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.transaction.Transactional;
+import jakarta.transaction.Transactional.TxType;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.UUID;
+import java.util.stream.Gatherers;
+
+/**
+ * Stores and reads member numbers and postal addresses on the primary, 1,000 people with one
+ * statement. A person is named by the id of a member's account, or by the id of an invitation.
+ */
+@ApplicationScoped
+public class RegisterDetails {
+    private static final int BATCH = 1_000;
+    private static final String FIND =
+            "SELECT person_id, member_number, postal_address FROM register_entry WHERE space_id = ? AND person_id IN ";
+    private static final String INSERT =
+            "INSERT INTO register_entry (space_id, person_id, member_number, postal_address) VALUES ";
+    private static final String OR_UPDATE =
+            " ON DUPLICATE KEY UPDATE member_number = VALUES(member_number), postal_address = VALUES(postal_address)";
+
+    private final Primary primary;
+
+    RegisterDetails(Primary primary) {
+        this.primary = primary;
+    }
+
+    /** The details of those of the people who have any. */
+    public Map<UUID, MemberDetails> of(UUID spaceId, Collection<UUID> people) {
+        Map<UUID, MemberDetails> found = new HashMap<>();
+        for (List<UUID> some : batches(people)) {
+            Sql select = Sql.of(FIND).with(spaceId).add(Sql.marks(some.size()), some.toArray());
+            primary.call(c ->
+                            select.list(
+                                    c,
+                                    row ->
+                                            Map.entry(
+                                                    Columns.id(row, "person_id"),
+                                                    MemberDetails.read(row))))
+                    .forEach(one -> found.put(one.getKey(), one.getValue()));
+        }
+        return found;
+    }
+
+    /**
+     * Applies changes. The caller has checked that the people belong to the space, and that no
+     * change has a {@link MemberDetails#flaw}.
+     *
+     * @return how many people have other details now
+     */
+    @Transactional(TxType.MANDATORY)
+    public int store(UUID spaceId, Map<UUID, MemberDetails> changes) {
+        Map<UUID, MemberDetails> stored = of(spaceId, changes.keySet());
+        List<Map.Entry<UUID, MemberDetails>> written = new ArrayList<>();
+        List<UUID> emptied = new ArrayList<>();
+        changes.forEach((id, change) -> {
+            MemberDetails before = stored.getOrDefault(id, MemberDetails.NONE);
+            MemberDetails after = change.over(before);
+            if (after.equals(before)) {
+                return;
+            }
+            if (after.equals(MemberDetails.NONE)) {
+                emptied.add(id);
+            } else {
+                written.add(Map.entry(id, after));
+            }
+        });
+        batches(written).forEach(some -> primary.call(insert(spaceId, some)::update));
+        batches(emptied).forEach(some -> delete(spaceId, some));
+        return written.size() + emptied.size();
+    }
+
+    /** Gives the details of invitations or of a member to the id that stands for the person now. */
+    @Transactional(TxType.MANDATORY)
+    public void pass(List<UUID> from, UUID to) {
+        Sql select =
+                Sql.of("SELECT * FROM register_entry WHERE person_id IN ")
+                        .add(Sql.marks(from.size()), from.toArray())
+                        .add(" ORDER BY person_id");
+        for (Stored one : primary.call(c -> select.list(c, Stored::read))) {
+            store(one.spaceId(), Map.of(to, one.details()));
+            delete(one.spaceId(), List.of(one.personId()));
+        }
+    }
+
+    private record Stored(UUID spaceId, UUID personId, MemberDetails details) {
+        static Stored read(ResultSet row) throws SQLException {
+            return new Stored(
+                    Columns.id(row, "space_id"),
+                    Columns.id(row, "person_id"),
+                    MemberDetails.read(row));
+        }
+    }
+
+    /** Removes the details of these accounts and invitations in all spaces. */
+    public int forget(Collection<UUID> people) {
+        return batches(people).stream()
+                .map(some ->
+                        Sql.of("DELETE FROM register_entry WHERE person_id IN ")
+                                .add(Sql.marks(some.size()), some.toArray()))
+                .mapToInt(delete -> primary.call(delete::update))
+                .sum();
+    }
+
+    private void delete(UUID spaceId, List<UUID> people) {
+        primary.call(
+                Sql.of("DELETE FROM register_entry WHERE space_id = ? AND person_id IN ")
+                                .with(spaceId)
+                                .add(Sql.marks(people.size()), people.toArray())
+                        ::update);
+    }
+
+    private static Sql insert(UUID spaceId, List<Map.Entry<UUID, MemberDetails>> rows) {
+        return Sql.of(INSERT)
+                .rows(
+                        rows,
+                        one ->
+                                Sql.row(
+                                        spaceId,
+                                        one.getKey(),
+                                        Objects.toString(one.getValue().number(), ""),
+                                        Objects.toString(one.getValue().postalAddress(), "")))
+                .add(OR_UPDATE);
+    }
+
+    private static <T> List<List<T>> batches(Collection<T> all) {
+        return all.stream().gather(Gatherers.windowFixed(BATCH)).toList();
+    }
+}

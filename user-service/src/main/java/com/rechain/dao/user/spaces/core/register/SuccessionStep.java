@@ -1,0 +1,11 @@
+package com.rechain.dao.user.spaces.core.register;
+
+import java.time.Instant;
+import java.util.UUID;
+
+/** Passes on what names a member whose membership moves to another account. */
+public interface SuccessionStep {
+
+    /** Runs under the lock of the roster, while {@code from} still is the member. */
+    void pass(UUID spaceId, UUID from, UUID to, Instant now);
+}

@@ -1,0 +1,48 @@
+package com.rechain.dao.user.spaces.core.roster;
+
+import com.rechain.dao.platform.domain.space.SpaceRole;
+import com.rechain.dao.platform.http.Caching;
+import com.rechain.dao.platform.http.auth.CurrentCaller;
+import com.rechain.dao.platform.http.problem.ProblemResponses;
+import com.rechain.dao.platform.problem.PlatformProblem;
+import com.rechain.dao.user.shared.web.NotFound;
+import com.rechain.dao.user.spaces.core.space.lookup.SpaceKey;
+import com.rechain.dao.user.spaces.core.space.lookup.SpaceReads;
+import com.rechain.dao.user.spaces.core.space.lookup.SpaceView;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.ws.rs.core.HttpHeaders;
+import jakarta.ws.rs.core.Response;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.function.Function;
+
+/** Answers with lists of a space that only its owners and admins may see. */
+@ApplicationScoped
+public class AdminOnlyLists {
+    private final SpaceReads spaces;
+    private final RoleReads roles;
+    private final CurrentCaller caller;
+
+    AdminOnlyLists(SpaceReads spaces, RoleReads roles, CurrentCaller caller) {
+        this.spaces = spaces;
+        this.roles = roles;
+        this.caller = caller;
+    }
+
+    /** The page that {@code list} reads for the id of the space, if the caller may see it. */
+    public Response answer(String idOrSlug, Function<UUID, ?> list) {
+        UUID me = caller.require().userId();
+        SpaceView space = spaces.visible(SpaceKey.parse(idOrSlug), Optional.of(me)).orElse(null);
+        if (space == null) {
+            return ProblemResponses.of(NotFound.space());
+        }
+        if (roles.role(space.id(), me).filter(SpaceRole::isOwnerOrAdmin).isEmpty()) {
+            return ProblemResponses.of(
+                    PlatformProblem.FORBIDDEN.with(
+                            "Only the owners and admins of a space may see this list."));
+        }
+        return Response.ok(list.apply(space.id()))
+                .header(HttpHeaders.CACHE_CONTROL, Caching.FOR_THE_CALLER)
+                .build();
+    }
+}

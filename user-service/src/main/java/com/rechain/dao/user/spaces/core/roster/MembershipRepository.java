@@ -1,0 +1,119 @@
+package com.rechain.dao.user.spaces.core.roster;
+
+import com.rechain.dao.platform.domain.space.SpaceRole;
+import com.rechain.dao.platform.storage.sql.Columns;
+import com.rechain.dao.platform.storage.sql.Primary;
+import com.rechain.dao.platform.storage.sql.Sql;
+import jakarta.enterprise.context.ApplicationScoped;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+
+/**
+ * Stores memberships in the primary database. Callers that write must hold the lock of the space's
+ * roster.
+ */
+@ApplicationScoped
+public class MembershipRepository {
+    private static final String FIND =
+            "SELECT * FROM membership WHERE space_id = ? AND account_id = ?";
+    private static final String ACTIVE_OF =
+            "SELECT * FROM membership WHERE account_id = ? AND state = 'ACTIVE' ORDER BY space_id";
+    private static final String OTHERS =
+            """
+            SELECT role FROM membership
+            WHERE space_id = ? AND account_id <> ? AND state = 'ACTIVE' AND role LIKE ? LIMIT 1\
+            """;
+    private static final String INSERT =
+            """
+            INSERT INTO membership (space_id, account_id, role, state, exclusion, joined_at, updated_at)
+            VALUES (?, ?, ?, ?, ?, ?, ?)\
+            """;
+    private static final String UPDATE =
+            """
+            UPDATE membership SET role = ?, state = ?, exclusion = ?, joined_at = ?, updated_at = ?
+            WHERE space_id = ? AND account_id = ?\
+            """;
+
+    private final Primary primary;
+
+    MembershipRepository(Primary primary) {
+        this.primary = primary;
+    }
+
+    public Optional<Membership> find(UUID spaceId, UUID accountId) {
+        return primary.call(c ->
+                Sql.of(FIND)
+                        .with(spaceId)
+                        .with(accountId)
+                        .first(c, MembershipRepository::membership));
+    }
+
+    /**
+     * The active memberships of an account, by space. Every transaction locks spaces in this order,
+     * so that two of them cannot deadlock.
+     */
+    List<Membership> activeOf(UUID accountId) {
+        return primary.call(
+                c -> Sql.of(ACTIVE_OF).with(accountId).list(c, MembershipRepository::membership));
+    }
+
+    /** Whether this member is the only owner of the space. */
+    public boolean isLastOwner(Membership membership) {
+        return membership.isOwner()
+                && !hasOther(membership.spaceId(), membership.accountId(), SpaceRole.OWNER.name());
+    }
+
+    /** Whether the space has members besides {@code accountId}. */
+    boolean hasOtherMember(UUID spaceId, UUID accountId) {
+        return hasOther(spaceId, accountId, "%");
+    }
+
+    void insert(Membership membership, Instant now) {
+        primary.call(c ->
+                Sql.of(INSERT)
+                        .with(membership.spaceId())
+                        .with(membership.accountId())
+                        .with(membership.role())
+                        .with(membership.state().announced())
+                        .with(membership.state().exclusion())
+                        .with(membership.joinedAt())
+                        .with(now)
+                        .update(c));
+    }
+
+    void update(Membership membership, Instant now) {
+        primary.call(c ->
+                Sql.of(UPDATE)
+                        .with(membership.role())
+                        .with(membership.state().announced())
+                        .with(membership.state().exclusion())
+                        .with(membership.joinedAt())
+                        .with(now)
+                        .with(membership.spaceId())
+                        .with(membership.accountId())
+                        .update(c));
+    }
+
+    private boolean hasOther(UUID spaceId, UUID accountId, String role) {
+        return primary.call(c ->
+                        Sql.of(OTHERS)
+                                .with(spaceId)
+                                .with(accountId)
+                                .with(role)
+                                .first(c, row -> row.getString("role")))
+                .isPresent();
+    }
+
+    private static Membership membership(ResultSet row) throws SQLException {
+        return new Membership(
+                Columns.id(row, "space_id"),
+                Columns.id(row, "account_id"),
+                SpaceRole.valueOf(row.getString("role")),
+                MembershipState.of(row.getString("state"), row.getString("exclusion")),
+                Columns.instant(row, "joined_at"));
+    }
+}

@@ -1,0 +1,45 @@
+package com.rechain.dao.user.spaces.core.roster.export;
+
+import com.rechain.dao.platform.http.internal.InternalOnly;
+import io.smallrye.common.annotation.RunOnVirtualThread;
+import jakarta.validation.constraints.Max;
+import jakarta.validation.constraints.Min;
+import jakarta.ws.rs.DefaultValue;
+import jakarta.ws.rs.GET;
+import jakarta.ws.rs.Path;
+import jakarta.ws.rs.PathParam;
+import jakarta.ws.rs.Produces;
+import jakarta.ws.rs.QueryParam;
+import jakarta.ws.rs.core.MediaType;
+import java.util.UUID;
+import org.eclipse.microprofile.openapi.annotations.Operation;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Tells notification-service the members with a role and the former members of a space. All others
+ * are plain members, and can be many.
+ */
+@Path("/internal/v1/spaces/{spaceId}/roster")
+@InternalOnly
+@Produces(MediaType.APPLICATION_JSON)
+@RunOnVirtualThread
+public class InternalRosterResource {
+    private static final int MAX_PAGE_SIZE = 5_000;
+
+    private final RosterExport roster;
+
+    InternalRosterResource(RosterExport roster) {
+        this.roster = roster;
+    }
+
+    /** A page of them; it is empty if there is no such space. */
+    @GET
+    @Operation(hidden = true)
+    public RosterView roster(
+            @PathParam("spaceId") UUID spaceId,
+            @QueryParam("after") @Nullable UUID after,
+            @QueryParam("limit") @DefaultValue("" + MAX_PAGE_SIZE) @Min(1) @Max(MAX_PAGE_SIZE)
+                    int limit) {
+        return roster.page(spaceId, after, limit);
+    }
+}

@@ -1,0 +1,45 @@
+package com.rechain.dao.user.spaces.core.roster.export;
+
+import com.rechain.dao.platform.domain.space.SpaceRole;
+import com.rechain.dao.platform.id.Ids;
+import com.rechain.dao.platform.storage.sql.Columns;
+import com.rechain.dao.platform.storage.sql.Primary;
+import com.rechain.dao.platform.storage.sql.Sql;
+import com.rechain.dao.user.spaces.core.roster.export.RosterView.Entry;
+import jakarta.enterprise.context.ApplicationScoped;
+import java.util.List;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+
+/** Reads the members that other services cannot take for plain members. */
+@ApplicationScoped
+class RosterExport {
+    private static final String PAGE =
+            """
+            SELECT account_id, role, state = 'ACTIVE' AS active FROM membership
+            WHERE space_id = ? AND account_id > ? AND (role <> 'MEMBER' OR state <> 'ACTIVE')
+            ORDER BY account_id LIMIT ?\
+            """;
+
+    private final Primary primary;
+
+    RosterExport(Primary primary) {
+        this.primary = primary;
+    }
+
+    /** Up to {@code limit} of them with ids above {@code after}. */
+    RosterView page(UUID spaceId, @Nullable UUID after, int limit) {
+        List<Entry> entries =
+                primary.call(connection ->
+                        Sql.of(PAGE)
+                                .with(spaceId, after == null ? Ids.BEFORE_ALL : after, limit)
+                                .list(
+                                        connection,
+                                        row ->
+                                                new Entry(
+                                                        Columns.id(row, 1),
+                                                        SpaceRole.valueOf(row.getString(2)),
+                                                        row.getBoolean(3))));
+        return new RosterView(entries, entries.size() < limit ? null : entries.getLast().userId());
+    }
+}

@@ -1,0 +1,26 @@
+package com.rechain.dao.user.spaces.core.space;
+
+import com.rechain.dao.user.spaces.core.space.lookup.SpaceView;
+import java.time.Instant;
+import java.util.UUID;
+
+/**
+ * What spaces need to know about their members. It is an interface because the package of the
+ * memberships, which implements it, depends on this one. Reads the primary, in the current
+ * transaction.
+ */
+public interface SpaceMembers {
+    /** Makes the founder of a new space its first owner. */
+    void addFounder(SpaceView space, UUID founder, Instant now);
+
+    /** The standing of an account in a space. */
+    Standing standing(UUID spaceId, UUID accountId);
+
+    /** What an account may do with the space itself. */
+    enum Standing {
+        NOT_A_MEMBER,
+        MEMBER,
+        /** May change the name, the description and the visibility of the space. */
+        OWNER_OR_ADMIN
+    }
+}

@@ -1,0 +1,97 @@
+package com.rechain.dao.user.spaces.core.space;
+
+import com.rechain.dao.platform.storage.sql.Columns;
+import com.rechain.dao.platform.storage.sql.Primary;
+import com.rechain.dao.platform.storage.sql.Sql;
+import io.quarkus.scheduler.Scheduled;
+import jakarta.enterprise.context.ApplicationScoped;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.UUID;
+
+/** Counts the members of public spaces in the background, so that the directory need not. */
+@ApplicationScoped
+public class SpaceSizes {
+    private static final Duration MAX_INTERVAL = Duration.ofHours(6);
+    private static final String DUE =
+            """
+            SELECT s.id FROM space s LEFT JOIN space_listing l ON l.space_id = s.id
+            WHERE s.visibility = 'PUBLIC' AND s.status = 'ACTIVE' AND (l.recount_at IS NULL OR l.recount_at <= ?)
+            ORDER BY l.recount_at, s.id DESC LIMIT 50\
+            """;
+    private static final String MEMBERS =
+            """
+            SELECT s.created_at, s.token_contract IS NOT NULL,
+                (SELECT COUNT(*) FROM membership m WHERE m.space_id = s.id AND m.state = 'ACTIVE')
+            FROM space s WHERE s.id = ?\
+            """;
+
+    // Admins can add people without asking them. Followers of a token space have no checkpoint.
+    private static final String JOINED =
+            """
+            SELECT COUNT(*)
+            FROM (SELECT space_id, account_id FROM membership WHERE space_id = ? AND state = 'ACTIVE' LIMIT 10000) m
+            STRAIGHT_JOIN account a ON a.id = m.account_id
+            WHERE a.status = 'ACTIVE' AND (a.email_verified_at IS NOT NULL OR a.wallet_address IS NOT NULL) AND (?
+                OR EXISTS (SELECT 1 FROM weight_checkpoint w
+                    WHERE w.space_id = m.space_id AND w.account_id = m.account_id AND w.source IN ('FOUNDED', 'JOINED'))
+                OR EXISTS (SELECT 1 FROM invitation i FORCE INDEX (ix_invitation_answered_by)
+                    WHERE i.answered_by = m.account_id AND i.space_id = m.space_id AND i.state = 'ACCEPTED'))\
+            """;
+    private static final String STORE =
+            """
+            INSERT INTO space_listing (space_id, members, joined_members, recount_at) VALUES (?, ?, ?, ?)
+            ON DUPLICATE KEY UPDATE members = ?, joined_members = ?, recount_at = ?\
+            """;
+
+    private final Primary primary;
+    private final Clock clock;
+
+    SpaceSizes(Primary primary, Clock clock) {
+        this.primary = primary;
+        this.clock = clock;
+    }
+
+    private record Size(Instant createdAt, boolean hasToken, int members) {}
+
+    @Scheduled(
+            every = "1m",
+            delayed = "1m",
+            concurrentExecution = Scheduled.ConcurrentExecution.SKIP)
+    void countDue() {
+        primary.call(Sql.of(DUE).with(clock.instant())::ids).forEach(this::count);
+    }
+
+    /** Counts an existing space. The next count follows after a tenth of its age. */
+    public void count(UUID spaceId) {
+        primary.call(connection -> store(connection, spaceId, clock.instant()));
+    }
+
+    private static int store(Connection connection, UUID id, Instant now) throws SQLException {
+        Size size =
+                Sql.of(MEMBERS)
+                        .with(id)
+                        .first(
+                                connection,
+                                row ->
+                                        new Size(
+                                                Columns.instant(row, 1),
+                                                row.getBoolean(2),
+                                                row.getInt(3)))
+                        .orElseThrow();
+        int joined =
+                Sql.of(JOINED)
+                        .with(id, size.hasToken())
+                        .first(connection, row -> row.getInt(1))
+                        .orElseThrow();
+        Duration interval = Duration.between(size.createdAt(), now).dividedBy(10);
+        Instant next = now.plus(interval.compareTo(MAX_INTERVAL) < 0 ? interval : MAX_INTERVAL);
+        return Sql.of(STORE)
+                .with(id, size.members(), joined, next)
+                .with(size.members(), joined, next)
+                .update(connection);
+    }
+}

@@ -1,0 +1,52 @@
+package com.rechain.dao.user.spaces.core.space.founding;
+
+import com.rechain.dao.platform.domain.weight.WeightScale;
+import com.rechain.dao.tally.rules.TokenRule;
+import com.rechain.dao.user.shared.text.Slug;
+import com.rechain.dao.user.spaces.core.space.lookup.Visibility;
+import com.rechain.dao.user.spaces.core.template.Joining;
+import com.rechain.dao.user.spaces.core.template.SpaceTemplate;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The values of a space that is created.
+ *
+ * @param template what chooses its first settings; null for the default settings
+ * @param timeZone the time zone of its votes, if a template is used; null for that of the founder
+ * @param token null unless a token gives its weights
+ * @param proposalThreshold the weight that publishing needs in a token space; null for the default
+ */
+public record NewSpace(
+        Slug slug,
+        String name,
+        String about,
+        Visibility visibility,
+        Joining joining,
+        boolean joinWithoutWeight,
+        @Nullable SpaceTemplate template,
+        @Nullable String timeZone,
+        boolean countRepresented,
+        WeightScale scale,
+        @Nullable TokenRule token,
+        @Nullable String proposalThreshold) {
+
+    /**
+     * This space with weights from a token, which are named by its symbol unless they have a unit.
+     */
+    NewSpace with(TokenRule rule, String symbol, @Nullable String threshold) {
+        String unit = scale.unit() != null || symbol.isEmpty() ? scale.unit() : symbol;
+        return new NewSpace(
+                slug,
+                name,
+                about,
+                visibility,
+                joining,
+                true,
+                SpaceTemplate.TOKEN_COMMUNITY,
+                timeZone,
+                countRepresented,
+                new WeightScale(rule.weightDecimals(), unit),
+                rule,
+                threshold);
+    }
+}

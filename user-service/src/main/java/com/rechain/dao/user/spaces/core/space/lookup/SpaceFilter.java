@@ -1,0 +1,21 @@
+package com.rechain.dao.user.spaces.core.space.lookup;
+
+import com.rechain.dao.platform.storage.sql.Sql;
+import com.rechain.dao.tally.chain.Address;
+import com.rechain.dao.user.shared.text.NameSearch;
+import org.jspecify.annotations.Nullable;
+
+/** Narrows a list of spaces to a part of their name, or to a token. */
+public record SpaceFilter(@Nullable NameSearch search, @Nullable Address token) {
+    public static final SpaceFilter ALL = new SpaceFilter(null, null);
+
+    Sql addTo(Sql select) {
+        if (search != null) {
+            select.add(search.condition("name"));
+        }
+        if (token != null) {
+            select.add(" AND token_contract = ?", token.hex());
+        }
+        return select;
+    }
+}

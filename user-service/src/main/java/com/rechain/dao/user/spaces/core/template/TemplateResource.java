@@ -1,0 +1,48 @@
+package com.rechain.dao.user.spaces.core.template;
+
+import com.rechain.dao.platform.http.Caching;
+import com.rechain.dao.user.chain.Chains;
+import io.smallrye.common.annotation.RunOnVirtualThread;
+import jakarta.ws.rs.GET;
+import jakarta.ws.rs.Path;
+import jakarta.ws.rs.Produces;
+import jakarta.ws.rs.core.HttpHeaders;
+import jakarta.ws.rs.core.MediaType;
+import jakarta.ws.rs.core.Response;
+import java.util.Arrays;
+import java.util.List;
+import org.eclipse.microprofile.openapi.annotations.Operation;
+import org.eclipse.microprofile.openapi.annotations.media.Schema;
+import org.eclipse.microprofile.openapi.annotations.responses.APIResponseSchema;
+import org.eclipse.microprofile.openapi.annotations.tags.Tag;
+
+/** Lists over HTTP the templates for new spaces. */
+@Path("/api/v1/space-templates")
+@Tag(name = "spaces")
+@Produces(MediaType.APPLICATION_JSON)
+@RunOnVirtualThread
+public class TemplateResource {
+    /** All templates. */
+    @Schema(name = "SpaceTemplates")
+    record Templates(List<TemplateView> items) {}
+
+    private final Templates all;
+
+    TemplateResource(Chains chains) {
+        all =
+                new Templates(
+                        Arrays.stream(SpaceTemplate.values())
+                                .map(template -> TemplateView.of(template, !chains.isEmpty()))
+                                .toList());
+    }
+
+    @GET
+    @Operation(
+            operationId = "listSpaceTemplates",
+            summary = "The templates for new spaces",
+            description = "Each choice of a template is explained in a sentence.")
+    @APIResponseSchema(Templates.class)
+    public Response templates() {
+        return Response.ok(all).header(HttpHeaders.CACHE_CONTROL, Caching.FOR_EVERYONE).build();
+    }
+}

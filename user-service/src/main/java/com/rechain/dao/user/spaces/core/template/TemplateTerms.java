@@ -1,0 +1,82 @@
+package com.rechain.dao.user.spaces.core.template;
+
+import java.time.Duration;
+import java.util.Map;
+
+/**
+ * What a template chooses. The majority is that of the voting system: most of them have more than
+ * one option to choose from, so a share in favour cannot be a rule for all of them.
+ *
+ * @param days how long a vote lasts, if its author chooses nothing else
+ */
+public record TemplateTerms(Joining joining, Quorum quorum, int days, Delegating delegating) {
+    /**
+     * How much participation a vote needs.
+     *
+     * @param members whether members are counted; otherwise weight
+     * @param percent of all of them, at least 1
+     */
+    public record Quorum(boolean members, int percent) {
+        public Quorum {
+            if (percent < 1 || percent > 100) {
+                throw new IllegalArgumentException("not a quorum: " + percent + " %");
+            }
+        }
+
+        static Quorum ofMembers(int percent) {
+            return new Quorum(true, percent);
+        }
+
+        static Quorum ofWeight(int percent) {
+            return new Quorum(false, percent);
+        }
+    }
+
+    /** How far members can pass on their weight. */
+    public enum Delegating {
+        NEVER(0),
+        ONCE(1),
+        REPEATEDLY(8);
+
+        private final int depth;
+
+        Delegating(int depth) {
+            this.depth = depth;
+        }
+    }
+
+    /** How long a vote lasts, if its author chooses nothing else. */
+    public Duration duration() {
+        return Duration.ofDays(days);
+    }
+
+    /** The voting rules in the form in which settings have them. */
+    public Map<String, Object> rules() {
+        return rules(false);
+    }
+
+    /**
+     * The same with a choice for quorums of members.
+     *
+     * @param countRepresented whether such a quorum counts members whose weight a delegate has cast
+     */
+    public Map<String, Object> rules(boolean countRepresented) {
+        String ofMembers =
+                countRepresented && delegating != Delegating.NEVER
+                        ? "PRESENT_OR_REPRESENTED"
+                        : "TURNOUT";
+        return Map.of(
+                "quorum",
+                Map.of(
+                        "base",
+                        quorum.members() ? ofMembers : "CAST",
+                        "comparison",
+                        "GE",
+                        "numerator",
+                        Integer.toString(quorum.percent()),
+                        "denominator",
+                        "100"),
+                "delegation",
+                Map.of("depth", Integer.toString(delegating.depth)));
+    }
+}

@@ -1,0 +1,39 @@
+package com.rechain.dao.user.spaces.core.weight;
+
+import com.fasterxml.jackson.annotation.JsonValue;
+import java.math.BigInteger;
+import java.util.Optional;
+import java.util.regex.Pattern;
+
+/**
+ * A voting weight: a whole number of the smallest unit, of up to 38 digits, never negative. In JSON
+ * it is a decimal string.
+ */
+public record Weight(BigInteger value) {
+    /** The form of a weight in text. */
+    public static final String FORM = "^(0|[1-9][0-9]{0,37})$";
+
+    public static final Weight ZERO = new Weight(BigInteger.ZERO);
+
+    /** The weight of a new member in a space without decimals. */
+    public static final Weight ONE = new Weight(BigInteger.ONE);
+
+    private static final Pattern PATTERN = Pattern.compile(FORM);
+
+    /** The weight in {@code text}; empty if the text is not one. */
+    public static Optional<Weight> parse(String text) {
+        return PATTERN.matcher(text).matches()
+                ? Optional.of(new Weight(new BigInteger(text)))
+                : Optional.empty();
+    }
+
+    public boolean isZero() {
+        return value.signum() == 0;
+    }
+
+    @JsonValue
+    @Override
+    public String toString() {
+        return value.toString();
+    }
+}

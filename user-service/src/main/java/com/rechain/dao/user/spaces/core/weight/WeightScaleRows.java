@@ -1,0 +1,67 @@
+package com.rechain.dao.user.spaces.core.weight;
+
+import com.rechain.dao.platform.domain.weight.WeightScale;
+import com.rechain.dao.platform.storage.sql.Sql;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.time.Instant;
+import java.util.UUID;
+
+/** The decimals and the unit that the weights of a space have now, and had at any instant. */
+public final class WeightScaleRows {
+    private static final String CURRENT =
+            "SELECT weight_decimals, weight_unit FROM space WHERE id = ?";
+    private static final String AT =
+            """
+            SELECT weight_decimals, weight_unit FROM weight_scale
+            WHERE space_id = ? AND effective_at <= ? ORDER BY effective_at DESC LIMIT 1\
+            """;
+    private static final String APPEND =
+            "INSERT INTO weight_scale (space_id, effective_at, weight_decimals, weight_unit) VALUES (?, ?, ?, ?)";
+
+    private WeightScaleRows() {}
+
+    /** The present scale. It cannot change while the caller holds the lock of the roster. */
+    public static WeightScale current(Connection connection, UUID spaceId) throws SQLException {
+        return read(connection, CURRENT, spaceId);
+    }
+
+    /**
+     * The present scale, which cannot change until the transaction ends. For callers that write
+     * weights without the lock of the roster.
+     */
+    public static WeightScale hold(Connection connection, UUID spaceId) throws SQLException {
+        return read(connection, CURRENT + " LOCK IN SHARE MODE", spaceId);
+    }
+
+    /** The present scale, once all transactions that {@link #hold} it have ended. */
+    public static WeightScale lock(Connection connection, UUID spaceId) throws SQLException {
+        return read(connection, CURRENT + " FOR UPDATE", spaceId);
+    }
+
+    /** The scale of the weights that the ledger has for {@code at}. */
+    public static WeightScale at(Connection connection, UUID spaceId, Instant at)
+            throws SQLException {
+        return Sql.of(AT)
+                .with(spaceId, at)
+                .first(connection, WeightScale::read)
+                .orElse(WeightScale.PLAIN);
+    }
+
+    /** Records a scale. Needs the lock of the roster. */
+    public static int append(
+            Connection connection, UUID spaceId, Instant effectiveAt, WeightScale scale)
+            throws SQLException {
+        return Sql.of(APPEND)
+                .with(spaceId, effectiveAt, scale.decimals(), scale.unit())
+                .update(connection);
+    }
+
+    private static WeightScale read(Connection connection, String query, UUID spaceId)
+            throws SQLException {
+        return Sql.of(query)
+                .with(spaceId)
+                .first(connection, WeightScale::read)
+                .orElse(WeightScale.PLAIN);
+    }
+}

@@ -1,5 +1,0 @@
-/** Exports the delegations of a space at an instant, page by page, for other services. */
-@NullMarked
-package com.rechain.dao.user.spaces.delegation.export;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,45 @@
+package com.rechain.dao.user.spaces.governance.rescaling;
+
+import com.rechain.dao.platform.domain.weight.WeightScale;
+import com.rechain.dao.platform.storage.sql.Sql;
+import com.rechain.dao.user.spaces.core.weight.Weight;
+import com.rechain.dao.user.spaces.core.weight.WeightLedger;
+import java.math.BigInteger;
+import java.sql.Connection;
+import java.sql.SQLException;
+
+/** Converts the weights that invitations and open links offer. */
+final class InvitationWeightRows {
+    private static final String PENDING =
+            "SELECT DISTINCT weight FROM invitation WHERE space_id = ? AND state = 'PENDING' AND weight > 0";
+
+    // An invitation that was answered or withdrawn gives nothing any more. It loses a weight that
+    // does not fit, so that it neither shows a wrong one nor blocks the change for ever.
+    private static final String MULTIPLY =
+            "UPDATE invitation SET weight = IF(weight < ?, weight * ?, NULL) WHERE space_id = ? AND weight > 0";
+    // DIV is limited to 64 bits.
+    private static final String DIVIDE =
+            "UPDATE invitation SET weight = IF(MOD(weight, ?) = 0, weight / ?, NULL) WHERE space_id = ? AND weight > 0";
+
+    private InvitationWeightRows() {}
+
+    static int convert(Connection connection, Rescaling rescaling) throws SQLException {
+        for (Weight weight :
+                Sql.of(PENDING).with(rescaling.spaceId()).list(connection, WeightLedger::weight)) {
+            if (rescaling.convert(weight).isEmpty()) {
+                throw rescaling.refusal(
+                        "invitation",
+                        "The weight %s of an unanswered invitation"
+                                .formatted(rescaling.from().text(weight.value())));
+            }
+        }
+        int more = rescaling.to() - rescaling.from().decimals();
+        BigInteger factor = BigInteger.TEN.pow(Math.abs(more));
+        Sql update =
+                more > 0
+                        ? Sql.of(MULTIPLY)
+                                .with(BigInteger.TEN.pow(WeightScale.MAX_DIGITS - more), factor)
+                        : Sql.of(DIVIDE).with(factor, factor);
+        return update.with(rescaling.spaceId()).update(connection);
+    }
+}

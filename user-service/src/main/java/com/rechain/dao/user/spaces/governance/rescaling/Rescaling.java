@@ -1,0 +1,37 @@
+package com.rechain.dao.user.spaces.governance.rescaling;
+
+import com.rechain.dao.platform.domain.weight.WeightScale;
+import com.rechain.dao.platform.problem.ProblemException;
+import com.rechain.dao.user.shared.web.UserProblem;
+import com.rechain.dao.user.spaces.core.weight.Weight;
+import java.time.Instant;
+import java.util.Optional;
+import java.util.UUID;
+
+/** One change of the decimals of a space. */
+record Rescaling(UUID spaceId, WeightScale from, int to, Instant effectiveAt) {
+    /** The weight with the new decimals; empty if they cannot hold it. */
+    Optional<Weight> convert(Weight weight) {
+        return WeightScale.convert(weight.value(), from.decimals(), to).map(Weight::new);
+    }
+
+    /**
+     * The refusal because of one weight.
+     *
+     * @param holder where the weight is, for programs
+     * @param subject the same for people, as the subject of a sentence
+     */
+    ProblemException refusal(String holder, String subject) {
+        boolean lowers = to < from.decimals();
+        String why =
+                lowers
+                        ? "%s has more than %d decimals. Change it first.".formatted(subject, to)
+                        : "%s would have more than %d digits. Choose fewer decimals."
+                                .formatted(subject, WeightScale.MAX_DIGITS);
+        return new ProblemException(
+                UserProblem.WEIGHTS_DO_NOT_FIT
+                        .with(why)
+                        .because("weightDecimals", lowers ? "exact" : "size", why)
+                        .and("holder", holder));
+    }
+}

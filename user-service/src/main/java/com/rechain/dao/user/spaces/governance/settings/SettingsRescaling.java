@@ -1,0 +1,46 @@
+package com.rechain.dao.user.spaces.governance.settings;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.rechain.dao.platform.domain.weight.RuleAmounts;
+import com.rechain.dao.platform.domain.weight.RuleAmounts.Conversion;
+import com.rechain.dao.platform.storage.sql.Primary;
+import com.rechain.dao.user.spaces.governance.settings.content.CanonicalSettings;
+import jakarta.enterprise.context.ApplicationScoped;
+import java.time.Instant;
+import java.util.Optional;
+import java.util.UUID;
+
+/**
+ * Converts the amounts of weight in the settings of a space to other decimals. Their meaning stays,
+ * so this is allowed where only proposals can change the settings.
+ */
+@ApplicationScoped
+public class SettingsRescaling {
+    private final SettingsVersions versions;
+    private final Primary primary;
+
+    SettingsRescaling(SettingsVersions versions, Primary primary) {
+        this.versions = versions;
+        this.primary = primary;
+    }
+
+    /**
+     * Adds a version if the settings have amounts. Needs the lock of the roster.
+     *
+     * @return the field that the new decimals cannot hold; empty if all fit
+     */
+    public Optional<String> convert(UUID spaceId, int from, int to, UUID editor, Instant now) {
+        SettingsView present = primary.call(c -> SettingsRows.latest(c, spaceId));
+        RuleAmounts amounts = RuleAmounts.inSettings(CanonicalSettings.tree(present.settings()));
+        if (amounts.isEmpty()) {
+            return Optional.empty();
+        }
+        return switch (amounts.convert(from, to)) {
+            case Conversion.Unfit(String field) -> Optional.of(field);
+            case Conversion.Converted(JsonNode json) -> {
+                versions.add(present, CanonicalSettings.parse(json.toString()), editor, null, now);
+                yield Optional.empty();
+            }
+        };
+    }
+}

@@ -1,0 +1,93 @@
+package com.rechain.dao.user.spaces.governance.settings;
+
+import com.rechain.dao.platform.domain.weight.WeightScale;
+import com.rechain.dao.platform.id.Ids;
+import com.rechain.dao.platform.storage.sql.Columns;
+import com.rechain.dao.platform.storage.sql.Sql;
+import com.rechain.dao.user.spaces.governance.settings.content.CanonicalSettings;
+import java.sql.Connection;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.util.Optional;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+
+/** Reads and adds versions of settings, over a connection to the primary or the replica. */
+final class SettingsRows {
+    private static final String LATEST =
+            "SELECT * FROM space_settings WHERE space_id = ? ORDER BY version DESC LIMIT 1";
+    private static final String WITH_SCALE =
+            """
+            SELECT settings.*, space.weight_decimals, space.weight_unit
+            FROM space LEFT JOIN space_settings settings ON settings.space_id = space.id
+            WHERE space.id = ? ORDER BY settings.version DESC LIMIT 1\
+            """;
+    private static final String FIND =
+            "SELECT * FROM space_settings WHERE space_id = ? AND version = ?";
+    private static final String INSERT =
+            """
+            INSERT INTO space_settings (space_id, version, content, sha256, set_by, proposal_id, set_at)
+            VALUES (?, ?, ?, ?, ?, ?, ?)\
+            """;
+
+    private SettingsRows() {}
+
+    /** The current settings. */
+    static SettingsView latest(Connection connection, UUID spaceId) throws SQLException {
+        return Sql.of(LATEST)
+                .with(spaceId)
+                .first(connection, SettingsRows::view)
+                .orElseGet(() -> SettingsView.defaults(spaceId));
+    }
+
+    /** The current settings of a space that exists, with the scale of their amounts. */
+    static ScaledSettings withScale(Connection connection, UUID spaceId) throws SQLException {
+        return Sql.of(WITH_SCALE)
+                .with(spaceId)
+                .first(
+                        connection,
+                        row ->
+                                new ScaledSettings(
+                                        row.getString("content") == null
+                                                ? SettingsView.defaults(spaceId)
+                                                : view(row),
+                                        WeightScale.read(row)))
+                .orElseThrow();
+    }
+
+    /** The settings of one version. */
+    static Optional<SettingsView> find(Connection connection, UUID spaceId, long version)
+            throws SQLException {
+        return version == 0
+                ? Optional.of(SettingsView.defaults(spaceId))
+                : Sql.of(FIND).with(spaceId).with(version).first(connection, SettingsRows::view);
+    }
+
+    static int insert(Connection connection, SettingsView view) throws SQLException {
+        return Sql.of(INSERT)
+                .with(view.spaceId())
+                .with(view.version())
+                .with(CanonicalSettings.text(view.settings()))
+                .with(view.sha256())
+                .with(view.setBy())
+                .with(view.proposalId())
+                .with(view.setAt())
+                .update(connection);
+    }
+
+    private static SettingsView view(ResultSet row) throws SQLException {
+        return new SettingsView(
+                Columns.id(row, "space_id"),
+                row.getLong("version"),
+                row.getString("sha256"),
+                CanonicalSettings.parse(row.getString("content")),
+                idOrNull(row, "set_by"),
+                idOrNull(row, "proposal_id"),
+                Columns.instant(row, "set_at"));
+    }
+
+    private static @Nullable UUID idOrNull(ResultSet row, String column) throws SQLException {
+        byte[] id = row.getBytes(column);
+        return id == null ? null : Ids.fromBytes(id);
+    }
+}

@@ -1,0 +1,202 @@
+package com.rechain.dao.user.spaces.governance.settings;
+
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.rechain.dao.platform.cache.response.EntityTag;
+import com.rechain.dao.platform.domain.space.SpaceRole;
+import com.rechain.dao.platform.problem.Problem;
+import com.rechain.dao.platform.storage.sql.Primary;
+import com.rechain.dao.user.spaces.core.changelog.Change;
+import com.rechain.dao.user.spaces.core.changelog.ChangeKind;
+import com.rechain.dao.user.spaces.core.changelog.ChangeLog;
+import com.rechain.dao.user.spaces.core.changelog.ChangeLog.Author;
+import com.rechain.dao.user.spaces.core.space.SpaceService;
+import com.rechain.dao.user.spaces.core.space.lookup.SpaceKey;
+import com.rechain.dao.user.spaces.core.space.lookup.SpaceView;
+import com.rechain.dao.user.spaces.core.weight.WeightLedger;
+import com.rechain.dao.user.spaces.governance.settings.content.CanonicalSettings;
+import com.rechain.dao.user.spaces.governance.settings.content.Settings;
+import com.rechain.dao.user.spaces.governance.settings.content.SettingsCheck;
+import com.rechain.dao.user.spaces.governance.settings.content.TokenSettings;
+import com.rechain.dao.user.spaces.governance.settings.content.TokenSettingsCheck;
+import com.rechain.dao.user.spaces.members.membership.MembershipService;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.transaction.Transactional;
+import jakarta.validation.ConstraintViolation;
+import jakarta.validation.Validator;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+
+/**
+ * Changes the governance settings of a space. Every change adds a version together with its event,
+ * under the lock of the space's roster. Versions are never changed.
+ */
+@ApplicationScoped
+public class SettingsService {
+    private final SpaceService spaces;
+    private final MembershipService memberships;
+    private final WeightLedger ledger;
+    private final Primary primary;
+    private final SettingsVersions versions;
+    private final Validator validator;
+    private final SettingsCheck check;
+    private final ChangeLog log;
+    private final TokenSettingsCheck tokens;
+
+    SettingsService(
+            SpaceService spaces,
+            MembershipService memberships,
+            WeightLedger ledger,
+            Primary primary,
+            SettingsVersions versions,
+            Validator validator,
+            SettingsCheck check,
+            ChangeLog log,
+            TokenSettingsCheck tokens) {
+        this.spaces = spaces;
+        this.memberships = memberships;
+        this.ledger = ledger;
+        this.primary = primary;
+        this.versions = versions;
+        this.validator = validator;
+        this.check = check;
+        this.log = log;
+        this.tokens = tokens;
+    }
+
+    /** The current settings of a space that exists. */
+    public ScaledSettings current(UUID spaceId) {
+        return primary.call(c -> SettingsRows.withScale(c, spaceId));
+    }
+
+    /** The current settings; empty if there is no such space. */
+    @Transactional
+    public Optional<SettingsView> find(UUID spaceId) {
+        return spaces.find(new SpaceKey.ById(spaceId))
+                .map(space -> primary.call(c -> SettingsRows.latest(c, space.id())));
+    }
+
+    /** Sets {@code wanted}, if {@code editor} may and {@code ifMatch} names the current version. */
+    @Transactional
+    public SettingsOutcome set(SpaceKey key, UUID editor, String ifMatch, Settings wanted) {
+        SpaceView space = spaces.findVisible(key, editor).orElse(null);
+        if (space == null) {
+            return new SettingsOutcome.UnknownSpace();
+        }
+        if (memberships.role(space.id(), editor).filter(SpaceRole::isOwnerOrAdmin).isEmpty()) {
+            return new SettingsOutcome.NotAllowed();
+        }
+        Instant now = ledger.lockExisting(space.id());
+        SettingsView present = primary.call(c -> SettingsRows.latest(c, space.id()));
+        if (present.settings().onlyByProposal()) {
+            return new SettingsOutcome.OnlyByProposal();
+        }
+        if (!new EntityTag(present.version()).isNamedBy(ifMatch)) {
+            return new SettingsOutcome.Stale();
+        }
+        // Programs that know nothing of tokens send the settings without one.
+        Settings whole =
+                wanted.token() == null ? wanted.withToken(present.settings().token()) : wanted;
+        return checked(present, whole, valid -> store(present, valid, Author.person(editor, now)));
+    }
+
+    /** Checks the merge patch {@code changes} without setting anything. */
+    @Transactional
+    public SettingsOutcome preview(UUID spaceId, ObjectNode changes) {
+        SettingsView present = find(spaceId).orElse(null);
+        return present == null
+                ? new SettingsOutcome.UnknownSpace()
+                : patched(present, changes, _ -> new SettingsOutcome.Set(present));
+    }
+
+    /** Applies the merge patch {@code changes}, which a proposal has decided. */
+    @Transactional
+    public SettingsOutcome decide(UUID spaceId, UUID proposalId, ObjectNode changes) {
+        Instant now = ledger.lock(spaceId).orElse(null);
+        if (now == null) {
+            return new SettingsOutcome.UnknownSpace();
+        }
+        SettingsView present = primary.call(c -> SettingsRows.latest(c, spaceId));
+        return patched(
+                present,
+                changes,
+                wanted -> store(present, wanted, Author.proposal(proposalId, now)));
+    }
+
+    private SettingsOutcome store(SettingsView present, Settings wanted, Author author) {
+        SettingsView next =
+                versions.add(present, wanted, author.userId(), author.proposalId(), author.at());
+        if (!next.sha256().equals(present.sha256())) {
+            log.add(
+                    present.spaceId(),
+                    author,
+                    List.of(new Change(ChangeKind.RULES, null, present.version(), next.version())));
+        }
+        return new SettingsOutcome.Set(next);
+    }
+
+    private SettingsOutcome patched(
+            SettingsView present, ObjectNode changes, Function<Settings, SettingsOutcome> use) {
+        try {
+            JsonNode merged = merge(CanonicalSettings.tree(present.settings()), changes);
+            Settings wanted = CanonicalSettings.read(merged);
+            String faults = faults(wanted);
+            return faults.isEmpty()
+                    ? checked(present, wanted, use)
+                    : new SettingsOutcome.Invalid(faults);
+        } catch (JsonProcessingException _) {
+            return new SettingsOutcome.Invalid(
+                    "Each field of changes must be a known setting with a value of its type. Only optional settings"
+                            + " can be removed.");
+        }
+    }
+
+    private SettingsOutcome checked(
+            SettingsView present, Settings wanted, Function<Settings, SettingsOutcome> use) {
+        Optional<Problem> refusal = tokens.refuse(present.settings().token(), wanted.token());
+        if (refusal.isPresent()) {
+            return new SettingsOutcome.Refused(refusal.get());
+        }
+        Settings canonical =
+                wanted.token() == null
+                        ? wanted
+                        : wanted.withToken(TokenSettings.of(wanted.token().rule()));
+        return check.refuse(present.spaceId(), canonical)
+                .<SettingsOutcome>map(SettingsOutcome.Refused::new)
+                .orElseGet(() -> use.apply(canonical));
+    }
+
+    private String faults(Settings wanted) {
+        return validator.validate(wanted).stream()
+                .map(SettingsService::fault)
+                .sorted()
+                .collect(Collectors.joining(" "));
+    }
+
+    private static String fault(ConstraintViolation<Settings> violation) {
+        return violation.getPropertyPath() + " " + violation.getMessage() + ".";
+    }
+
+    /** Applies a merge patch (RFC 7396). */
+    private static JsonNode merge(JsonNode target, ObjectNode patch) {
+        ObjectNode merged =
+                target instanceof ObjectNode object ? object.deepCopy() : patch.objectNode();
+        for (Map.Entry<String, JsonNode> change : patch.properties()) {
+            String name = change.getKey();
+            if (change.getValue().isNull()) {
+                merged.remove(name);
+            } else if (change.getValue() instanceof ObjectNode part) {
+                merged.set(name, merge(merged.path(name), part));
+            } else {
+                merged.set(name, change.getValue());
+            }
+        }
+        return merged;
+    }
+}

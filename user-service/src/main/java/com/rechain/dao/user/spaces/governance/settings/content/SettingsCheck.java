@@ -1,0 +1,198 @@
+package com.rechain.dao.user.spaces.governance.settings.content;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.rechain.dao.platform.domain.space.SpaceRole;
+import com.rechain.dao.platform.problem.FieldError;
+import com.rechain.dao.platform.problem.PlatformProblem;
+import com.rechain.dao.platform.problem.Problem;
+import com.rechain.dao.platform.storage.sql.Primary;
+import com.rechain.dao.platform.storage.sql.Sql;
+import com.rechain.dao.tally.json.Fault;
+import com.rechain.dao.tally.json.Parsed;
+import com.rechain.dao.tally.rules.Rules;
+import com.rechain.dao.tally.rules.SystemName;
+import com.rechain.dao.user.shared.web.UserProblem;
+import com.rechain.dao.user.spaces.core.weight.WeightLedger;
+import jakarta.enterprise.context.ApplicationScoped;
+import java.math.BigInteger;
+import java.util.Arrays;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+
+/**
+ * Keeps a space from locking itself out. The rules must be valid for a vote, and at least one
+ * member must be able to publish a proposal and get it signed. A space that was founded from a
+ * template cannot lose its quorum by a field that was left out. Reads the primary. A change of
+ * settings holds the lock of the roster meanwhile, a preview does not.
+ */
+@ApplicationScoped
+public class SettingsCheck {
+    private static final String AUTHOR =
+            """
+            SELECT 1 FROM membership m JOIN account a ON a.id = m.account_id
+            WHERE m.space_id = ? AND m.role = ? AND m.state = 'ACTIVE' AND a.status = 'ACTIVE'
+                AND %s >= ?
+            LIMIT 1\
+            """
+                    .formatted(WeightLedger.CURRENT_WEIGHT);
+    private static final String FROM_TEMPLATE =
+            "SELECT 1 FROM space WHERE id = ? AND template IS NOT NULL";
+    private static final String SIGNERS =
+            """
+            SELECT 1 FROM membership m JOIN account a ON a.id = m.account_id
+            WHERE m.space_id = ? AND m.role IN (%s) AND m.state = 'ACTIVE' AND a.status = 'ACTIVE'
+            LIMIT ?\
+            """;
+
+    private final Primary primary;
+    private final TokenSettingsCheck tokens;
+
+    SettingsCheck(Primary primary, TokenSettingsCheck tokens) {
+        this.primary = primary;
+        this.tokens = tokens;
+    }
+
+    /** The reason why a space cannot have the settings {@code wanted}; empty if it can. */
+    public Optional<Problem> refuse(UUID spaceId, Settings wanted) {
+        return rules(wanted).or(() -> quorum(spaceId, wanted)).or(() -> usable(spaceId, wanted));
+    }
+
+    private static Optional<Problem> rules(Settings wanted) {
+        JsonNode rules = CanonicalSettings.tree(wanted).path("defaultRules");
+        if (rules.isMissingNode()) {
+            return Optional.empty();
+        }
+        if (rules.has("token")) {
+            return Optional.of(
+                    unfit(
+                            List.of(
+                                    error(
+                                            new Fault(
+                                                    "token",
+                                                    "unknown-field",
+                                                    "Leave it out. Votes get the token of their space.")))));
+        }
+        if (wanted.token() != null) {
+            ((ObjectNode) rules).set("token", wanted.token().rule().toJson());
+        }
+        Parsed<Rules> parsed =
+                rules.has("system")
+                        ? Parsed.refused(
+                                "system",
+                                "unknown-field",
+                                "Leave it out. The author of a proposal chooses the system.")
+                        : Rules.parseWithDefaults(SystemName.BASIC, rules);
+        return parsed instanceof Parsed.Refused<Rules>(var faults)
+                ? Optional.of(unfit(faults.stream().map(SettingsCheck::error).toList()))
+                : Optional.empty();
+    }
+
+    /** Without a quorum in the rules it would be 0, and one ballot could decide. */
+    private Optional<Problem> quorum(UUID spaceId, Settings wanted) {
+        Map<String, Object> rules = wanted.defaultRules();
+        if (rules != null && (rules.containsKey("quorum") || rules.containsKey("preset"))) {
+            return Optional.empty();
+        }
+        String why = "Name a quorum. If one ballot should be enough, give it the amount \"0\".";
+        return primary.call(c -> Sql.of(FROM_TEMPLATE).with(spaceId).first(c, _ -> true))
+                .map(_ ->
+                        unfit(
+                                List.of(
+                                        new FieldError(
+                                                "settings.defaultRules.quorum", "required", why))));
+    }
+
+    private static FieldError error(Fault fault) {
+        String place = "settings.defaultRules" + (fault.place().isEmpty() ? "" : ".");
+        return new FieldError(place + fault.place(), fault.rule(), fault.message());
+    }
+
+    private static Problem unfit(List<FieldError> errors) {
+        return PlatformProblem.MALFORMED_REQUEST
+                .with(
+                        errors.stream()
+                                .map(error -> error.field() + ": " + error.message())
+                                .collect(Collectors.joining(" ")))
+                .because(errors);
+    }
+
+    /**
+     * If only proposals can change the settings, a member must be able to publish one with actions.
+     */
+    private Optional<Problem> usable(UUID spaceId, Settings wanted) {
+        Optional<String> lockout =
+                Optional.ofNullable(wanted.token())
+                        .flatMap(token -> tokens.lockout(token.rule(), wanted.onlyByProposal()));
+        if (lockout.isPresent()) {
+            return unusable("token", lockout.get());
+        }
+        if (!hasAuthor(spaceId, wanted, _ -> true)) {
+            return unusable(
+                    "proposing",
+                    "No member would have both the role and the weight to publish a proposal.");
+        }
+        return canSign(spaceId, wanted)
+                ? Optional.empty()
+                : unusable(
+                        "signOffs",
+                        "There would be too few other members who could sign a proposal.");
+    }
+
+    /** Authors cannot sign their own proposals, so an author with a signing role does not count. */
+    private boolean canSign(UUID spaceId, Settings wanted) {
+        Settings.SignOffs asked = wanted.signOffs();
+        if (asked.count() == 0) {
+            return true;
+        }
+        int signers = signers(spaceId, asked.role(), asked.count() + 1);
+        return signers > asked.count()
+                || (signers == asked.count()
+                        && hasAuthor(spaceId, wanted, role -> !role.isAtLeast(asked.role())));
+    }
+
+    /**
+     * Whether a member with one of these roles may publish proposals and has enough weight. Roles
+     * with few members are tried first, because one of them usually can.
+     */
+    private boolean hasAuthor(UUID spaceId, Settings wanted, Predicate<SpaceRole> which) {
+        Settings.Proposing proposing = wanted.proposing();
+        return roles(which).stream()
+                .filter(role -> proposing.admits(role, wanted.onlyByProposal()))
+                .anyMatch(role -> hasAuthor(spaceId, role, wanted));
+    }
+
+    private boolean hasAuthor(UUID spaceId, SpaceRole role, Settings wanted) {
+        BigInteger threshold = new BigInteger(wanted.proposing().threshold());
+        if (wanted.token() != null && role == SpaceRole.MEMBER) {
+            return tokens.hasHolderOf(wanted.token().rule(), threshold);
+        }
+        // In a token space, the other roles need no weight.
+        BigInteger least = wanted.token() == null ? threshold : BigInteger.ZERO;
+        Sql author = Sql.of(AUTHOR).with(spaceId).with(role).with(least);
+        return primary.call(c -> author.first(c, _ -> role)).isPresent();
+    }
+
+    /** How many members may sign. Counts up to {@code most}. */
+    private int signers(UUID spaceId, SpaceRole least, int most) {
+        List<SpaceRole> roles = roles(role -> role.isAtLeast(least));
+        String placeholders = String.join(", ", Collections.nCopies(roles.size(), "?"));
+        Sql signers = Sql.of(SIGNERS.formatted(placeholders)).with(spaceId);
+        roles.forEach(signers::with);
+        return primary.call(c -> signers.with(most).list(c, _ -> 1)).size();
+    }
+
+    private static List<SpaceRole> roles(Predicate<SpaceRole> which) {
+        return Arrays.stream(SpaceRole.values()).filter(which).toList();
+    }
+
+    private static Optional<Problem> unusable(String part, String why) {
+        return Optional.of(
+                UserProblem.SETTINGS_UNUSABLE.with(why).because("settings." + part, "usable", why));
+    }
+}

@@ -1,0 +1,234 @@
+package com.rechain.dao.user.spaces.imports.addressless;
+
+import com.rechain.dao.platform.domain.space.SpaceRole;
+import com.rechain.dao.platform.problem.PlatformProblem;
+import com.rechain.dao.platform.problem.ProblemException;
+import com.rechain.dao.platform.storage.sql.Primary;
+import com.rechain.dao.platform.storage.sql.Sql;
+import com.rechain.dao.user.identity.account.AccountService;
+import com.rechain.dao.user.identity.account.AddresslessAccounts;
+import com.rechain.dao.user.identity.account.CloseOutcome;
+import com.rechain.dao.user.spaces.core.changelog.Change;
+import com.rechain.dao.user.spaces.core.changelog.ChangeKind;
+import com.rechain.dao.user.spaces.core.changelog.ChangeLog;
+import com.rechain.dao.user.spaces.core.register.KeptMemberships;
+import com.rechain.dao.user.spaces.core.roster.MemberView;
+import com.rechain.dao.user.spaces.core.roster.MembershipState;
+import com.rechain.dao.user.spaces.core.roster.Roster;
+import com.rechain.dao.user.spaces.core.roster.RosterChanges;
+import com.rechain.dao.user.spaces.core.space.lookup.NotInTokenSpace;
+import com.rechain.dao.user.spaces.core.space.lookup.SpaceKey;
+import com.rechain.dao.user.spaces.core.space.lookup.SpaceView;
+import com.rechain.dao.user.spaces.core.weight.WeightLedger;
+import com.rechain.dao.user.spaces.core.weight.WeightSource;
+import com.rechain.dao.user.spaces.imports.list.ListAccess;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.transaction.Transactional;
+import jakarta.transaction.Transactional.TxType;
+import java.time.Instant;
+import java.util.List;
+import java.util.Objects;
+import java.util.UUID;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/** Adds, corrects and erases members without an address. Each change is in the log of the space. */
+@ApplicationScoped
+public class AddresslessMembers {
+
+    /** So many members can share one address. The limit keeps a space from flooding a mailbox. */
+    static final int MAX_SHARING = 10;
+
+    static final String TOO_MANY_SHARING =
+            "must not be an address that %d members share already".formatted(MAX_SHARING);
+
+    // The links behind letters have no address, and stay.
+    private static final String END_MAILED_LINKS =
+            "UPDATE mail_link SET revoked_at = ? WHERE account_id = ? AND kind = 'BALLOT' AND revoked_at IS NULL AND address <> ''";
+
+    private final AddresslessAccounts accounts;
+    private final AccountService closing;
+    private final ListAccess access;
+    private final Roster roster;
+    private final WeightLedger ledger;
+    private final ChangeLog log;
+    private final Primary primary;
+    private final KeptMemberships kept;
+
+    AddresslessMembers(
+            AddresslessAccounts accounts,
+            AccountService closing,
+            ListAccess access,
+            Roster roster,
+            WeightLedger ledger,
+            ChangeLog log,
+            Primary primary,
+            KeptMemberships kept) {
+        this.kept = kept;
+        this.accounts = accounts;
+        this.closing = closing;
+        this.access = access;
+        this.roster = roster;
+        this.ledger = ledger;
+        this.log = log;
+        this.primary = primary;
+    }
+
+    /** The values of {@link ChangeKind#ADDRESSLESS} in the log. */
+    public enum Step {
+        ADDED,
+        FROM_INVITATION,
+        RENAMED,
+        READDRESSED,
+        ERASED,
+        /** An admin has entered an address of the member's own. */
+        INVITED,
+        /** The member signs in now, under the same id. */
+        TAKEN_OVER,
+        /** The membership has moved to the account that has made the change. */
+        MOVED
+    }
+
+    /**
+     * Makes a person a member. Needs the lock of the roster, which has given {@code now}.
+     *
+     * @throws ProblemException if the space is closed or full
+     */
+    @Transactional(TxType.MANDATORY)
+    public MemberView admit(UUID spaceId, NewMember person, Step step, UUID by, Instant now) {
+        UUID id = accounts.create(spaceId, person.name(), person.sharedAddress(), person.locale());
+        note(spaceId, id, step, by, now);
+        return roster.admitNew(
+                spaceId,
+                id,
+                SpaceRole.MEMBER,
+                person.weight(),
+                new RosterChanges.Reason(by, now, WeightSource.SET));
+    }
+
+    @Transactional
+    MemberView add(SpaceKey key, UUID editorId, NewMember person) {
+        SpaceView space = access.require(key, editorId).space();
+        NotInTokenSpace.ADDRESSLESS.refuseIn(space);
+        UUID spaceId = space.id();
+        Instant now = ledger.lockExisting(spaceId);
+        requireShareable(spaceId, person.sharedAddress(), now);
+        return admit(spaceId, person, Step.ADDED, editorId, now);
+    }
+
+    @Transactional
+    AddresslessDetails details(SpaceKey key, UUID editorId, UUID accountId) {
+        KnownPerson person = require(access.require(key, editorId).space().id(), accountId);
+        return new AddresslessDetails(
+                person.name(), person.address(), kept.ofMember(accountId).isPresent());
+    }
+
+    /** Another address ends the links that were mailed to the old one. */
+    @Transactional
+    void correct(SpaceKey key, UUID editorId, UUID accountId, AddresslessDetails wanted) {
+        UUID spaceId = access.require(key, editorId).space().id();
+        Instant now = ledger.lockExisting(spaceId);
+        KnownPerson before = require(spaceId, accountId);
+        boolean moves = !before.mailbox().equals(KnownPerson.mailbox(wanted.sharedAddress()));
+        if (moves) {
+            requireShareable(spaceId, wanted.sharedAddress(), now);
+            endMailedLinks(accountId, now);
+            note(spaceId, accountId, Step.READDRESSED, editorId, now);
+        }
+        if (!before.name().equals(wanted.name())) {
+            note(spaceId, accountId, Step.RENAMED, editorId, now);
+        }
+        accounts.correct(
+                accountId, wanted.name(), moves ? wanted.sharedAddress() : before.address());
+    }
+
+    /** Closes the account of a present or former member, who cannot do that in person. */
+    @Transactional
+    void erase(SpaceKey key, UUID editorId, UUID accountId) {
+        UUID spaceId = access.require(key, editorId).space().id();
+        Instant now = ledger.lockExisting(spaceId);
+        if (require(spaceId, accountId).isCurrent()) {
+            kept.release(accountId);
+            roster.exclude(
+                    spaceId,
+                    accountId,
+                    MembershipState.REMOVED,
+                    new RosterChanges.Reason(editorId, now, WeightSource.LEFT));
+        }
+        if (!(closing.close(accountId) instanceof CloseOutcome.Closed)) {
+            throw new ProblemException(
+                    PlatformProblem.STATE_CONFLICT.with(
+                            "Only the operators of the platform can release this account."));
+        }
+        note(spaceId, accountId, Step.ERASED, editorId, now);
+    }
+
+    /**
+     * Sends the mails of a present member to another address, or nowhere. Needs the lock of the
+     * roster.
+     *
+     * @return the member's name
+     */
+    @Transactional(TxType.MANDATORY)
+    public String readdress(UUID spaceId, UUID accountId, @Nullable String address, Instant now) {
+        KnownPerson person = require(spaceId, accountId);
+        if (!person.isCurrent()) {
+            throw new ProblemException(
+                    PlatformProblem.NOT_FOUND.with("This person is not a member any more."));
+        }
+        if (Objects.equals(person.address(), address)) {
+            kept.release(accountId);
+        } else {
+            endMailedLinks(accountId, now);
+        }
+        accounts.correct(accountId, person.name(), address);
+        return person.name();
+    }
+
+    private void endMailedLinks(UUID accountId, Instant now) {
+        kept.release(accountId);
+        primary.call(Sql.of(END_MAILED_LINKS).with(now, accountId)::update);
+    }
+
+    private KnownPerson require(UUID spaceId, UUID accountId) {
+        return primary.call(c -> KnownPeopleRows.addressless(c, spaceId, accountId))
+                .orElseThrow(() ->
+                        new ProblemException(
+                                PlatformProblem.NOT_FOUND.with(
+                                        "The space has no such member without an address.")));
+    }
+
+    private void requireShareable(UUID spaceId, @Nullable String address, Instant now) {
+        if (address == null) {
+            return;
+        }
+        String mailbox = KnownPerson.mailbox(address);
+        Predicate<KnownPerson> readsIt = person -> person.mailbox().equals(mailbox);
+        if (primary.call(c -> KnownPeopleRows.others(c, spaceId, now)).stream()
+                .noneMatch(readsIt)) {
+            throw unshareable(
+                    "shared-address", "must be the address of a member or of an invited person");
+        }
+        if (primary.call(c -> KnownPeopleRows.addressless(c, spaceId)).stream()
+                        .filter(readsIt.and(KnownPerson::isCurrent))
+                        .count()
+                >= MAX_SHARING) {
+            throw unshareable("shared-often", TOO_MANY_SHARING);
+        }
+    }
+
+    private static ProblemException unshareable(String rule, String message) {
+        return new ProblemException(
+                PlatformProblem.MALFORMED_REQUEST
+                        .with("sharedAddress " + message + ".")
+                        .because("sharedAddress", rule, message));
+    }
+
+    /** Adds a step to the log of the space, in the current transaction. */
+    public void note(UUID spaceId, UUID accountId, Step step, UUID by, Instant now) {
+        log.add(
+                spaceId,
+                ChangeLog.Author.person(by, now),
+                List.of(new Change(ChangeKind.ADDRESSLESS, accountId, null, step)));
+    }
+}

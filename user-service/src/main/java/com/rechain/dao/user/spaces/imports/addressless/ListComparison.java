@@ -1,0 +1,149 @@
+package com.rechain.dao.user.spaces.imports.addressless;
+
+import com.rechain.dao.platform.storage.sql.Columns;
+import com.rechain.dao.platform.storage.sql.Primary;
+import com.rechain.dao.platform.storage.sql.Sql;
+import com.rechain.dao.user.identity.account.AddresslessAccounts;
+import com.rechain.dao.user.spaces.core.register.RegisterDetails;
+import com.rechain.dao.user.spaces.imports.list.ListAccess.Editor;
+import com.rechain.dao.user.spaces.imports.list.PeopleList;
+import com.rechain.dao.user.spaces.imports.list.cell.Meaning;
+import jakarta.enterprise.context.ApplicationScoped;
+import java.time.Clock;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Compares a list with the people whom a space knows by name. Reads the primary. */
+@ApplicationScoped
+public class ListComparison {
+    // A member is also known by the name and address of the invitation that they have accepted.
+    private static final String WITH_ADDRESS =
+            """
+            SELECT a.id, a.display_name, IF(a.email_verified_at IS NULL AND a.id <> ?, NULL, a.email)
+            FROM membership m STRAIGHT_JOIN account a ON a.id = m.account_id
+            WHERE m.space_id = ? AND m.state = 'ACTIVE' AND a.home_space_id IS NULL
+            UNION ALL SELECT id, invitee_name, address FROM invitation
+            WHERE space_id = ? AND state = 'PENDING' AND kind = 'ADDRESS' AND expires_at > ?
+            UNION ALL SELECT m.account_id, i.invitee_name, i.address FROM invitation i
+            JOIN membership m ON m.space_id = i.space_id AND m.account_id = i.answered_by
+            WHERE i.space_id = ? AND i.state = 'ACCEPTED' AND i.kind = 'ADDRESS' AND m.state = 'ACTIVE'\
+            """;
+
+    private final AddresslessMembers members;
+    private final AddresslessAccounts accounts;
+    private final RegisterDetails details;
+    private final Primary primary;
+    private final Clock clock;
+
+    ListComparison(
+            AddresslessMembers members,
+            AddresslessAccounts accounts,
+            RegisterDetails details,
+            Primary primary,
+            Clock clock) {
+        this.members = members;
+        this.accounts = accounts;
+        this.details = details;
+        this.primary = primary;
+        this.clock = clock;
+    }
+
+    /**
+     * Takes the people without an address out of a list of invitations, if its sender has asked for
+     * that.
+     */
+    public Optional<ListedPeople> takeOut(Editor editor, PeopleList list) {
+        if (!list.readsAddressless()) {
+            return Optional.empty();
+        }
+        List<KnownPerson> addressless = addressless(editor.space().id());
+        List<KnownPerson> others = others(editor, list);
+        return Optional.of(
+                new ListedPeople(likeness(editor, list, addressless, others), addressless, others));
+    }
+
+    /**
+     * Whether the space has members without an address. Its lists of weights then need their names.
+     */
+    public boolean hasAny(UUID spaceId) {
+        return addressless(spaceId).stream().anyMatch(KnownPerson::isCurrent);
+    }
+
+    /**
+     * Makes the lines of such members name their accounts, and refuses the lines of unknown people
+     * without an address.
+     */
+    public void identify(Editor editor, PeopleList list) {
+        List<KnownPerson> addressless = addressless(editor.space().id());
+        List<KnownPerson> others = others(editor, list);
+        ListMatches matches =
+                new ListMatches(likeness(editor, list, addressless, others), addressless, others);
+        matches.unknown()
+                .forEach(line ->
+                        list.refuse(
+                                line,
+                                "member",
+                                "must name a member: none without an address has this name"));
+        list.lines()
+                .forEach(line ->
+                        matches.known(line).ifPresent(person -> list.identify(line, person.id())));
+    }
+
+    /** Gives a member without an address another name, with an entry in the log of the space. */
+    public void rename(Editor editor, UUID memberId, String name) {
+        UUID spaceId = editor.space().id();
+        KnownPerson before =
+                primary.call(c -> KnownPeopleRows.addressless(c, spaceId, memberId)).orElseThrow();
+        members.note(
+                spaceId,
+                memberId,
+                AddresslessMembers.Step.RENAMED,
+                editor.accountId(),
+                clock.instant());
+        accounts.correct(memberId, name, before.address());
+    }
+
+    private Likeness likeness(
+            Editor editor,
+            PeopleList list,
+            List<KnownPerson> addressless,
+            List<KnownPerson> others) {
+        boolean hasNumbers =
+                list.columns().stream()
+                        .anyMatch(column -> column.meaning() == Meaning.MEMBER_NUMBER);
+        Set<UUID> ids =
+                Stream.concat(addressless.stream(), others.stream())
+                        .map(KnownPerson::id)
+                        .collect(Collectors.toSet());
+        return new Likeness(list, hasNumbers ? details.of(editor.space().id(), ids) : Map.of());
+    }
+
+    private List<KnownPerson> addressless(UUID spaceId) {
+        return primary.call(c -> KnownPeopleRows.addressless(c, spaceId));
+    }
+
+    /** Only names can be compared. */
+    private List<KnownPerson> others(Editor editor, PeopleList list) {
+        UUID spaceId = editor.space().id();
+        Sql select =
+                Sql.of(WITH_ADDRESS)
+                        .with(editor.accountId(), spaceId, spaceId, clock.instant(), spaceId);
+        return list.lines().stream().allMatch(line -> line.name() == null)
+                ? List.of()
+                : primary.call(c ->
+                        select.list(
+                                c,
+                                row ->
+                                        new KnownPerson(
+                                                Columns.id(row, 1),
+                                                Objects.toString(row.getString(2), ""),
+                                                row.getString(3),
+                                                true)));
+    }
+}

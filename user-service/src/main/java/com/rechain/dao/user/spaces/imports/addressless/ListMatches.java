@@ -1,0 +1,187 @@
+package com.rechain.dao.user.spaces.imports.addressless;
+
+import com.rechain.dao.user.spaces.imports.list.ListLine;
+import com.rechain.dao.user.spaces.imports.list.cell.Cells;
+import com.rechain.dao.user.spaces.imports.list.cell.PersonReference;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.IdentityHashMap;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
+import java.util.function.BiPredicate;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Tells which lines of a list stand for people without an address of their own, and which of them
+ * the space knows. An address stays with the person whom the space knows by it, whether the list
+ * has that person or not.
+ */
+final class ListMatches {
+    private static final int MAX_NAMESAKES = 20;
+
+    private final Likeness likeness;
+    private final Map<ListLine, KnownPerson> known = new IdentityHashMap<>();
+    private final List<ListLine> unknown = new ArrayList<>();
+
+    /** The members without an address for whom no line was found. */
+    private final Set<KnownPerson> unmatched = new LinkedHashSet<>();
+
+    /** The members and invitees with an address for whom no line was found. */
+    private final List<KnownPerson> absent;
+
+    /** {@code others} are the members and invitees with an address of their own. */
+    ListMatches(Likeness likeness, List<KnownPerson> addressless, List<KnownPerson> others) {
+        this.likeness = likeness;
+        addressless.stream()
+                .sorted(
+                        Comparator.comparing(KnownPerson::isCurrent)
+                                .reversed()
+                                .thenComparing(KnownPerson::id))
+                .forEach(unmatched::add);
+        Map<String, List<KnownPerson>> holders = index(others, KnownPerson::mailbox);
+        Map<String, List<KnownPerson>> sharers = index(addressless, KnownPerson::mailbox);
+        Map<UUID, ListLine> present = new HashMap<>();
+        index(
+                        likeness.list().lines().stream()
+                                .filter(line -> line.person().kind() == PersonReference.Kind.EMAIL)
+                                .toList(),
+                        ListMatches::mailbox)
+                .forEach((mailbox, lines) -> {
+                    List<KnownPerson> own = holders.getOrDefault(mailbox, List.of());
+                    Optional<ListLine> holder =
+                            mailbox.isEmpty()
+                                    ? Optional.empty()
+                                    : holder(lines, own, sharers.getOrDefault(mailbox, List.of()));
+                    holder.ifPresent(line -> own.forEach(person -> present.put(person.id(), line)));
+                    lines.stream()
+                            .filter(line -> !holder.equals(Optional.of(line)))
+                            .forEach(unknown::add);
+                });
+        // An invitee who was admitted at the desk has no address, but is still known by one.
+        addressless.stream()
+                .filter(person -> present.containsKey(person.id()))
+                .forEach(person -> take(Objects.requireNonNull(present.get(person.id())), person));
+        unknown.sort(Comparator.comparingInt(line -> line.row().index()));
+        matchAll();
+        known.forEach((line, person) -> present.put(person.id(), line));
+        absent = others.stream().filter(person -> !present.containsKey(person.id())).toList();
+    }
+
+    /** The present or former member without an address whom the line names. */
+    Optional<KnownPerson> known(ListLine line) {
+        return Optional.ofNullable(known.get(line));
+    }
+
+    /** The lines without an address of their own that name no such member. */
+    List<ListLine> unknown() {
+        return unknown;
+    }
+
+    /** The present members without an address who have no line. */
+    List<KnownPerson> unmatched() {
+        return unmatched.stream().filter(KnownPerson::isCurrent).toList();
+    }
+
+    List<KnownPerson> absent() {
+        return absent;
+    }
+
+    /** The line of the person whom the space knows by an address, or else the first that is new. */
+    private Optional<ListLine> holder(
+            List<ListLine> lines, List<KnownPerson> holders, List<KnownPerson> sharers) {
+        ListLine first = lines.getFirst();
+        // Most rows of a long list need no comparing.
+        if (lines.size() == 1
+                && sharers.isEmpty()
+                && holders.stream().anyMatch(person -> isSpelledAlike(first, person))) {
+            return Optional.of(first);
+        }
+        return lines.stream()
+                .filter(line ->
+                        best(line, sharers) < Likeness.SAME_NUMBER
+                                || best(line, holders) >= best(line, sharers))
+                .max(Comparator.comparingLong(line -> best(line, holders)))
+                .filter(line ->
+                        holders.stream()
+                                .max(
+                                        Comparator.comparingLong((KnownPerson person) ->
+                                                        likeness.score(line, person))
+                                                .thenComparing(person -> !person.name().isEmpty()))
+                                .map(person -> likeness.isHolder(line, person))
+                                .orElse(true));
+    }
+
+    private long best(ListLine line, List<KnownPerson> people) {
+        return people.stream().mapToLong(person -> likeness.score(line, person)).max().orElse(0);
+    }
+
+    /** From the surest sign to the weakest. The list may have another shared address, or none. */
+    private void matchAll() {
+        BiPredicate<ListLine, KnownPerson> hasMailbox =
+                (line, person) -> person.mailbox().equals(mailbox(line));
+        Stream.<BiPredicate<ListLine, KnownPerson>>of(
+                        likeness::hasSameNumber,
+                        hasMailbox.and(this::isSpelledAlike),
+                        hasMailbox.and(likeness::hasSameName),
+                        this::isSpelledAlike,
+                        likeness::hasSameName)
+                .forEach(this::matchByName);
+        match(
+                likeness::number,
+                likeness::number,
+                (line, person) ->
+                        likeness.isConfirmed(line, person, likeness.commonWords(line, person) > 0));
+        matchByName((line, person) -> likeness.isConfirmed(line, person, false));
+    }
+
+    private boolean isSpelledAlike(ListLine line, KnownPerson person) {
+        return person.name().equalsIgnoreCase(line.name())
+                && !likeness.hasOtherNumber(line, person);
+    }
+
+    private void matchByName(BiPredicate<ListLine, KnownPerson> fits) {
+        match(ListLine::nameKey, person -> Cells.nameKey(person.name()), fits);
+    }
+
+    private void match(
+            Function<ListLine, String> ofLine,
+            Function<KnownPerson, String> ofPerson,
+            BiPredicate<ListLine, KnownPerson> fits) {
+        Map<String, List<KnownPerson>> candidates =
+                unknown.isEmpty() ? Map.of() : index(unmatched, ofPerson);
+        for (ListLine line : unknown) {
+            String key = ofLine.apply(line);
+            candidates.getOrDefault(key, List.of()).stream()
+                    .filter(person -> !key.isEmpty() && unmatched.contains(person))
+                    .limit(MAX_NAMESAKES)
+                    .filter(person -> fits.test(line, person))
+                    .findFirst()
+                    .ifPresent(person -> take(line, person));
+        }
+        unknown.removeIf(known::containsKey);
+    }
+
+    private void take(ListLine line, KnownPerson person) {
+        known.put(line, person);
+        unmatched.remove(person);
+    }
+
+    static <T> Map<String, List<T>> index(Collection<T> all, Function<T, String> key) {
+        return all.stream()
+                .collect(Collectors.groupingBy(key, LinkedHashMap::new, Collectors.toList()));
+    }
+
+    static String mailbox(ListLine line) {
+        return KnownPerson.mailbox(line.text());
+    }
+}

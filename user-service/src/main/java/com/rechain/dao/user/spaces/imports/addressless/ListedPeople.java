@@ -1,0 +1,141 @@
+package com.rechain.dao.user.spaces.imports.addressless;
+
+import com.rechain.dao.user.spaces.imports.list.ListLine;
+import com.rechain.dao.user.spaces.imports.list.PeopleList;
+import com.rechain.dao.user.spaces.imports.list.cell.Cells;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Takes the people without an address of their own out of a list of invitations: those who are new,
+ * and those who are members. It leaves out whoever could get a second vote.
+ */
+public final class ListedPeople {
+    /** Each takes about twenty statements under the lock of the roster. */
+    static final int MAX_LINES = 500;
+
+    private final PeopleList list;
+    private final Likeness likeness;
+    private final SimilarNames unmatched;
+    private final Map<String, List<KnownPerson>> byNumber;
+    private final Map<String, Integer> sharing = new HashMap<>();
+    private final List<ListLine> newcomers = new ArrayList<>();
+    private final List<Member> members = new ArrayList<>();
+
+    /**
+     * The line of a member without an address.
+     *
+     * @param newName that of the line, if it is another and the member number shows that it is
+     *     theirs
+     */
+    public record Member(ListLine line, UUID id, @Nullable String newName) {}
+
+    ListedPeople(Likeness likeness, List<KnownPerson> addressless, List<KnownPerson> others) {
+        this.likeness = likeness;
+        list = likeness.list();
+        ListMatches matches = new ListMatches(likeness, addressless, others);
+        unmatched = new SimilarNames(matches.unmatched());
+        byNumber = ListMatches.index(matches.absent(), likeness::number);
+        matches.unmatched()
+                .forEach(person ->
+                        byNumber.computeIfAbsent(likeness.number(person), _ -> new ArrayList<>())
+                                .add(person));
+        byNumber.remove("");
+        addressless.stream()
+                .filter(KnownPerson::isCurrent)
+                .forEach(person -> sharing.merge(person.mailbox(), 1, Integer::sum));
+        Map<String, List<ListLine>> seen = new HashMap<>();
+        matches.unknown().forEach(list::takeOut);
+        for (ListLine line : list.lines()) {
+            matches.known(line).ifPresent(person -> take(line, person));
+            seen.computeIfAbsent(line.nameKey(), _ -> new ArrayList<>()).add(line);
+        }
+        SimilarNames absent =
+                new SimilarNames(matches.unknown().isEmpty() ? List.of() : matches.absent());
+        for (ListLine line : matches.unknown()) {
+            List<ListLine> namesakes = seen.computeIfAbsent(line.nameKey(), _ -> new ArrayList<>());
+            check(line, namesakes, absent);
+            namesakes.add(line);
+        }
+    }
+
+    /** The lines of the new members. */
+    public List<ListLine> newcomers() {
+        return newcomers;
+    }
+
+    public List<Member> members() {
+        return members;
+    }
+
+    /** Whether an invitation for this line could give someone a second vote. */
+    public boolean mayBeMember(ListLine line) {
+        return hasNamesake(line, unmatched) || hasKnownNumber(line);
+    }
+
+    private boolean hasNamesake(ListLine line, SimilarNames people) {
+        return people.of(Objects.toString(line.name(), ""))
+                .anyMatch(person ->
+                        !likeness.hasOtherNumber(line, person) && !likeness.isDenied(line, person));
+    }
+
+    private boolean hasKnownNumber(ListLine line) {
+        return byNumber.getOrDefault(likeness.number(line), List.of()).stream()
+                .anyMatch(person ->
+                        likeness.commonWords(line, person) > 0 && !likeness.isDenied(line, person));
+    }
+
+    private void take(ListLine line, KnownPerson person) {
+        if (person.isCurrent()) {
+            list.takeOut(line);
+            members.add(
+                    new Member(
+                            line,
+                            person.id(),
+                            likeness.hasSameNumber(line, person)
+                                            && !likeness.hasSameName(line, person)
+                                    ? line.name()
+                                    : null));
+        } else {
+            list.skip(line, "removed", "was removed from the space", null);
+        }
+    }
+
+    private void check(ListLine line, List<ListLine> namesakes, SimilarNames absent) {
+        if (line.name() == null) {
+            list.refuse(line, "unique", "must have a name, or an address of its own");
+        } else if (namesakes.stream().anyMatch(other -> mayBeOne(line, other))) {
+            list.refuse(
+                    line,
+                    "same-name",
+                    "must have an address of its own, or another name than all other rows");
+        } else if (mayBeMember(line) || hasNamesake(line, absent)) {
+            list.skip(line, "namesake", "has the name of a member or an invited person", null);
+        } else if (!line.lacksAddress()
+                && sharing.merge(ListMatches.mailbox(line), 1, Integer::sum)
+                        > AddresslessMembers.MAX_SHARING) {
+            list.refuse(line, "shared-often", AddresslessMembers.TOO_MANY_SHARING);
+        } else if (newcomers.size() == MAX_LINES) {
+            list.refuse(
+                    line,
+                    "next-list",
+                    "must be sent again: one list adds up to %d members without an address"
+                            .formatted(MAX_LINES));
+        } else {
+            newcomers.add(line);
+        }
+    }
+
+    /** The reader has asked about namesakes with one address, or with none. */
+    private boolean mayBeOne(ListLine line, ListLine namesake) {
+        return !line.lacksAddress()
+                && !namesake.lacksAddress()
+                && !line.person().equals(namesake.person())
+                && !Cells.differ(likeness.number(line), likeness.number(namesake));
+    }
+}

@@ -1,0 +1,181 @@
+package com.rechain.dao.user.spaces.imports.list;
+
+import com.rechain.dao.platform.domain.weight.WeightScale;
+import com.rechain.dao.user.spaces.imports.list.cell.Hint;
+import com.rechain.dao.user.spaces.imports.list.cell.Meaning;
+import com.rechain.dao.user.spaces.imports.list.cell.PersonCell;
+import com.rechain.dao.user.spaces.imports.list.column.Column;
+import com.rechain.dao.user.spaces.imports.list.column.ColumnMeanings;
+import com.rechain.dao.user.spaces.imports.list.column.Table;
+import com.rechain.dao.user.spaces.imports.list.file.FileRefusals;
+import com.rechain.dao.user.spaces.imports.list.file.ListFormat;
+import com.rechain.dao.user.spaces.imports.list.file.Row;
+import java.math.BigDecimal;
+import java.time.LocalDate;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** Reads the rows of a table whose columns are decided. */
+final class BodyReader {
+    private final PeopleList list;
+    private final Table table;
+    private final List<Column> columns;
+    private final ColumnMeanings meanings;
+    private final WeightScale ofSpace;
+    private final Meaning by;
+    private final boolean namesStandAlone;
+    private final boolean namesAreInAddresses;
+    private final Map<String, Optional<PersonCell>> people = new HashMap<>();
+
+    BodyReader(
+            PeopleList list,
+            Table table,
+            List<Column> columns,
+            ColumnMeanings meanings,
+            WeightScale ofSpace) {
+        this.list = list;
+        this.table = table;
+        this.columns = columns;
+        this.meanings = meanings;
+        this.ofSpace = ofSpace;
+        by = meanings.person().orElseThrow();
+        List<Row> named = table.body().stream().filter(this::namesPerson).toList();
+        boolean isNarrow = named.isEmpty() || named.stream().anyMatch(row -> row.count() <= 2);
+        namesStandAlone = isNarrow && meanings.index(Meaning.WEIGHT) < 0;
+        namesAreInAddresses =
+                !meanings.hasNames() && named.stream().anyMatch(row -> !name(row).isEmpty());
+    }
+
+    void read(LocalDate today) {
+        RowSelection selection = new RowSelection(list, this, table, meanings);
+        List<Row> original = selection.byPosition();
+        int width = width(original.stream().filter(this::namesPerson).toList());
+        List<ListCell> corrections = list.options().corrections();
+        List<Row> body = ListCell.apply(corrections, original, Math.min(width, columns.size()));
+        selection.byContent(body, columns, today);
+        List<Row> used = body.stream().filter(selection::isUsed).filter(this::counts).toList();
+
+        WeightCells weights = new WeightCells(meanings.index(Meaning.WEIGHT), used, ofSpace);
+        if (!weights.settle(list)) {
+            return;
+        }
+        table.above().forEach(row -> list.add(aboveHeader(row, meanings.index(by))));
+        if (!body.isEmpty()) {
+            new NonPersonRowCheck(this, meanings, weights, selection, body).check();
+            readRows(body, selection, new RowReader(list, meanings, weights, width));
+            RepeatedPeople.settle(list, ofSpace.decimals());
+            askAboutLines();
+        }
+    }
+
+    private void readRows(List<Row> body, RowSelection selection, RowReader lines) {
+        int count = 0;
+        for (Row row : body) {
+            Optional<LeftOut> other = selection.leftOut(row);
+            if (other.isPresent()) {
+                list.add(other.get());
+            } else if (++count > list.purpose().maxLines()) {
+                throw FileRefusals.tooLarge(
+                        "A list can have at most %d people".formatted(count - 1));
+            } else if (isAddressless(row)) {
+                lines.read(row, withoutAddress(row));
+            } else if (hasNameButNoAddress(row)) {
+                list.refuse(
+                        row,
+                        "name-alone",
+                        "must have more than a name, which may be a heading. Write - as the address of a person without one");
+            } else {
+                lines.read(row, person(row).orElse(null));
+            }
+        }
+    }
+
+    private Optional<PersonCell> person(Row row) {
+        return people.computeIfAbsent(
+                row.cell(meanings.index(by)), cell -> PersonCell.read(by.kind(), cell));
+    }
+
+    private PersonCell withoutAddress(Row row) {
+        String cell = row.cell(meanings.index(by));
+        return PersonCell.withoutAddress(
+                namesAreInAddresses && PersonCell.isName(cell) ? cell : "");
+    }
+
+    String name(Row row) {
+        PersonCell person = person(row).orElseGet(() -> withoutAddress(row));
+        return Objects.toString(RowReader.name(row, meanings, person), "");
+    }
+
+    @Nullable Row header() {
+        return table.header();
+    }
+
+    boolean readsAddressless() {
+        return list.readsAddressless();
+    }
+
+    boolean namesPerson(Row row) {
+        return person(row).isPresent();
+    }
+
+    boolean isPerson(Row row) {
+        return namesPerson(row) || isAddressless(row);
+    }
+
+    /** Whether a row tells how the others are to be read: a person, and not called a total. */
+    boolean counts(Row row) {
+        return namesPerson(row) || (isAddressless(row) && !Hint.TOTAL.isIn(name(row)));
+    }
+
+    /** Where other rows have more than a name and an address, a name alone may be a heading. */
+    boolean isAddressless(Row row) {
+        return hasNameButNoAddress(row) && (namesStandAlone || row.count() > 1);
+    }
+
+    /** A mistyped or misplaced address stays a mistake. */
+    private boolean hasNameButNoAddress(Row row) {
+        return list.readsAddressless()
+                && by == Meaning.EMAIL
+                && !namesPerson(row)
+                && PersonCell.saysNone(row.cell(meanings.index(by)))
+                && !row.hasAddress()
+                && name(row).codePoints().anyMatch(Character::isLetter);
+    }
+
+    private static LeftOut aboveHeader(Row row, int person) {
+        return row.width() > 1 && PersonCell.address(row.cell(person)).isPresent()
+                ? LeftOut.of(row, "above-header", "must not name a person above the header", true)
+                : LeftOut.of(row, "title", "is a title", false);
+    }
+
+    /** How many cells a row of a text can have: as many as the header, or as the shortest row. */
+    private int width(List<Row> named) {
+        if (list.file().format() != ListFormat.CSV) {
+            return Integer.MAX_VALUE;
+        }
+        if (table.header() != null) {
+            return table.header().cells().size();
+        }
+        int shortest = named.stream().mapToInt(row -> row.cells().size()).min().orElse(0);
+        boolean hasWeights = meanings.index(Meaning.WEIGHT) >= 0;
+        return hasWeights ? Math.max(meanings.width(), shortest) : Integer.MAX_VALUE;
+    }
+
+    private void askAboutLines() {
+        int needed = list.decimals(ofSpace.decimals());
+        for (ListLine line : list.lines()) {
+            BigDecimal amount = line.amount();
+            if (needed > ofSpace.decimals() && amount != null && amount.scale() == needed) {
+                list.ask(Questions.decimals(line, amount, ofSpace.decimals()));
+                break;
+            }
+        }
+        if (!list.options().confirmRoles()) {
+            RoleConfirmation.of(list, meanings.index(Meaning.ROLE)).ifPresent(list::ask);
+        }
+    }
+}

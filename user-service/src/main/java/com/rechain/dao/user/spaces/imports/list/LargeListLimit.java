@@ -1,0 +1,45 @@
+package com.rechain.dao.user.spaces.imports.list;
+
+import com.rechain.dao.platform.problem.PlatformProblem;
+import com.rechain.dao.platform.problem.ProblemException;
+import com.rechain.dao.user.spaces.imports.list.file.ListFiles;
+import java.time.Duration;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * Lets one workbook or large text be read at a time, because all its cells are in memory meanwhile.
+ */
+final class LargeListLimit {
+    private static final Semaphore TURN = new Semaphore(1, true);
+    private static final int SMALL_TEXT = 200_000;
+
+    private LargeListLimit() {}
+
+    /**
+     * Waits until {@code content} may be read. If this returns true, call {@link #endTurn}
+     * afterwards.
+     *
+     * @throws ProblemException {@code unavailable} if the wait is too long
+     */
+    static boolean awaitTurn(byte[] content, Duration maxWait) {
+        if (content.length <= SMALL_TEXT && !ListFiles.isArchive(content)) {
+            return false;
+        }
+        try {
+            if (TURN.tryAcquire(maxWait.toMillis(), TimeUnit.MILLISECONDS)) {
+                return true;
+            }
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+        }
+        throw new ProblemException(
+                PlatformProblem.UNAVAILABLE
+                        .with("Other large lists are being read. Send this one again shortly.")
+                        .retryAfter(maxWait));
+    }
+
+    static void endTurn() {
+        TURN.release();
+    }
+}

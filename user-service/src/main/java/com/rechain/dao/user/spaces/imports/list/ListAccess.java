@@ -1,0 +1,69 @@
+package com.rechain.dao.user.spaces.imports.list;
+
+import com.rechain.dao.platform.domain.space.SpaceRole;
+import com.rechain.dao.platform.problem.PlatformProblem;
+import com.rechain.dao.platform.problem.ProblemException;
+import com.rechain.dao.platform.storage.sql.Primary;
+import com.rechain.dao.user.shared.web.NotFound;
+import com.rechain.dao.user.spaces.core.roster.Roster;
+import com.rechain.dao.user.spaces.core.space.SpaceService;
+import com.rechain.dao.user.spaces.core.space.lookup.SpaceKey;
+import com.rechain.dao.user.spaces.core.space.lookup.SpaceView;
+import com.rechain.dao.user.spaces.core.weight.WeightScaleRows;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.transaction.Transactional;
+import jakarta.transaction.Transactional.TxType;
+import java.util.UUID;
+
+/** Checks who sends a list, before it is read and again before it is used. */
+@ApplicationScoped
+public class ListAccess {
+    private final SpaceService spaces;
+    private final Roster roster;
+    private final Primary primary;
+
+    ListAccess(SpaceService spaces, Roster roster, Primary primary) {
+        this.spaces = spaces;
+        this.roster = roster;
+        this.primary = primary;
+    }
+
+    /** An owner or admin, and their space. */
+    public record Editor(UUID accountId, SpaceRole role, SpaceView space) {}
+
+    /**
+     * The caller as an editor of the space.
+     *
+     * @throws ProblemException {@code not-found} or {@code forbidden}
+     */
+    @Transactional
+    public Editor require(SpaceKey key, UUID callerId) {
+        SpaceView space =
+                spaces.findVisible(key, callerId)
+                        .orElseThrow(() -> new ProblemException(NotFound.space()));
+        SpaceRole role =
+                roster.role(space.id(), callerId)
+                        .filter(SpaceRole::isOwnerOrAdmin)
+                        .orElseThrow(() ->
+                                new ProblemException(
+                                        PlatformProblem.FORBIDDEN.with(
+                                                "Only owners and admins may invite people and set weights.")));
+        return new Editor(callerId, role, space);
+    }
+
+    /**
+     * The same for an editor whose list was read with the decimals that the space had then. They
+     * stay until the transaction ends.
+     */
+    @Transactional(TxType.MANDATORY)
+    public Editor requireAgain(SpaceKey key, Editor before) {
+        int decimals = primary.call(c -> WeightScaleRows.hold(c, before.space().id())).decimals();
+        Editor now = require(key, before.accountId());
+        if (decimals != before.space().weightDecimals()) {
+            throw new ProblemException(
+                    PlatformProblem.STATE_CONFLICT.with(
+                            "The decimals of the space have just changed. Send the list again."));
+        }
+        return now;
+    }
+}

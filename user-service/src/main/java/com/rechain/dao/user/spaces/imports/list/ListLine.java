@@ -1,0 +1,74 @@
+package com.rechain.dao.user.spaces.imports.list;
+
+import com.rechain.dao.platform.domain.space.SpaceRole;
+import com.rechain.dao.user.spaces.core.weight.Weight;
+import com.rechain.dao.user.spaces.imports.list.cell.Cells;
+import com.rechain.dao.user.spaces.imports.list.cell.PersonCell;
+import com.rechain.dao.user.spaces.imports.list.cell.PersonReference;
+import com.rechain.dao.user.spaces.imports.list.file.Row;
+import java.math.BigDecimal;
+import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A row that names a person, with its cells as they are used. Null stands for an empty cell.
+ *
+ * @param place where it was read, such as {@code line 17}
+ * @param amount the weight as people read it, such as 12.5
+ */
+public record ListLine(
+        Row row,
+        String place,
+        PersonCell named,
+        @Nullable BigDecimal amount,
+        @Nullable SpaceRole role,
+        @Nullable String message,
+        @Nullable String name,
+        @Nullable String locale) {
+    /** "(Garage)" is no part of a name, but "(jun.)" is. */
+    private static final String REMARK = "\\((?!\\p{L}+\\.\\)).*";
+
+    public PersonReference person() {
+        return named.person();
+    }
+
+    /** The address, handle or id as it was written. */
+    public String text() {
+        return named.text();
+    }
+
+    /** The weight as a whole number of the smallest unit. */
+    public @Nullable Weight weight(int decimals) {
+        return amount == null
+                ? null
+                : new Weight(amount.movePointRight(decimals).toBigIntegerExact());
+    }
+
+    /** Whether the row has only a name. */
+    public boolean lacksAddress() {
+        return text().isEmpty();
+    }
+
+    public String nameKey() {
+        return Cells.nameKey(Objects.toString(name, ""));
+    }
+
+    /** Whether the names allow that two lines with one address mean one person. */
+    public boolean mayBe(ListLine other) {
+        return words().containsAll(other.words()) || other.words().containsAll(words());
+    }
+
+    List<String> words() {
+        return Cells.nameWords(Objects.toString(name, "").replaceFirst(REMARK, ""));
+    }
+
+    ListLine naming(PersonReference other) {
+        PersonCell found = new PersonCell(other, text(), named.name());
+        return new ListLine(row, place, found, amount, role, message, name, locale);
+    }
+
+    ListLine with(BigDecimal other) {
+        return new ListLine(row, place, named, other, role, message, name, locale);
+    }
+}

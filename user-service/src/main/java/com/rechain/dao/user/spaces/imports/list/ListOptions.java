@@ -1,0 +1,32 @@
+package com.rechain.dao.user.spaces.imports.list;
+
+import com.rechain.dao.user.spaces.imports.list.cell.DecimalMark;
+import com.rechain.dao.user.spaces.imports.list.column.ColumnChoice;
+import java.nio.charset.Charset;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What the sender says about a list. The answers to {@link Question}s are among it.
+ *
+ * @param skipInvalid whether the valid rows are used although others are not valid
+ * @param guess whether the best guess answers the open questions
+ * @param addressless whether a row with a name needs no address of its own
+ * @param update whether the people whom the space has get what their rows say
+ * @param groups whether the rows of a group are used, by its id
+ */
+public record ListOptions(
+        @Nullable String sheet,
+        @Nullable Charset encoding,
+        List<ColumnChoice> columns,
+        @Nullable DecimalMark decimalMark,
+        boolean confirmRoles,
+        boolean skipInvalid,
+        boolean guess,
+        boolean addressless,
+        boolean update,
+        Map<String, Boolean> groups,
+        RepeatedPeople.@Nullable Handling repeated,
+        @Nullable Boolean rounded,
+        List<ListCell> corrections) {}

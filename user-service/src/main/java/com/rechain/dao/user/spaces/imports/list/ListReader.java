@@ -1,0 +1,169 @@
+package com.rechain.dao.user.spaces.imports.list;
+
+import com.rechain.dao.platform.domain.weight.WeightScale;
+import com.rechain.dao.platform.problem.ProblemException;
+import com.rechain.dao.user.spaces.imports.list.cell.Meaning;
+import com.rechain.dao.user.spaces.imports.list.column.Column;
+import com.rechain.dao.user.spaces.imports.list.column.ColumnChoice;
+import com.rechain.dao.user.spaces.imports.list.column.ColumnDoubts;
+import com.rechain.dao.user.spaces.imports.list.column.ColumnGuess;
+import com.rechain.dao.user.spaces.imports.list.column.ColumnMeanings;
+import com.rechain.dao.user.spaces.imports.list.column.Layouts;
+import com.rechain.dao.user.spaces.imports.list.column.RegisterLookup;
+import com.rechain.dao.user.spaces.imports.list.column.Table;
+import com.rechain.dao.user.spaces.imports.list.file.ListFile;
+import com.rechain.dao.user.spaces.imports.list.file.ListFiles;
+import com.rechain.dao.user.spaces.imports.list.file.Row;
+import com.rechain.dao.user.spaces.imports.list.file.text.CodePages;
+import java.io.IOException;
+import java.time.Duration;
+import java.time.LocalDate;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+
+/** Reads a file as a list of people. It knows nothing about accounts and members. */
+public final class ListReader {
+    private static final Duration MAX_WAIT = Duration.ofSeconds(10);
+    private final ListPurpose purpose;
+    private final ListOptions options;
+    private final WeightScale ofSpace;
+    private final ListFile file;
+    private final Table table;
+    private final List<Row> unmatched;
+    private final List<Column> columns;
+
+    private ListReader(
+            ListFile file, ListPurpose purpose, ListOptions options, WeightScale ofSpace) {
+        this.purpose = purpose;
+        this.options = options;
+        this.ofSpace = ofSpace;
+        this.file = file;
+        Table plain = Table.of(Layouts.withoutDittos(file.rows()));
+        boolean choosesName = options.columns().stream().anyMatch(one -> one.meaning().isName());
+        Table written =
+                options.addressless()
+                        ? Layouts.withColumnOfAddresses(plain, options.guess(), choosesName)
+                        : plain;
+        Table own = options.guess() ? Layouts.withOwnersOfLots(Layouts.stacked(written)) : written;
+        RegisterLookup lookup = RegisterLookup.of(own, file.register());
+        table = lookup.table();
+        unmatched = lookup.unmatched();
+        columns = Column.of(table, file, own.width());
+        for (ColumnChoice choice : options.columns()) {
+            if (choice.number() > columns.size()) {
+                String message = "must name one of the %d columns, not %s";
+                throw ListQuery.refusal(
+                        "column", "value", message.formatted(columns.size(), choice));
+            }
+        }
+    }
+
+    /**
+     * Reads {@code content}. Mistakes in rows and open questions are part of the result.
+     *
+     * @param today tells whether a date of leaving has passed
+     * @throws ProblemException if the file cannot be read at all, or is too large
+     */
+    public static PeopleList read(
+            byte[] content,
+            ListPurpose purpose,
+            ListOptions options,
+            WeightScale ofSpace,
+            LocalDate today)
+            throws IOException {
+        boolean hasTurn = LargeListLimit.awaitTurn(content, MAX_WAIT);
+        try {
+            ListFile file = ListFiles.read(content, options.encoding(), options.sheet());
+            List<Question> asked = new ArrayList<>();
+            List<String> sheets = file.sheetsWithPeople();
+            if (sheets.size() > 1) {
+                String best = file.suggestedSheet();
+                asked.add(Questions.sheet(sheets).choosing(best, options.guess() ? best : null));
+                if (options.guess() && !best.equals(sheets.getFirst())) {
+                    file = ListFiles.read(content, null, best);
+                }
+            }
+            return new ListReader(file, purpose, options, ofSpace).read(asked, today);
+        } finally {
+            if (hasTurn) {
+                LargeListLimit.endTurn();
+            }
+        }
+    }
+
+    /** Each question is asked only when those are answered that it depends on. */
+    private PeopleList read(List<Question> asked, LocalDate today) {
+        ColumnMeanings meanings = meanings(options.columns());
+        if (file.isEncodingGuessed()) {
+            encodingQuestion(meanings).ifPresent(asked::add);
+        }
+        if (areSettled(asked)) {
+            meanings = settleColumns(meanings, new ArrayList<>(options.columns()), asked);
+        }
+        PeopleList list = new PeopleList(purpose, options, file, columns, meanings);
+        asked.forEach(list::ask);
+        if (areSettled(asked) && list.isComplete()) {
+            new BodyReader(list, table, columns, meanings, ofSpace).read(today);
+            int weight = meanings.index(Meaning.WEIGHT);
+            if (weight >= 0 && columns.get(weight).isLookedUp()) {
+                String message =
+                        "of the sheet with the weights must match one row of the sheet with the addresses";
+                unmatched.forEach(row -> list.add(LeftOut.of(row, "email", message, true)));
+            }
+        }
+        return list;
+    }
+
+    /** Guesses one meaning at a time, because each can change the doubts about the others. */
+    private ColumnMeanings settleColumns(
+            ColumnMeanings meanings, List<ColumnChoice> chosen, List<Question> asked) {
+        ColumnDoubts doubts = new ColumnDoubts(columns, meanings, chosen);
+        for (ColumnDoubts.Doubt doubt : doubts.find(table, purpose == ListPurpose.WEIGHTS)) {
+            ColumnChoice taken = options.guess() ? doubt.suggested() : doubt.taken();
+            asked.add(
+                    Questions.column(doubt.choices(), columns).choosing(doubt.suggested(), taken));
+            if (options.guess()) {
+                chosen.add(doubt.suggested());
+                return settleColumns(meanings(chosen), chosen, asked);
+            }
+        }
+        return meanings;
+    }
+
+    private ColumnMeanings meanings(List<ColumnChoice> chosen) {
+        ColumnGuess guess = new ColumnGuess(columns, chosen, Objects.toString(ofSpace.unit(), ""));
+        ColumnMeanings found =
+                purpose == ListPurpose.WEIGHTS
+                        ? guess.forWeights(options.addressless())
+                        : guess.forInvitations(options.guess());
+        if (options.addressless() || options.update()) {
+            guess.register(options.update());
+        }
+        return found;
+    }
+
+    private static boolean areSettled(List<Question> asked) {
+        return asked.stream().allMatch(question -> question.chosen() != null);
+    }
+
+    /** Only cells that are used count, and a header that may name a further column. */
+    private Optional<Question> encodingQuestion(ColumnMeanings meanings) {
+        boolean isComplete = meanings.person().isPresent() && meanings.index(Meaning.WEIGHT) >= 0;
+        boolean needsHeader = purpose == ListPurpose.INVITATIONS || !isComplete;
+        int header =
+                table.header() == null ? table.body().getFirst().number() : table.header().number();
+        for (Row row : file.rows()) {
+            for (int column = 0; column < row.width(); column++) {
+                boolean isUsed = row.number() == header && needsHeader && !row.hasAddress();
+                if ((isUsed || meanings.of(column) != Meaning.IGNORED)
+                        && CodePages.isUnlikely(row.cell(column))) {
+                    String place = file.format().place(row.number());
+                    return Optional.of(Questions.encoding(place, row.cell(column)));
+                }
+            }
+        }
+        return Optional.empty();
+    }
+}

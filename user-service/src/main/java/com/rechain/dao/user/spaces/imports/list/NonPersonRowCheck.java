@@ -1,0 +1,277 @@
+package com.rechain.dao.user.spaces.imports.list;
+
+import com.rechain.dao.user.spaces.imports.list.cell.Cells;
+import com.rechain.dao.user.spaces.imports.list.cell.Hint;
+import com.rechain.dao.user.spaces.imports.list.cell.Meaning;
+import com.rechain.dao.user.spaces.imports.list.cell.NumberCell;
+import com.rechain.dao.user.spaces.imports.list.cell.PersonCell;
+import com.rechain.dao.user.spaces.imports.list.column.ColumnMeanings;
+import com.rechain.dao.user.spaces.imports.list.file.Row;
+import com.rechain.dao.user.spaces.imports.list.group.RowGroup;
+import com.rechain.dao.user.spaces.imports.list.group.Sums;
+import java.math.BigDecimal;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.IdentityHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Recognises the rows that are not about a person: titles, totals and notes. They stop nothing. In
+ * doubt, a row that would become a member is asked about, and any other is a mistake.
+ */
+final class NonPersonRowCheck {
+    // As in "Printed on 1 May" and "Source: register".
+    private static final Pattern REMARK =
+            Pattern.compile("\\d\\S{0,20} | \\d|: | = |( \\S{1,40}){4}");
+    private static final int MAX_TOTAL_WORDS = 4;
+    private static final int MAX_QUESTIONS = 30;
+
+    private final BodyReader people;
+    private final ColumnMeanings columns;
+    private final int person;
+    private final WeightCells weights;
+    private final RowSelection selection;
+    private final List<Row> body;
+    private final List<Row> named;
+    private final @Nullable Row header;
+    private final long fewestCells;
+    private final Sums sums;
+    private final boolean haveFullNames;
+
+    NonPersonRowCheck(
+            BodyReader people,
+            ColumnMeanings columns,
+            WeightCells weights,
+            RowSelection selection,
+            List<Row> body) {
+        this.people = people;
+        this.columns = columns;
+        this.person = columns.index(columns.person().orElseThrow());
+        this.weights = weights;
+        this.selection = selection;
+        this.body = body;
+        header = people.header();
+        List<Row> used = body.stream().filter(selection::isUsed).toList();
+        List<Row> withPerson = used.stream().filter(people::namesPerson).toList();
+        named = withPerson.isEmpty() ? body : withPerson;
+        fewestCells = named.stream().mapToLong(Row::count).min().orElse(0);
+        Map<Row, BigDecimal> amounts = new IdentityHashMap<>();
+        body.stream()
+                .filter(row -> !isCalledTotal(row))
+                .forEach(row -> weights.amount(row).ifPresent(amount -> amounts.put(row, amount)));
+        sums = new Sums(used, body, amounts, this::mayBeSum);
+        long full = named.stream().map(people::name).filter(PersonCell::isName).count();
+        haveFullNames = 2 * full >= named.size();
+    }
+
+    /** Leaves out the rows that are no people, and asks about those that may be none. */
+    void check() {
+        List<RowGroup> doubts = new ArrayList<>();
+        List<Row> headings = new ArrayList<>();
+        int previous = header == null ? 0 : header.number();
+        boolean isFooter = false;
+        for (Row row : body) {
+            boolean afterGap = row.number() > previous + 1;
+            previous = row.number();
+            boolean isBelow = row.index() > named.getLast().index();
+            isFooter |= isBelow && (afterGap || isTotal(row) || sums.isLikelyTotal(row));
+            if (!selection.isUsed(row)) {
+                continue;
+            }
+            if (isTotal(row)) {
+                selection.leaveOut(row, "total");
+            } else if (header == null && row.index() <= named.getFirst().index() && isTitle(row)) {
+                selection.leaveOut(row, "title");
+            } else if (!people.namesPerson(row) && isNote(row, afterGap)) {
+                selection.leaveOut(row, "note");
+            } else if (mayBeTotal(row)) {
+                doubts.add(doubt("total", row, isLikelyPerson(row)));
+            } else if (mayBeFigure(row, isFooter)) {
+                boolean isFigure = countsAll(row) || (isFooter && sums.isFigure(row));
+                doubts.add(doubt("total", row, fits(row) && !isFigure));
+            } else if (isBare(row) && (afterGap || isLikelyHeading(row))) {
+                headings.add(row);
+            } else if (people.isAddressless(row) && mayBeHeader(row)) {
+                doubts.add(doubt("title", row, header != null && fits(row)));
+            } else if (people.isAddressless(row)
+                    && (isBare(row) || !fits(row) || row.count() < fewestCells - 1)) {
+                boolean hasWeight = weights.amount(row).filter(one -> one.signum() > 0).isPresent();
+                doubts.add(doubt("title", row, fits(row) || hasDetails(row) || hasWeight));
+            }
+        }
+        // Where later groups have a heading, the first has one too.
+        if (!headings.isEmpty()
+                && headings.getFirst().index() < named.getLast().index()
+                && isBare(body.getFirst())
+                && doubts.removeIf(doubt -> doubt.rows().contains(body.getFirst()))) {
+            headings.addFirst(body.getFirst());
+        }
+        headings.forEach(row -> doubts.add(doubt("title", row, false)));
+        for (RowGroup group : RowGroup.fewer(doubts, MAX_QUESTIONS)) {
+            Row row = group.rows().getFirst();
+            selection.settle(
+                    group, group.isLikelyMeant() || !(isLabelOfSum(row) || mayBeHeader(row)));
+        }
+    }
+
+    private static RowGroup doubt(String kind, Row row, boolean isLikelyPerson) {
+        return new RowGroup(kind + "-" + row.index(), row.summary(), List.of(row), isLikelyPerson);
+    }
+
+    /** "total" is also a valid handle. */
+    private boolean mayBeSum(Row row) {
+        return people.namesPerson(row)
+                ? Hint.TOTAL.is(row.cell(person))
+                : !PersonCell.resemblesAddress(row.cell(person));
+    }
+
+    private boolean isCalledTotal(Row row) {
+        return !people.namesPerson(row)
+                && mayBeSum(row)
+                && (people.isAddressless(row) ? Hint.TOTAL.is(people.name(row)) : saysTotal(row));
+    }
+
+    private boolean isTotal(Row row) {
+        boolean isFooter =
+                row.index() > named.getLast().index()
+                        && !people.isPerson(row)
+                        && row.count() + 1 < named.getFirst().count();
+        boolean isPlain = people.namesPerson(row) || isFooter || hasOnlyNumbers(row);
+        return isCalledTotal(row) || (sums.has(row) && isPlain);
+    }
+
+    private boolean mayBeTotal(Row row) {
+        return people.isAddressless(row)
+                ? sums.has(row) || sums.outweighs(row) || saysTotal(row)
+                : sums.has(row) && people.readsAddressless();
+    }
+
+    /** A label with numbers, which counts or averages others or stands outside their total. */
+    private boolean mayBeFigure(Row row, boolean isFooter) {
+        boolean isLabel = people.isAddressless(row) && row.count() > 1 && !hasDetails(row);
+        boolean isOnTop = body.size() > 2 && row.equals(body.getFirst()) && mayBeTotal(body.get(1));
+        return isLabel && (isFooter || isOnTop || countsAll(row) || sums.isFigure(row));
+    }
+
+    /** Whether it is first or last, and counts the others. A running number does not. */
+    private boolean countsAll(Row row) {
+        int others = body.size() - 1;
+        return others > 2
+                && (row.equals(body.getFirst()) || row.equals(body.getLast()))
+                && row.columns(String.valueOf(others)::equals).stream()
+                        .anyMatch(i -> !body.get(others - 1).cell(i).equals("" + (others - 1)));
+    }
+
+    private boolean isLabelOfSum(Row row) {
+        return saysTotal(row) || (sums.has(row) && !fits(row));
+    }
+
+    private boolean isLikelyPerson(Row row) {
+        boolean isLabel = isLabelOfSum(row) && (sums.has(row) || !fits(row));
+        return people.isAddressless(row)
+                && !(isLabel && (saysTotal(row) || sums.isLikelyTotal(row)))
+                && (hasDetails(row) || !(isLabel || sums.isLikelyTotal(row)));
+    }
+
+    /** A header in unknown words stands first, or has a word above the addresses. */
+    private boolean mayBeHeader(Row row) {
+        boolean hasWords = row.count() > 1 && !Cells.plain(row.cell(person)).isEmpty();
+        boolean isAbove =
+                header == null
+                        ? hasWords && row.index() < named.getFirst().index()
+                        : row.index() == 0;
+        return isAbove && weights.amount(row).isEmpty();
+    }
+
+    /** Whether it has only a name, in a list that has addresses. */
+    private boolean isBare(Row row) {
+        return row.count() == 1
+                && people.isAddressless(row)
+                && people.namesPerson(named.getFirst());
+    }
+
+    /** Headings of one list often have a word in common, and rows between them. */
+    private boolean isLikelyHeading(Row row) {
+        Row top = body.getFirst();
+        String name = people.name(row);
+        boolean isBetween =
+                row.index() > named.getFirst().index() && row.index() < named.getLast().index();
+        boolean isAkin = !Collections.disjoint(Cells.words(people.name(top)), Cells.words(name));
+        return !fits(row)
+                || Hint.anyIn(name, Hint.ORDINARY, Hint.LIMITED)
+                || (isBare(top) && isBetween && isAkin);
+    }
+
+    /** Whether its name has the form that those of its neighbours have. */
+    private boolean fits(Row row) {
+        return PersonCell.isName(people.name(row))
+                || !(haveFullNames || REMARK.matcher(people.name(row)).find());
+    }
+
+    /** Whether it has more than a label and numbers, such as a street. */
+    private static boolean hasDetails(Row row) {
+        return row.filled().filter(cell -> !NumberCell.isOne(cell)).count() > 1;
+    }
+
+    private static boolean saysTotal(Row row) {
+        return row.has(NonPersonRowCheck::saysTotal);
+    }
+
+    private static boolean saysTotal(String cell) {
+        List<String> words = Cells.words(cell);
+        // These two are also given names.
+        boolean isName = words.size() > 1 && Set.of("sum", "suma").contains(words.getFirst());
+        return !words.isEmpty()
+                && words.size() <= MAX_TOTAL_WORDS
+                && ((Hint.TOTAL.is(words.getFirst()) && !isName)
+                        || words.getLast().equals("total"));
+    }
+
+    private boolean isTitle(Row row) {
+        String cell = row.cell(person);
+        if (people.namesPerson(row)) {
+            // "Members" above a column of handles is a valid handle too.
+            return columns.of(person) == Meaning.HANDLE
+                    && !PersonCell.isPerson(cell)
+                    && weights.amount(row).isEmpty();
+        }
+        boolean lacksOnlyPerson =
+                cell.isEmpty() && row.count() >= Math.max(2, named.getFirst().count() - 1);
+        return !PersonCell.resemblesAddress(cell)
+                && !PersonCell.isTypedHandle(cell)
+                && weights.amount(row).isEmpty()
+                && !lacksOnlyPerson
+                && !people.isAddressless(row)
+                && !(people.readsAddressless() && row.filled().allMatch(PersonCell::isName));
+    }
+
+    private boolean isNote(Row row, boolean afterGap) {
+        String text = row.filled().findFirst().orElse("");
+        if (text.startsWith("#") && !text.endsWith("!") && !text.equals("#N/A")) {
+            return row.cell(0).startsWith("# ") || row.count() == 1;
+        }
+        if (PersonCell.resemblesAddress(row.cell(person))
+                || weights.amount(row).filter(value -> value.signum() > 0).isPresent()) {
+            return false;
+        }
+        // Units below the header, and rows that were numbered in advance or whose formulas give 0.
+        boolean isUnits = row.number() < named.getFirst().number() && hasOnlyUnits(row);
+        boolean isRemark = row.number() > named.getLast().number() && REMARK.matcher(text).find();
+        boolean isName = people.isAddressless(row) && PersonCell.isName(text);
+        return (row.cell(person).isEmpty() && (isUnits || hasOnlyNumbers(row)))
+                || (row.count() == 1 && !isName && (afterGap || isRemark));
+    }
+
+    private boolean hasOnlyUnits(Row row) {
+        return row.columns(cell -> !cell.matches("|[(\\[].*")).stream()
+                .allMatch(column -> columns.of(column) == Meaning.WEIGHT);
+    }
+
+    private static boolean hasOnlyNumbers(Row row) {
+        return row.filled().allMatch(NumberCell::isOne);
+    }
+}

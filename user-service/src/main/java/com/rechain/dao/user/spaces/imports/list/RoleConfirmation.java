@@ -1,0 +1,52 @@
+package com.rechain.dao.user.spaces.imports.list;
+
+import com.rechain.dao.platform.domain.space.SpaceRole;
+import com.rechain.dao.user.spaces.imports.list.cell.ColumnName;
+import com.rechain.dao.user.spaces.imports.list.file.ListFormat;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * A column "Role" may say who owns a flat. So roles above member count only when they are
+ * confirmed.
+ */
+final class RoleConfirmation {
+    private RoleConfirmation() {}
+
+    /** The question that the roles of the list raise, if any. */
+    static Optional<Question> of(PeopleList list, int column) {
+        List<ListLine> raised =
+                list.lines().stream()
+                        .filter(line -> line.role() != null && line.role() != SpaceRole.MEMBER)
+                        .toList();
+        if (raised.isEmpty() || isWrittenForTheApi(list, column, raised)) {
+            return Optional.empty();
+        }
+        ListLine first = raised.getFirst();
+        return Optional.of(Questions.roles(first, first.row().cell(column), raised.size()));
+    }
+
+    /** Programs confirm roles by writing CSV as the API documents it. */
+    private static boolean isWrittenForTheApi(PeopleList list, int column, List<ListLine> raised) {
+        if (list.file().format() != ListFormat.CSV || !isDocumented(list.columns().get(column))) {
+            return false;
+        }
+        boolean isExact = true;
+        boolean inEnglish = true;
+        boolean inLowerCase = true;
+        for (ListLine line : raised) {
+            String cell = line.row().cell(column);
+            isExact &= cell.equals(String.valueOf(line.role()));
+            inEnglish &= cell.equalsIgnoreCase(String.valueOf(line.role()));
+            inLowerCase &= Character.isLowerCase(cell.charAt(0));
+        }
+        long owners = raised.stream().filter(line -> line.role() == SpaceRole.OWNER).count();
+        boolean allOwners = owners > 1 && owners == list.lines().size();
+        boolean isOfApi = list.columns().stream().allMatch(RoleConfirmation::isDocumented);
+        return isExact || (!allOwners && inEnglish && (inLowerCase || isOfApi));
+    }
+
+    private static boolean isDocumented(PeopleList.ColumnView column) {
+        return ColumnName.of(column.header()).match() == ColumnName.Match.API;
+    }
+}

@@ -1,0 +1,142 @@
+package com.rechain.dao.user.spaces.imports.list;
+
+import com.rechain.dao.user.spaces.imports.list.cell.Hint;
+import com.rechain.dao.user.spaces.imports.list.column.Column;
+import com.rechain.dao.user.spaces.imports.list.column.ColumnMeanings;
+import com.rechain.dao.user.spaces.imports.list.column.Table;
+import com.rechain.dao.user.spaces.imports.list.file.Row;
+import com.rechain.dao.user.spaces.imports.list.group.MarkedRows;
+import com.rechain.dao.user.spaces.imports.list.group.RowGroup;
+import com.rechain.dao.user.spaces.imports.list.group.Sections;
+import com.rechain.dao.user.spaces.imports.list.group.StatusColumn;
+import java.time.LocalDate;
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Asks about each group of rows that may not be meant, and notes which rows are left out. */
+final class RowSelection {
+    private static final int MAX_KEYS = 20;
+
+    private final PeopleList list;
+    private final ListOptions options;
+    private final BodyReader people;
+    private final Table table;
+    private final ColumnMeanings meanings;
+    private final Map<Integer, LeftOut> leftOut = new HashMap<>();
+
+    RowSelection(PeopleList list, BodyReader people, Table table, ColumnMeanings meanings) {
+        this.list = list;
+        this.options = list.options();
+        this.people = people;
+        this.table = table;
+        this.meanings = meanings;
+    }
+
+    /**
+     * Asks about hidden rows and further tables. Returns the body, with the columns of those tables
+     * aligned.
+     */
+    List<Row> byPosition() {
+        List<Row> hidden = table.body().stream().filter(Row::hidden).toList();
+        RowGroup ofHidden = new RowGroup("hidden", "", hidden, false);
+        if (hidden.stream().anyMatch(people::isPerson)) {
+            settle(ofHidden, false);
+        } else {
+            leaveOut(ofHidden);
+        }
+        Sections sections = new Sections(table, meanings, people::namesPerson, people::isPerson);
+        BitSet answered = new BitSet();
+        for (RowGroup group : sections.groups()) {
+            settle(group.with(group.rows().stream().filter(this::isUsed).toList()), true);
+            boolean isAligned = options.guess() || options.groups().containsKey(group.id());
+            group.rows().forEach(row -> answered.set(row.index(), isAligned));
+        }
+        table.secondHeader()
+                .filter(_ -> options.guess() || !options.columns().isEmpty())
+                .ifPresent(row -> leaveOut(row, "note"));
+        // Without answers, a heading stays a mistake, so that a program does not send a further
+        // table unseen.
+        boolean isAnswered =
+                options.guess() || options.addressless() || !options.groups().isEmpty();
+        table.body().stream()
+                .filter(row -> sections.isTitle(row) && (isAnswered || sections.repeatsHeader(row)))
+                .filter(this::isUsed)
+                .forEach(row -> leaveOut(row, "title"));
+        return table.body().stream()
+                .map(row -> answered.get(row.index()) ? sections.aligned(row) : row)
+                .toList();
+    }
+
+    /**
+     * Asks about marks and statuses. A row with several signs of having left is asked about once.
+     */
+    void byContent(List<Row> body, List<Column> columns, LocalDate today) {
+        List<Row> rows = new ArrayList<>();
+        boolean hasBegun = body.stream().noneMatch(people::namesPerson);
+        for (Row row : body) {
+            boolean mayBePerson = hasBegun && row.count() > 1 && !row.has(Hint.TOTAL::isIn);
+            hasBegun |= people.namesPerson(row);
+            if (isUsed(row) && (people.counts(row) || mayBePerson)) {
+                rows.add(row);
+            }
+        }
+        List<RowGroup> groups = new ArrayList<>(MarkedRows.of(rows, columns, meanings));
+        // In a list of weights, a missing weight is a mistake.
+        groups.removeIf(
+                group -> group.id().equals("unweighted") && list.purpose() == ListPurpose.WEIGHTS);
+        for (Column column : columns.stream().filter(one -> !one.isLookedUp()).toList()) {
+            groups.addAll(
+                    new StatusColumn(column, meanings.of(column.index()), rows).groups(today));
+        }
+        List<Row> keys =
+                Stream.concat(table.above().stream(), body.stream())
+                        .filter(row -> !people.namesPerson(row) && row.count() <= 2)
+                        .filter(row -> row.has(MarkedRows::isKey))
+                        .limit(MAX_KEYS)
+                        .toList();
+        List<RowGroup> explained =
+                groups.stream()
+                        .flatMap(group -> MarkedRows.byKey(group, keys))
+                        .sorted(Comparator.comparing(RowGroup::isLikelyMeant))
+                        .toList();
+        BitSet asked = new BitSet();
+        for (RowGroup group : explained) {
+            List<Row> open = group.rows().stream().filter(row -> !asked.get(row.index())).toList();
+            if ((!group.isLikelyMeant() || open.stream().anyMatch(people::isPerson))
+                    && list.mayAskMore()) {
+                open.forEach(row -> asked.set(row.index(), !group.isLikelyMeant()));
+                settle(group.with(open), true);
+            }
+        }
+    }
+
+    void settle(RowGroup group, boolean isUsedByDefault) {
+        if (!group.rows().isEmpty() && !list.decide(group, isUsedByDefault)) {
+            leaveOut(group);
+        }
+    }
+
+    void leaveOut(Row row, String kind) {
+        leaveOut(new RowGroup(kind, "", List.of(row), false));
+    }
+
+    private void leaveOut(RowGroup group) {
+        for (Row row : group.rows()) {
+            leftOut.put(row.index(), LeftOut.of(row, group.kind(), Questions.reason(group), false));
+        }
+    }
+
+    boolean isUsed(Row row) {
+        return !leftOut.containsKey(row.index());
+    }
+
+    Optional<LeftOut> leftOut(Row row) {
+        return Optional.ofNullable(leftOut.get(row.index()));
+    }
+}

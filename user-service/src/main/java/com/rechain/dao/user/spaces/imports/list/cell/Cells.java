@@ -1,0 +1,112 @@
+package com.rechain.dao.user.spaces.imports.list.cell;
+
+import java.text.Normalizer;
+import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Trims the texts of cells, and quotes them in messages. */
+public final class Cells {
+    private static final int MAX_QUOTED_LENGTH = 60;
+    private static final Pattern ACCENTS = Pattern.compile("\\p{M}");
+    private static final Pattern TRANSCRIBED = Pattern.compile("(?<=[ao]|(?<![aeq])u)e|\\u0640");
+    private static final Pattern WORD = Pattern.compile("[\\p{L}\\p{N}]+");
+
+    private Cells() {}
+
+    /**
+     * Removes white space and invisible characters around {@code cell}. Text from spreadsheets and
+     * web pages often has them.
+     */
+    public static String trim(String cell) {
+        int from = 0;
+        int to = cell.length();
+        while (from < to && isUnseen(cell.charAt(from))) {
+            from++;
+        }
+        while (from < to && isUnseen(cell.charAt(to - 1))) {
+            to--;
+        }
+        return cell.substring(from, to);
+    }
+
+    private static boolean isUnseen(char character) {
+        return character <= ' '
+                || Character.isSpaceChar(character)
+                || Character.getType(character) == Character.FORMAT;
+    }
+
+    /** The words of {@code text} in lower case, without accents and signs, for comparing. */
+    public static List<String> words(String text) {
+        String decomposed = Normalizer.normalize(shorten(text), Normalizer.Form.NFKD);
+        String plain = ACCENTS.matcher(decomposed).replaceAll("").toLowerCase(Locale.ROOT);
+        return WORD.matcher(plain).results().map(MatchResult::group).toList();
+    }
+
+    /** The words of a name: the same for "Müller, Hans", "Hans Mueller" and "HANS MULLER". */
+    public static List<String> nameWords(String name) {
+        String turned = shorten(name).replaceFirst("^([^,(]*),([^(]*)", "$2 $1 ");
+        String plain = String.join(" ", words(turned)).replace("ß", "ss").replace('ı', 'i');
+        plain = plain.replace('ø', 'o').replace('ł', 'l').replace('ة', 'ه').replace('ى', 'ي');
+        return words(TRANSCRIBED.matcher(plain).replaceAll(""));
+    }
+
+    /** The same text for all spellings of a name, and all orders of its words. */
+    public static String nameKey(String name) {
+        return String.join(" ", nameWords(name).stream().sorted().toList());
+    }
+
+    /** Whether both texts are there, and are not the same. */
+    public static boolean differ(String one, String other) {
+        return !one.isEmpty() && !other.isEmpty() && !one.equals(other);
+    }
+
+    public static boolean hasDigit(String cell) {
+        return cell.chars().anyMatch(Character::isDigit);
+    }
+
+    /** Spreadsheets drop the zeros of the member number 0042. */
+    public static String numberKey(String number) {
+        return plain(number).replaceFirst("^0+", "");
+    }
+
+    /** The words as one text: people write User ID, user_id and E-Mail. */
+    public static String plain(String text) {
+        return String.join("", words(text));
+    }
+
+    static Set<String> plainSet(String words) {
+        return Stream.of(words.strip().split("\\s+", -1))
+                .map(Cells::plain)
+                .collect(Collectors.toSet());
+    }
+
+    /** {@code cell} in quotes, shortened if it is long. */
+    public static String quote(String cell) {
+        return "\"" + shorten(cell) + "\"";
+    }
+
+    /** {@code text}, shortened if it is too long for a message. */
+    public static String shorten(String text) {
+        return text.codePointCount(0, text.length()) <= MAX_QUOTED_LENGTH
+                ? text
+                : text.substring(0, text.offsetByCodePoints(0, MAX_QUOTED_LENGTH)) + "…";
+    }
+
+    /** The end of a message such as {@code , not "12x"}; empty for an empty cell. */
+    public static String insteadOf(@Nullable String cell) {
+        return cell == null || cell.isEmpty() ? "" : ", not " + quote(cell);
+    }
+
+    /** {@code cell} without the separator that is left at its end when it is copied from a list. */
+    static String withoutSeparator(String cell) {
+        return !cell.isEmpty() && ";,،؛".indexOf(cell.charAt(cell.length() - 1)) >= 0
+                ? trim(cell.substring(0, cell.length() - 1))
+                : cell;
+    }
+}

@@ -1,0 +1,127 @@
+package com.rechain.dao.user.spaces.imports.list.cell;
+
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/**
+ * The person that a cell names.
+ *
+ * @param text the address, handle or id, without what stood around it
+ * @param name the name beside an address, as in {@code Ada <ada@example.org>}; may be empty
+ */
+public record PersonCell(PersonReference person, String text, String name) {
+    private static final int MAX_LENGTH = 600;
+    private static final String ADDRESS = "(?i:mailto:)?(?<address>[^\\s<>()\\[\\]\",;:]+?)";
+
+    /** Each has the groups {@code address} and {@code name}. */
+    private static final List<Pattern> FORMS =
+            Stream.of(
+                            "(?<name>[^<>]*?)\\s*[<\\[(]\\s*'?" + ADDRESS + "'?\\s*[>\\])]",
+                            "['\"]?" + ADDRESS + "['\"]?\\.?(?:\\s*\\((?<name>[^@]*)\\))?",
+                            "(?<name>[^@]+?)(?::|\\s[-–])\\s+" + ADDRESS,
+                            // One word before a blank could be a part of the address.
+                            "(?<name>\\p{Lu}[^@\\s]*\\s[^@]*?\\p{Lu}[^@\\s]*)\\s+" + ADDRESS)
+                    .map(Pattern::compile)
+                    .toList();
+
+    private static final Pattern BULLET = Pattern.compile("^(?:[-*•–]|\\d{1,4}[.)])\\s+");
+    // Exports put an apostrophe before a text that a spreadsheet would calculate.
+    private static final Pattern GUARD = Pattern.compile("^'(?=[=+@-])");
+    // A domain, an error of a formula, or a number that has slipped into the column.
+    private static final Pattern NOT_NONE =
+            Pattern.compile("[\\p{L}\\d]{2}\\.\\p{L}{2}|^#|^[1-9]\\d{0,4}([.,]\\d+)?$");
+    private static final Pattern NAME =
+            Pattern.compile(
+                    "(?:[^\\s\\d:=@]+ ){1,5}(?:[^\\s\\d]*[\\p{Lu}\\p{Lo}][^\\s\\d:@]+|\\p{L}+\\.|\\(.*\\))");
+    private static final Pattern QUOTES = Pattern.compile("^['\"]+|['\"]+$");
+    private static final Pattern TYPED_HANDLE =
+            Pattern.compile("@[\\w-]{3,32}|(?=.*[a-z])[a-z0-9_-]{3,32}");
+    private static final Pattern NEARLY_ADDRESS =
+            Pattern.compile("@|[(\\[]at[)\\]]|\\p{L}\\.\\p{Ll}{2,}$");
+
+    /** Stands in a row that has no address. */
+    public static PersonCell withoutAddress(String name) {
+        return new PersonCell(new PersonReference(PersonReference.Kind.EMAIL, ""), "", name);
+    }
+
+    /** Whether a text has the form of a full name: a few words, of which the last has a capital. */
+    public static boolean isName(String text) {
+        return text.length() <= MAX_LENGTH
+                && NAME.matcher(bare(text).replaceAll("\\h+", " ")).matches();
+    }
+
+    /**
+     * The person in a cell of a column of this kind. An address and {@code @handle} are understood
+     * in any column.
+     */
+    public static Optional<PersonCell> read(PersonReference.Kind kind, String cell) {
+        String text = bare(cell);
+        return as(kind, text, "")
+                .or(() ->
+                        text.startsWith("@")
+                                ? as(PersonReference.Kind.HANDLE, text.substring(1), "")
+                                : address(cell));
+    }
+
+    /** The address in a cell, also in the forms of mail programs. */
+    public static Optional<PersonCell> address(String cell) {
+        if (cell.length() > MAX_LENGTH || cell.indexOf('@') < 0) {
+            return Optional.empty();
+        }
+        String text = bare(cell);
+        return FORMS.stream()
+                .map(form -> form.matcher(text))
+                .filter(Matcher::matches)
+                .flatMap(form ->
+                        as(PersonReference.Kind.EMAIL, form.group("address"), name(form)).stream())
+                .findFirst();
+    }
+
+    /** Whether a cell without a header is a handle rather than a name or a number. */
+    public static boolean isTypedHandle(String cell) {
+        return cell.length() <= MAX_LENGTH && TYPED_HANDLE.matcher(bare(cell)).matches();
+    }
+
+    /**
+     * Whether a cell of addresses has nothing of one: it is empty, or says "by post" or the like.
+     */
+    public static boolean saysNone(String cell) {
+        return !resemblesAddress(cell) && !NOT_NONE.matcher(cell).find() && !DateCell.isOne(cell);
+    }
+
+    /** Whether a cell is the id of an account. */
+    public static boolean isId(String cell) {
+        return PersonReference.parse(PersonReference.Kind.USER_ID, cell).isPresent();
+    }
+
+    /** Whether a cell names a person by its form alone. */
+    public static boolean isPerson(String cell) {
+        return isTypedHandle(cell) || isId(cell) || address(cell).isPresent();
+    }
+
+    /** Whether a cell was probably meant as an address, although it may have a mistake. */
+    public static boolean resemblesAddress(String cell) {
+        return NEARLY_ADDRESS.matcher(cell).find();
+    }
+
+    /** A cell without a bullet or a number before it, and a separator after it. */
+    public static String bare(String cell) {
+        // Google Contacts joins the addresses of one kind in this way.
+        int more = cell.indexOf(" ::: ");
+        String first = more < 0 ? Cells.withoutSeparator(cell) : cell.substring(0, more);
+        return GUARD.matcher(BULLET.matcher(first).replaceFirst("")).replaceFirst("");
+    }
+
+    private static String name(Matcher form) {
+        String name = Objects.requireNonNullElse(form.group("name"), "");
+        return name.contains("@") ? "" : QUOTES.matcher(name).replaceAll("").replace("\\", "");
+    }
+
+    private static Optional<PersonCell> as(PersonReference.Kind kind, String text, String name) {
+        return PersonReference.parse(kind, text).map(person -> new PersonCell(person, text, name));
+    }
+}

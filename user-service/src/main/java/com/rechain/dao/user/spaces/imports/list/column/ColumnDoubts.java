@@ -1,0 +1,185 @@
+package com.rechain.dao.user.spaces.imports.list.column;
+
+import com.rechain.dao.user.spaces.imports.list.cell.Hint;
+import com.rechain.dao.user.spaces.imports.list.cell.Meaning;
+import com.rechain.dao.user.spaces.imports.list.file.Row;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Finds where the meanings that {@link ColumnGuess} gave are not certain, and suggests the best
+ * ones.
+ */
+public final class ColumnDoubts {
+    /**
+     * {@code taken} is null if no column was taken, and the list cannot be read without an answer.
+     */
+    public record Doubt(
+            List<ColumnChoice> choices, ColumnChoice suggested, @Nullable ColumnChoice taken) {}
+
+    private static final Comparator<Column> BY_USE =
+            Comparator.comparing((Column column) ->
+                            !column.isHidden() && !Hint.OLD.isIn(column.caption()))
+                    .thenComparing(column -> column.cells().size())
+                    .thenComparing(column -> Hint.NEW.isIn(column.caption()));
+
+    private final List<Column> columns;
+    private final ColumnMeanings found;
+    private final ColumnMeanings chosen = new ColumnMeanings();
+
+    public ColumnDoubts(List<Column> columns, ColumnMeanings found, List<ColumnChoice> choices) {
+        this.columns = columns;
+        this.found = found;
+        choices.forEach(chosen::set);
+    }
+
+    /** The doubts about all meanings that were not chosen. */
+    public List<Doubt> find(Table table, boolean needsWeights) {
+        List<Doubt> doubts = new ArrayList<>();
+        for (List<ColumnChoice> open : found.doubts()) {
+            if (open.getFirst().meaning() != Meaning.WEIGHT) {
+                Comparator<ColumnChoice> byUse =
+                        Comparator.comparing(one -> columns.get(one.number() - 1), BY_USE);
+                doubts.add(new Doubt(open, Collections.max(open, byUse), null));
+            }
+        }
+        addresses().ifPresent(doubts::add);
+        boolean isOneEach = !needsWeights && saysOneVoteEach(table);
+        found.person()
+                .filter(_ -> !chosen.isDecided(Meaning.WEIGHT))
+                .flatMap(by -> weights(numbers(table, by), needsWeights, isOneEach))
+                .ifPresent(doubts::add);
+        roles().ifPresent(doubts::add);
+        return doubts;
+    }
+
+    private Optional<Doubt> addresses() {
+        int taken = found.index(Meaning.EMAIL);
+        if (taken < 0 || chosen.isDecided(Meaning.EMAIL)) {
+            return Optional.empty();
+        }
+        List<Column> all = new ArrayList<>(List.of(columns.get(taken)));
+        columns.stream()
+                .filter(column -> found.isFree(column) && !column.isHidden())
+                .filter(column -> column.hasAddresses() && !isFurtherAddress(column))
+                .forEach(all::add);
+        ColumnChoice best = choice(Collections.max(all, BY_USE).index(), Meaning.EMAIL);
+        List<ColumnChoice> choices = ColumnGuess.choices(all, Meaning.EMAIL);
+        return Optional.of(new Doubt(choices, best, choices.getFirst()))
+                .filter(_ -> all.size() > 1);
+    }
+
+    /**
+     * Address books number the addresses of one person. Lists of households number the names too.
+     */
+    private boolean isFurtherAddress(Column addresses) {
+        String number = addresses.header().replaceAll("\\D", "");
+        Stream<Column> alike = columns.stream().filter(other -> other.header().endsWith(number));
+        return number.matches("[2-9]")
+                && alike.noneMatch(other -> other.mostly(cell -> cell.matches("[^@\\d]+")));
+    }
+
+    private Optional<Doubt> roles() {
+        int taken = found.index(Meaning.ROLE);
+        if (taken < 0
+                || chosen.isDecided(Meaning.ROLE)
+                || columns.get(taken).cells().isEmpty()
+                || (ColumnGuess.hasOnlyRoles(columns.get(taken))
+                        && !columns.get(taken).isHidden())) {
+            return Optional.empty();
+        }
+        List<ColumnChoice> choices = List.of(choice(taken, Meaning.ROLE), choice(-1, Meaning.ROLE));
+        return Optional.of(new Doubt(choices, choices.getLast(), choices.getFirst()));
+    }
+
+    private List<NumberColumn> numbers(Table table, Meaning by) {
+        int person = found.index(by);
+        Predicate<String> isPerson =
+                cell -> by == Meaning.EMAIL ? cell.contains("@") : !cell.isEmpty();
+        List<Row> body = table.body();
+        List<Row> people = body.stream().filter(row -> isPerson.test(row.cell(person))).toList();
+        return columns.stream()
+                .filter(column -> chosen.isFree(column) && column.index() != person)
+                .map(column -> NumberColumn.of(column, people.isEmpty() ? body : people, body))
+                .filter(one ->
+                        isTaken(one)
+                                || isOpen(one)
+                                || one.column().isLookedUp()
+                                || one.mayBeWeights())
+                .toList();
+    }
+
+    private Optional<Doubt> weights(
+            List<NumberColumn> numbers, boolean needsWeights, boolean isOneEach) {
+        boolean isOpen =
+                numbers.stream().anyMatch(this::isOpen)
+                        || (needsWeights && found.index(Meaning.WEIGHT) < 0);
+        if (numbers.isEmpty() || (!isOpen && !isOneEach && isCertain(numbers, needsWeights))) {
+            return Optional.empty();
+        }
+        NumberColumn best =
+                Collections.max(
+                        numbers,
+                        Comparator.comparing(this::score)
+                                .thenComparing(NumberColumn::year)
+                                .thenComparing(NumberColumn::holders)
+                                .thenComparing(this::isTaken));
+        List<Column> offered = numbers.stream().map(NumberColumn::column).toList();
+        List<ColumnChoice> choices = new ArrayList<>(ColumnGuess.choices(offered, Meaning.WEIGHT));
+        if (!needsWeights) {
+            choices.add(choice(-1, Meaning.WEIGHT));
+        }
+        boolean isLikely = needsWeights || (score(best) > 0 && !isOneEach);
+        ColumnChoice suggested = choice(isLikely ? best.column().index() : -1, Meaning.WEIGHT);
+        ColumnChoice taken = choice(found.index(Meaning.WEIGHT), Meaning.WEIGHT);
+        return Optional.of(new Doubt(choices, suggested, isOpen ? null : taken));
+    }
+
+    private static boolean saysOneVoteEach(Table table) {
+        return table.above().stream().flatMap(Row::filled).anyMatch(Hint.ONE_EACH::isIn);
+    }
+
+    private int score(NumberColumn one) {
+        if (one.fitsBodies()
+                && columns.stream().anyMatch(column -> Hint.BODY.isIn(column.caption()))) {
+            return -1;
+        }
+        // The header of a column that was taken may be the unit of the space.
+        return one.score() == 0 && isTaken(one) ? 2 : one.score();
+    }
+
+    /**
+     * Certain is a header that names weights, with nothing against it and no second column that may
+     * be meant.
+     */
+    private boolean isCertain(List<NumberColumn> numbers, boolean needsWeights) {
+        NumberColumn taken = numbers.stream().filter(this::isTaken).findFirst().orElse(null);
+        if (taken == null || taken.isSuspect()) {
+            return false;
+        }
+        boolean isMeant = needsWeights || taken.cells().isEmpty() || Column.areOfApi(columns);
+        Predicate<NumberColumn> isRival =
+                one -> one.score() >= 0 || Hint.VOTES.isIn(one.column().caption());
+        return (isMeant || !(taken.fitsBodies() || taken.fitsMusic()))
+                && numbers.stream().filter(one -> !isTaken(one)).noneMatch(isRival);
+    }
+
+    private boolean isTaken(NumberColumn one) {
+        return found.of(one.column().index()) == Meaning.WEIGHT;
+    }
+
+    private boolean isOpen(NumberColumn one) {
+        return found.doubts().stream()
+                .anyMatch(open -> open.contains(choice(one.column().index(), Meaning.WEIGHT)));
+    }
+
+    private static ColumnChoice choice(int index, Meaning meaning) {
+        return new ColumnChoice(index + 1, meaning);
+    }
+}

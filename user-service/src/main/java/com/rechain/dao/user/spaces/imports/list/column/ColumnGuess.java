@@ -1,0 +1,257 @@
+package com.rechain.dao.user.spaces.imports.list.column;
+
+import com.rechain.dao.platform.domain.space.SpaceRole;
+import com.rechain.dao.user.spaces.imports.list.cell.Cells;
+import com.rechain.dao.user.spaces.imports.list.cell.ColumnName;
+import com.rechain.dao.user.spaces.imports.list.cell.ColumnName.Match;
+import com.rechain.dao.user.spaces.imports.list.cell.Hint;
+import com.rechain.dao.user.spaces.imports.list.cell.Meaning;
+import com.rechain.dao.user.spaces.imports.list.cell.NumberCell;
+import com.rechain.dao.user.spaces.imports.list.cell.PersonCell;
+import com.rechain.dao.user.spaces.imports.list.cell.RoleCell;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/**
+ * Decides what each column holds. A person's choice counts first, then the header, then the
+ * content. Where two columns fit equally well, it decides nothing and notes a doubt.
+ */
+public final class ColumnGuess {
+    private final List<Column> columns;
+    private final String unit;
+    private final ColumnMeanings found = new ColumnMeanings();
+
+    /** {@code unit} is what the space calls its weights; it may be empty. */
+    public ColumnGuess(List<Column> columns, List<ColumnChoice> chosen, String unit) {
+        this.columns = columns;
+        this.unit = unit;
+        chosen.forEach(found::set);
+    }
+
+    /** Finds the people and their weights, and on request their names. */
+    public ColumnMeanings forWeights(boolean withNames) {
+        person();
+        if (withNames) {
+            names(true);
+        }
+        if (!weightByHeader() && found.doubts().isEmpty()) {
+            List<Column> amounts = amounts();
+            if (amounts.size() == 1 && amounts.getFirst().header().isEmpty()) {
+                take(amounts.getFirst(), Meaning.WEIGHT);
+            } else if (!amounts.isEmpty()) {
+                found.doubt(choices(amounts, Meaning.WEIGHT));
+            }
+        }
+        return found;
+    }
+
+    /** Finds the people and all that an invitation can have. */
+    public ColumnMeanings forInvitations(boolean guessesNames) {
+        person();
+        boolean hasHeader = columns.stream().anyMatch(column -> !column.header().isEmpty());
+        // Under a header that says nothing of weights, numbers are fees, years or the like.
+        List<Column> likely =
+                amounts().stream()
+                        .filter(named(Meaning.WEIGHT, Match.WORD).or(_ -> !hasHeader))
+                        .toList();
+        if (!weightByHeader() && found.doubts().isEmpty() && !likely.isEmpty()) {
+            List<ColumnChoice> choices = new ArrayList<>(choices(likely, Meaning.WEIGHT));
+            choices.add(new ColumnChoice(0, Meaning.WEIGHT));
+            found.doubt(choices);
+        }
+        Predicate<Column> mayHaveRoles =
+                column -> column.name().meaning() == Meaning.ROLE || !hasHeader;
+        Predicate<Column> isDocumented = named(Meaning.ROLE, Match.API).and(this::isOfApi);
+        decide(Meaning.ROLE, isDocumented, mayHaveRoles.and(ColumnGuess::hasOnlyRoles));
+        Predicate<Column> isMessageOfApi = named(Meaning.MESSAGE, Match.API);
+        decide(Meaning.MESSAGE, isMessageOfApi, named(Meaning.MESSAGE, Match.NAME));
+        names(guessesNames);
+        return found;
+    }
+
+    /**
+     * Finds the member number among the columns that are left, and on request the postal address.
+     */
+    public void register(boolean withAddress) {
+        first(Meaning.MEMBER_NUMBER, Column::hasMemberNumbers);
+        if (withAddress) {
+            first(Meaning.HOUSE_NUMBER, one -> one.isPostal(Hint.HOUSE_NUMBER) && one.isShort());
+            first(Meaning.TOWN, one -> one.isPostal(Hint.TOWN) && !one.mostly(Cells::hasDigit));
+            Predicate<Column> isCountry = one -> Hint.COUNTRY.isIn(one.header());
+            first(Meaning.COUNTRY, isCountry.and(one -> !one.any(Cells::hasDigit)));
+            first(Meaning.STREET, one -> one.isPostal(Hint.STREET));
+            first(Meaning.POSTCODE, one -> one.isPostal(Hint.POSTCODE));
+            Predicate<Column> followsStreet = one -> found.of(one.index() - 1) == Meaning.STREET;
+            first(Meaning.HOUSE_NUMBER, followsStreet.and(Column::isBareNumber));
+        }
+    }
+
+    private void first(Meaning meaning, Predicate<Column> test) {
+        if (!found.isDecided(meaning)) {
+            free(test).stream().findFirst().ifPresent(column -> take(column, meaning));
+        }
+    }
+
+    private void names(boolean guessesNames) {
+        // Accounts have a name and a language of their own.
+        if (found.index(Meaning.EMAIL) >= 0) {
+            Stream.of(Meaning.FIRST_NAME, Meaning.LAST_NAME, Meaning.NAME, Meaning.LANGUAGE)
+                    .forEach(meaning ->
+                            first(meaning, column -> column.name().meaning() == meaning));
+            namesByContent(guessesNames);
+        }
+    }
+
+    private void person() {
+        Predicate<Column> ids = column -> column.mostly(PersonCell::isId);
+        Predicate<Column> handles = column -> column.mostly(PersonCell::isTypedHandle);
+        Predicate<Column> isEmail = column -> column.name().meaning() == Meaning.EMAIL;
+        Predicate<Column> nearly = column -> column.any(PersonCell::resemblesAddress);
+        Predicate<Column> idsOfApi =
+                named(Meaning.USER_ID, Match.API).and(ids.or(this::isOnlyPerson));
+        boolean decided =
+                decide(Meaning.USER_ID, idsOfApi)
+                        || decide(Meaning.EMAIL, named(Meaning.EMAIL, Match.API))
+                        || decide(Meaning.HANDLE, named(Meaning.HANDLE, Match.API))
+                        || decide(Meaning.EMAIL, named(Meaning.EMAIL, Match.NAME).and(nearly))
+                        || decide(Meaning.EMAIL, isEmail.and(Column::hasAddresses))
+                        || decide(Meaning.EMAIL, Column::hasAddresses)
+                        || decide(Meaning.HANDLE, named(Meaning.HANDLE, Match.NAME))
+                        || decide(Meaning.USER_ID, ids)
+                        || decide(Meaning.EMAIL, one -> one.any(cell -> cell.indexOf('@') > 0))
+                        || decide(Meaning.HANDLE, handles.and(column -> column.header().isEmpty()));
+        // Under another header, ada may be a name as well as a handle.
+        if (!decided && !free(handles).isEmpty()) {
+            found.doubt(choices(free(handles), Meaning.HANDLE));
+        }
+    }
+
+    private boolean isOnlyPerson(Column column) {
+        return columns.stream()
+                .noneMatch(one -> one.index() != column.index() && one.name().meaning().isPerson());
+    }
+
+    private boolean weightByHeader() {
+        // In a choir, "Stimme" has cells such as "Sopran 1".
+        Predicate<String> isWord =
+                cell -> Character.isLetter(cell.charAt(0)) && !NumberCell.isOne(cell);
+        Predicate<String> isAmount = cell -> Cells.hasDigit(cell) && !isWord.test(cell);
+        Predicate<Column> byName =
+                named(Meaning.WEIGHT, Match.NAME).or(this::isUnit).and(one -> one.any(isAmount));
+        return decide(Meaning.WEIGHT, named(Meaning.WEIGHT, Match.API), byName);
+    }
+
+    private static Predicate<Column> named(Meaning meaning, Match match) {
+        return column -> column.name().equals(new ColumnName(meaning, match));
+    }
+
+    private boolean isUnit(Column column) {
+        return !Cells.plain(unit).isEmpty()
+                && Cells.plain(column.header()).equals(Cells.plain(unit));
+    }
+
+    /** The columns of numbers, except for member numbers before the people. */
+    private List<Column> amounts() {
+        int person = found.person().map(found::index).orElse(0);
+        return free(column ->
+                column.hasAmounts(unit) && !(column.index() < person && column.countsUp()));
+    }
+
+    /** A column "Role" may have the offices of a club instead. */
+    private boolean isOfApi(Column roles) {
+        Stream<SpaceRole> read =
+                roles.cells().stream().flatMap(cell -> RoleCell.read(cell).stream());
+        return read.anyMatch(role -> role != SpaceRole.MEMBER) || Column.areOfApi(columns);
+    }
+
+    static boolean hasOnlyRoles(Column column) {
+        return !column.cells().isEmpty() && !column.any(cell -> RoleCell.read(cell).isEmpty());
+    }
+
+    /** Columns without a known header hold names if the addresses have their words. */
+    private void namesByContent(boolean underAnyHeader) {
+        if (Stream.of(Meaning.values()).filter(Meaning::isName).anyMatch(found::isDecided)) {
+            return;
+        }
+        Set<String> words = new HashSet<>();
+        for (String address : columns.get(found.index(Meaning.EMAIL)).cells()) {
+            words.addAll(Cells.words(address.replaceFirst("@.*", "")));
+        }
+        List<Column> names =
+                words.isEmpty()
+                        ? namesByForm()
+                        : free(column -> column.header().isEmpty() && hasNames(column, words));
+        if (names.size() == 1) {
+            take(names.getFirst(), Meaning.NAME);
+        } else if (names.size() == 2) {
+            take(names.getFirst(), Meaning.FIRST_NAME);
+            take(names.getLast(), Meaning.LAST_NAME);
+        } else if (underAnyHeader && names.isEmpty()) {
+            first(
+                    Meaning.NAME,
+                    one -> one.mostly(cell -> cell.length() > 2) && hasNames(one, words));
+        }
+    }
+
+    /** The column with the most full names, or else the first two with words. */
+    private List<Column> namesByForm() {
+        List<Column> words = free(column -> column.mostly(cell -> cell.matches("\\p{L}\\D+")));
+        return free(column -> column.mostly(PersonCell::isName)).stream()
+                .max(Comparator.comparing(column -> Set.copyOf(column.cells()).size()))
+                .map(List::of)
+                .orElse(words.subList(0, Math.min(2, words.size())));
+    }
+
+    private static boolean hasNames(Column column, Set<String> words) {
+        long known =
+                column.cells().stream()
+                        .filter(cell -> Cells.words(cell).stream().anyMatch(words::contains))
+                        .count();
+        return known > 0
+                && 4 * known >= column.cells().size()
+                && !column.any(cell -> cell.contains("@") || Cells.hasDigit(cell));
+    }
+
+    /**
+     * Gives the meaning to the column that passes the earliest test.
+     *
+     * @return whether it is decided or in doubt
+     */
+    @SafeVarargs
+    private boolean decide(Meaning meaning, Predicate<Column>... tests) {
+        if (found.isDecided(meaning)) {
+            return true;
+        }
+        for (Predicate<Column> test : tests) {
+            List<Column> fitting = free(test);
+            if (fitting.size() == 1) {
+                take(fitting.getFirst(), meaning);
+                return true;
+            }
+            if (fitting.size() > 1) {
+                found.doubt(choices(fitting, meaning));
+                return true;
+            }
+        }
+        return false;
+    }
+
+    private List<Column> free(Predicate<Column> test) {
+        return columns.stream().filter(found::isFree).filter(test).toList();
+    }
+
+    private void take(Column column, Meaning meaning) {
+        found.set(new ColumnChoice(column.index() + 1, meaning));
+    }
+
+    static List<ColumnChoice> choices(List<Column> fitting, Meaning meaning) {
+        return fitting.stream()
+                .map(column -> new ColumnChoice(column.index() + 1, meaning))
+                .toList();
+    }
+}

@@ -1,0 +1,143 @@
+package com.rechain.dao.user.spaces.imports.list.column;
+
+import com.rechain.dao.user.spaces.imports.list.cell.ColumnName;
+import com.rechain.dao.user.spaces.imports.list.cell.Hint;
+import com.rechain.dao.user.spaces.imports.list.cell.Meaning;
+import com.rechain.dao.user.spaces.imports.list.cell.NumberCell;
+import com.rechain.dao.user.spaces.imports.list.cell.PersonCell;
+import com.rechain.dao.user.spaces.imports.list.file.Row;
+import com.rechain.dao.user.spaces.imports.list.file.RowCollector;
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/** Rewrites layouts that are meant for the eye as plain rows. */
+public final class Layouts {
+    private static final Pattern DITTO =
+            Pattern.compile("(?i)-? ?([\"〃„“”»]|'') ?-?|ditt?o\\.?|dto\\.?|[ií]dem|s\\. ?o\\.");
+
+    private Layouts() {}
+
+    /** Below an address, ditto marks repeat the cells above them. */
+    public static List<Row> withoutDittos(List<Row> rows) {
+        List<Row> plain = new ArrayList<>();
+        for (Row row : rows) {
+            Row filled = row;
+            for (int column = 0; column < row.cells().size() && !plain.isEmpty(); column++) {
+                if (DITTO.matcher(row.cell(column)).matches()) {
+                    filled = filled.with(column, plain.getLast().cell(column));
+                }
+            }
+            plain.add(
+                    filled.equals(row) || row.hasAddress() || !filled.hasAddress() ? row : filled);
+        }
+        return plain;
+    }
+
+    /**
+     * Gives a table that has only names an empty column of addresses, and a header if it has none.
+     */
+    public static Table withColumnOfAddresses(
+            Table table, boolean guesses, boolean hasChosenNames) {
+        Row none = new Row(-1, 0, List.of(), new BitSet(), false, List.of());
+        Row header = Objects.requireNonNullElse(table.header(), none);
+        int handles = 0;
+        for (Row row : table.body()) {
+            if (row.has(cell -> cell.contains("@") || PersonCell.isId(cell))) {
+                return table;
+            }
+            String text =
+                    row.filled().filter(cell -> !NumberCell.isOne(cell)).findFirst().orElse("");
+            boolean isHandle = PersonCell.isTypedHandle(text) || PersonCell.resemblesAddress(text);
+            handles += text.isEmpty() || isHandle ? 1 : -1;
+        }
+        boolean hasNames = hasChosenNames || (guesses && handles < 0);
+        for (ColumnName name : header.filled().map(ColumnName::of).toList()) {
+            if (name.meaning() == Meaning.HANDLE
+                    || (name.meaning().isPerson() && name.match() == ColumnName.Match.API)) {
+                return table;
+            }
+            hasNames |= name.meaning().isName();
+        }
+        return hasNames
+                ? new Table(table.above(), header.with(table.width(), "email"), table.body())
+                : table;
+    }
+
+    /** Moves an owner who has no weight into each of the rows of lots below. */
+    public static Table withOwnersOfLots(Table table) {
+        Row header = table.header();
+        List<Integer> weights = header == null ? List.of() : header.columns(Hint::namesWeights);
+        if (weights.isEmpty()
+                || (long) table.width() * table.body().size() > RowCollector.MAX_CELLS) {
+            return table;
+        }
+        List<Row> rows = new ArrayList<>();
+        Row owner = null;
+        for (Row row : table.body()) {
+            boolean hasWeight = weights.stream().anyMatch(i -> !row.cell(i).isEmpty());
+            if (owner != null
+                    && hasWeight
+                    && row.number() == rows.getLast().number() + 1
+                    && isLot(row, owner)) {
+                if (rows.getLast().equals(owner)) {
+                    rows.removeLast();
+                }
+                rows.add(row.filledFrom(owner));
+            } else {
+                boolean isOwner = !hasWeight && !row.hidden() && row.count() > 1;
+                owner = isOwner && row.hasAddress() ? row : null;
+                rows.add(row);
+            }
+        }
+        return new Table(table.above(), table.header(), rows);
+    }
+
+    private static boolean isLot(Row row, Row owner) {
+        return !row.filled().allMatch(NumberCell::isOne)
+                && !row.has(Hint.TOTAL::isIn)
+                && IntStream.range(0, owner.width())
+                        .allMatch(i -> owner.cell(i).isEmpty() || row.cell(i).isEmpty());
+    }
+
+    /** Puts tables with the same headers that stand side by side below each other. */
+    public static Table stacked(Table table) {
+        Row header = table.header();
+        List<Integer> starts = header == null ? List.of() : starts(header);
+        if (header == null || starts.size() < 2) {
+            return table;
+        }
+        RowCollector rows = new RowCollector();
+        for (int i = 0; i < starts.size(); i++) {
+            int end = i + 1 < starts.size() ? starts.get(i + 1) : table.width();
+            List<Integer> columns = IntStream.range(starts.get(i), end).boxed().toList();
+            Optional<String> heading =
+                    table.above().reversed().stream()
+                            .flatMap(row -> row.select(columns).filled())
+                            .findFirst();
+            Stream<Row> own = Stream.concat(Stream.of(header), table.body().stream());
+            rows.addTable(
+                    heading.orElse(i == 0 ? "" : "→"),
+                    own.map(row -> row.select(columns)).toList());
+        }
+        return Table.of(rows.rows());
+    }
+
+    /**
+     * The columns in which the first header comes again, if there are as many headers of addresses.
+     */
+    private static List<Integer> starts(Row header) {
+        String first = header.filled().findFirst().orElse("");
+        List<Integer> starts = header.columns(first::equalsIgnoreCase);
+        int addresses =
+                header.columns(cell -> ColumnName.of(cell).meaning() == Meaning.EMAIL).size();
+        return starts.size() > 1 && addresses == starts.size() && starts.get(1) - starts.get(0) > 1
+                ? starts
+                : List.of();
+    }
+}

@@ -1,0 +1,230 @@
+package com.rechain.dao.user.spaces.imports.list.column;
+
+import com.rechain.dao.user.spaces.imports.list.cell.Cells;
+import com.rechain.dao.user.spaces.imports.list.cell.ColumnName;
+import com.rechain.dao.user.spaces.imports.list.cell.DateCell;
+import com.rechain.dao.user.spaces.imports.list.cell.DecimalMark;
+import com.rechain.dao.user.spaces.imports.list.cell.Fractions;
+import com.rechain.dao.user.spaces.imports.list.cell.Hint;
+import com.rechain.dao.user.spaces.imports.list.cell.NumberCell;
+import com.rechain.dao.user.spaces.imports.list.file.Row;
+import java.math.BigDecimal;
+import java.math.MathContext;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/**
+ * Judges whether a column may hold weights. Any column of numbers may, unless something shows
+ * otherwise.
+ *
+ * @param cells its first cells that say something, however far down they are
+ */
+record NumberColumn(Column column, List<String> cells, List<Row> body) {
+    private static final int SAMPLE = 200;
+    private static final int MAX_SUMMED = 1_000;
+    private static final Pattern YEAR = Pattern.compile("\\b20\\d\\d\\b");
+    private static final Pattern CODE = Pattern.compile("\\+.*|0\\d.*");
+    private static final Pattern PHONE = Pattern.compile("(\\d ?){8,14}[1-9]");
+    private static final Pattern COUNT_OF =
+            Pattern.compile("(?i)(no\\.?|number|#) of |anzahl|nombre d|عدد");
+    private static final Pattern NUMBER_OF_ONE =
+            Pattern.compile("(?i)(\\bno|nr|number|nummer|\\bid)\\.?$|^رقم");
+    private static final Pattern REMARK =
+            Pattern.compile("\\((?!(EUR|CHF|USD|GBP|MEA)\\))[^)]*\\p{L}{2}");
+    private static final Set<String> ALSO_OF_BODIES =
+            Set.copyOf(Cells.words("weight Gewicht poids peso الوزن"));
+
+    static NumberColumn of(Column column, List<Row> people, List<Row> body) {
+        // The weights may stand only in rows of lots or subtotals.
+        boolean standApart =
+                Hint.namesWeights(column.caption())
+                        && people.stream().allMatch(row -> row.cell(column.index()).isEmpty());
+        Stream<String> cells =
+                (standApart ? body : people).stream().map(row -> row.cell(column.index()));
+        Predicate<String> saysSomething = cell -> cell.chars().anyMatch(Character::isLetterOrDigit);
+        return new NumberColumn(column, cells.filter(saysSomething).limit(SAMPLE).toList(), body);
+    }
+
+    boolean mayBeWeights() {
+        String caption = column.caption();
+        boolean hasUnit = !NumberCell.commonUnit(cells).isEmpty();
+        Predicate<String> isDate =
+                cell -> DateCell.isOne(cell) && !NumberCell.isOne(cell) && !hasUnit;
+        Predicate<String> isText = cell -> cell.contains("@") || !Cells.hasDigit(cell);
+        if (column.isOverflow() || cells.stream().allMatch(isText.or(isDate))) {
+            return false;
+        }
+        if (Hint.anyIn(caption, Hint.VOTES, Hint.SHARES, Hint.SIZE)
+                || COUNT_OF.matcher(caption).find()) {
+            return !(NUMBER_OF_ONE.matcher(caption).find() && areDistinct());
+        }
+        return hasNumbers() && !isLabel();
+    }
+
+    private boolean hasNumbers() {
+        String unit = NumberCell.commonUnit(cells);
+        Predicate<String> isNumber = cell -> NumberCell.of(cell, unit).isPresent();
+        Predicate<String> isLikeOne =
+                cell -> NumberCell.unit(cell).startsWith("/") || cell.startsWith("=");
+        return 2 * cells.stream().filter(isNumber.or(isLikeOne).or(Hint::namesWeights)).count()
+                >= cells.size();
+    }
+
+    /** Member numbers, years, telephone numbers and postcodes. */
+    private boolean isLabel() {
+        String caption = column.caption();
+        boolean isNumbering = Hint.NUMBERING.isIn(caption) || ColumnName.isLabel(caption);
+        // "Unit" names a flat, but "Unit factor" does not.
+        boolean isOnlyNumbering =
+                NUMBER_OF_ONE.matcher(caption).find()
+                        || Hint.NUMBERING.is(caption)
+                        || (isNumbering && Hint.anyIn(caption, Hint.MEMBER, Hint.LOT));
+        return (Hint.isPersonal(caption) && !addsUpToAWhole())
+                || isOnlyNumbering
+                || (isNumbering
+                        && areDistinct()
+                        && !addsUpToAWhole()
+                        && (column.index() == 0 || column.countsUp() || haveOneLength(4)))
+                || (column.countsUp() && (column.index() == 0 || cells.size() > 4))
+                || cells.stream().allMatch(DateCell::isOne)
+                || cells.stream().anyMatch(CODE.asMatchPredicate())
+                || (haveOneLength(9) && cells.stream().anyMatch(PHONE.asMatchPredicate()));
+    }
+
+    private boolean areDistinct() {
+        return Set.copyOf(cells).size() == cells.size();
+    }
+
+    private boolean haveOneLength(int min) {
+        int length = cells.isEmpty() ? min : cells.getFirst().length();
+        return length >= min
+                && cells.stream().allMatch(cell -> cell.matches("[^.,]{" + length + "}"));
+    }
+
+    /** Whether something speaks against a header that names weights. */
+    boolean isSuspect() {
+        return column.isHidden()
+                || REMARK.matcher(column.header()).find()
+                || Hint.anyIn(column.caption(), Hint.BODY, Hint.OLD, Hint.FEE)
+                || (column.header().isEmpty() && !column.caption().isEmpty())
+                || hasUnknownUnit();
+    }
+
+    private boolean hasUnknownUnit() {
+        String unit = NumberCell.commonUnit(cells);
+        Stream<String> withUnit = cells.stream().filter(cell -> NumberCell.unit(cell).equals(unit));
+        return !unit.isEmpty() && !unit.startsWith("/") && !withUnit.allMatch(NumberCell::isOne);
+    }
+
+    /** Whether header and numbers also fit the weights of bodies. */
+    boolean fitsBodies() {
+        return ALSO_OF_BODIES.contains(Cells.plain(column.header())) && areBetween(15, 330);
+    }
+
+    /** Whether they also fit the parts in a band. */
+    boolean fitsMusic() {
+        return Hint.VOICE.is(column.header()) && areBetween(1, 8) && !areBetween(1, 1);
+    }
+
+    /**
+     * Above 0 if the column probably has the weights, and below 0 if it probably has something
+     * else.
+     */
+    int score() {
+        String caption = column.caption() + " " + column.example().replaceAll("[\\d.,]", "");
+        if (column.isHidden()
+                || !hasNumbers()
+                || Hint.anyIn(caption, Hint.BODY, Hint.FEE)
+                || (fitsMusic() && Cells.plain(caption).equals("stimme"))) {
+            return -1;
+        }
+        boolean isSize =
+                Hint.SIZE.isIn(caption)
+                        || (caption.isBlank() && !looksLikeNumbering())
+                        || caption.matches(".*([%‰]|/10).*");
+        boolean isShare =
+                Hint.SHARES.isIn(caption)
+                        || NumberCell.commonUnit(cells).startsWith("/")
+                        || !Fractions.numerators(cells).isEmpty();
+        boolean isVotes = Hint.VOTES.isIn(caption) && !Hint.RATE.isIn(caption);
+        int byName = isVotes ? 12 : isShare ? 7 : isSize ? 2 : 0;
+        boolean isSummed = addsUpToAWhole() || (byName == 0 && isSummedInTable());
+        return byName
+                + (year() == 0 && isSummed ? 1 : 0)
+                + (Hint.NEW.isIn(caption) ? 2 : 0)
+                - (byName > 0 && Hint.OLD.isIn(caption) ? 2 : 0);
+    }
+
+    /**
+     * Whether all its numbers, also of people without an address, make a whole or end with their
+     * sum.
+     */
+    private boolean isSummedInTable() {
+        int index = column.index();
+        List<Row> rows =
+                body.stream()
+                        .filter(row -> !row.hidden() && !row.style(index).isStruck())
+                        .filter(row -> NumberCell.isOne(row.cell(index)))
+                        .toList();
+        if (body.size() > MAX_SUMMED || rows.size() < 3 || Hint.SUMMED.isIn(column.caption())) {
+            return false;
+        }
+        for (DecimalMark mark : DecimalMark.values()) {
+            List<BigDecimal> values =
+                    values(rows.stream().map(row -> row.cell(index)), mark).toList();
+            BigDecimal sum = values.stream().reduce(BigDecimal.ZERO, BigDecimal::add);
+            boolean endsWithSum =
+                    sum.signum() > 0
+                            && sum.compareTo(values.getLast().multiply(BigDecimal.TWO)) == 0;
+            if (isWhole(sum) || (endsWithSum && !rows.getLast().hasAddress())) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    private static boolean isWhole(BigDecimal sum) {
+        return sum.round(new MathContext(3)).toPlainString().matches("100+|1\\.00?");
+    }
+
+    /** Years, or whole numbers that mostly differ and come first or have one length. */
+    private boolean looksLikeNumbering() {
+        boolean areWhole = cells.stream().allMatch(cell -> cell.matches("\\d+"));
+        boolean differ = 3 * Set.copyOf(cells).size() >= 2 * cells.size();
+        boolean areCodes = haveOneLength(4) && !cells.stream().allMatch(cell -> cell.endsWith("0"));
+        return cells.stream().allMatch(DateCell::isOne)
+                || (areWhole && differ && (column.index() == 0 || areCodes));
+    }
+
+    /** Shares in the lift or a staircase leave out some owners. */
+    long holders() {
+        return values().filter(value -> value.signum() > 0).count();
+    }
+
+    /** The year in its caption, or 0. */
+    int year() {
+        var years = YEAR.matcher(column.caption()).results();
+        return years.mapToInt(year -> Integer.parseInt(year.group())).max().orElse(0);
+    }
+
+    private boolean addsUpToAWhole() {
+        return cells.size() > 1 && isWhole(values().reduce(BigDecimal.ZERO, BigDecimal::add));
+    }
+
+    private boolean areBetween(int min, int max) {
+        return values().allMatch(value ->
+                value.compareTo(BigDecimal.valueOf(min)) >= 0
+                        && value.compareTo(BigDecimal.valueOf(max)) <= 0);
+    }
+
+    private Stream<BigDecimal> values() {
+        return values(cells.stream(), DecimalMark.POINT);
+    }
+
+    private static Stream<BigDecimal> values(Stream<String> cells, DecimalMark mark) {
+        return cells.flatMap(cell -> NumberCell.of(cell, "").value(mark).stream());
+    }
+}

@@ -1,0 +1,34 @@
+package com.rechain.dao.user.spaces.imports.list.file;
+
+import java.util.BitSet;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The rows of a file.
+ *
+ * @param separator between the cells of CSV; 0 for other formats
+ * @param sheets the names of all sheets of a workbook that have content
+ * @param sheetsWithPeople those that may be meant. The rows are from the first
+ * @param isEncodingGuessed whether the text is neither UTF-8 nor in a named encoding, and was read
+ *     as Windows-1252
+ */
+public record ListFile(
+        ListFormat format,
+        List<Row> rows,
+        char separator,
+        List<String> sheets,
+        List<String> sheetsWithPeople,
+        boolean isEncodingGuessed,
+        BitSet hiddenColumns,
+        String suggestedSheet,
+        @Nullable Register register) {
+    /** A further sheet with weights and no addresses, where the rows have no weights. */
+    public record Register(String name, List<Row> rows) {}
+
+    /** Stands for all sheets with people. No sheet can have this name. */
+    public static final String ALL_SHEETS = "*";
+
+    /** So many sheets can be read as one list. */
+    public static final int MAX_SHEETS = 12;
+}

@@ -1,0 +1,89 @@
+package com.rechain.dao.user.spaces.imports.list.file.workbook;
+
+import com.rechain.dao.user.spaces.imports.list.file.FileRefusals;
+import java.io.FilterInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.util.HashSet;
+import java.util.Set;
+import javax.xml.stream.XMLInputFactory;
+import javax.xml.stream.XMLStreamException;
+import javax.xml.stream.util.StreamReaderDelegate;
+import org.jspecify.annotations.Nullable;
+
+/** Refuses XML that would fill the parser's memory: by one value, by depth, or by names. */
+final class BoundedXml extends StreamReaderDelegate {
+    private static final int MAX_VALUE_BYTES = 1 << 20;
+    private static final int MAX_DEPTH = 100;
+    private static final int MAX_NAMES = 5_000;
+
+    private final Set<String> names = new HashSet<>();
+    private int valueBytes;
+    private int depth;
+
+    BoundedXml(XMLInputFactory factory, InputStream part) throws XMLStreamException {
+        setParent(
+                factory.createXMLStreamReader(
+                        new FilterInputStream(part) {
+                            @Override
+                            public int read(byte[] buffer, int offset, int length)
+                                    throws IOException {
+                                int count = super.read(buffer, offset, length);
+                                valueBytes += count;
+                                require(valueBytes <= MAX_VALUE_BYTES);
+                                return count;
+                            }
+                        }));
+    }
+
+    @Override
+    public int next() throws XMLStreamException {
+        valueBytes = 0;
+        int event = super.next();
+        switch (event) {
+            case START_ELEMENT -> {
+                depth++;
+                noteNames();
+            }
+            case END_ELEMENT -> depth--;
+            case PROCESSING_INSTRUCTION -> names.add(getPITarget());
+            default -> {}
+        }
+        require(depth <= MAX_DEPTH && names.size() <= MAX_NAMES);
+        return event;
+    }
+
+    @Override
+    public String getElementText() throws XMLStreamException {
+        depth--;
+        return super.getElementText();
+    }
+
+    private void noteNames() {
+        note(getPrefix(), getLocalName());
+        for (int i = 0; i < getAttributeCount(); i++) {
+            note(getAttributePrefix(i), getAttributeLocalName(i));
+        }
+        for (int i = 0; i < getNamespaceCount(); i++) {
+            note(getNamespacePrefix(i), getNamespaceURI(i));
+        }
+    }
+
+    private void note(@Nullable String prefix, String name) {
+        names.add(prefix == null || prefix.isEmpty() ? name : prefix + ":" + name);
+    }
+
+    /** Refuses a text that is longer than Excel allows in a cell. */
+    static void requireShort(CharSequence text) {
+        if (text.length() > Short.MAX_VALUE) {
+            throw FileRefusals.tooLarge(
+                    "A cell can have at most %d characters".formatted(Short.MAX_VALUE));
+        }
+    }
+
+    private static void require(boolean isWithinLimits) {
+        if (!isWithinLimits) {
+            throw FileRefusals.tooLarge("A part of the workbook is too long or too complex");
+        }
+    }
+}

@@ -1,0 +1,84 @@
+package com.rechain.dao.user.spaces.imports.list.file.workbook;
+
+import com.rechain.dao.user.spaces.imports.list.cell.Cells;
+import com.rechain.dao.user.spaces.imports.list.cell.Hint;
+import com.rechain.dao.user.spaces.imports.list.file.ListFile;
+import com.rechain.dao.user.spaces.imports.list.file.Row;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/** Suggests which of several sheets with people has the list. */
+final class SheetGuess {
+    private SheetGuess() {}
+
+    /**
+     * The name of a sheet, or {@link ListFile#ALL_SHEETS} if they have different people, and one
+     * header or names such as "Block A" and "Block B".
+     */
+    static String of(List<Sheet> sheets) {
+        List<Sheet> current = withoutCover(sheets).stream().filter(SheetGuess::isCurrent).toList();
+        List<String> people = current.stream().flatMap(SheetGuess::addresses).toList();
+        boolean areAlike =
+                agree(current, SheetGuess::header)
+                        || agree(current, sheet -> sheet.name().split(" ", 2)[0]);
+        boolean areParts =
+                current.size() > 1
+                        && sheets.size() <= ListFile.MAX_SHEETS
+                        && areAlike
+                        && agree(current, SheetGuess::year)
+                        && Set.copyOf(people).size() == people.size();
+        // A cover has at most the address of the office.
+        Comparator<Sheet> byUse =
+                Comparator.comparing(SheetGuess::isCurrent)
+                        .thenComparing(sheet -> addresses(sheet).count() > 1)
+                        .thenComparing(SheetGuess::year);
+        return areParts
+                ? ListFile.ALL_SHEETS
+                : sheets.stream().max(byUse).map(Sheet::name).orElse("");
+    }
+
+    /** A cover comes before a sheet with a header, and has some text and at most one address. */
+    static List<Sheet> withoutCover(List<Sheet> sheets) {
+        boolean hasCover =
+                sheets.size() > 1
+                        && sheets.getFirst().rows().size() > 1
+                        && addresses(sheets.getFirst()).count() <= 1
+                        && sheets.getFirst().rows().stream().noneMatch(Row::hasPersonHeader)
+                        && sheets.get(1).rows().stream().anyMatch(Row::hasPersonHeader);
+        return hasCover ? sheets.subList(1, sheets.size()) : sheets;
+    }
+
+    private static boolean agree(List<Sheet> sheets, Function<Sheet, Object> in) {
+        return sheets.stream().map(in).distinct().count() == 1;
+    }
+
+    /** In a German choir, "Alt" is the altos. */
+    static boolean isCurrent(Sheet sheet) {
+        return !Hint.anyIn(sheet.name(), Hint.GONE, Hint.FORMER)
+                && (!Hint.OLD.isIn(sheet.name()) || sheet.name().equals("Alt"));
+    }
+
+    /** A sheet without a year in its name counts as the newest. */
+    private static String year(Sheet sheet) {
+        Stream<String> words = Cells.words(sheet.name()).stream();
+        return words.filter(word -> word.matches("20\\d\\d")).findFirst().orElse("9999");
+    }
+
+    private static List<String> header(Sheet sheet) {
+        return sheet.rows().stream()
+                .filter(Row::hasPersonHeader)
+                .findFirst()
+                .map(Row::cells)
+                .orElse(List.of(sheet.name()));
+    }
+
+    private static Stream<String> addresses(Sheet sheet) {
+        return sheet.rows().stream()
+                .flatMap(Row::filled)
+                .filter(cell -> cell.contains("@"))
+                .distinct();
+    }
+}

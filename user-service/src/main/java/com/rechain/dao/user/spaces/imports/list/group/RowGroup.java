@@ -1,0 +1,48 @@
+package com.rechain.dao.user.spaces.imports.list.group;
+
+import com.rechain.dao.user.spaces.imports.list.file.Row;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * Rows that differ from the others in one way, so that their people may not be meant.
+ *
+ * @param id its kind, and after a hyphen what tells it from others of that kind
+ * @param label the heading or cell that sets the rows apart; may be empty
+ * @param isLikelyMeant whether the best guess is to use the rows
+ */
+public record RowGroup(String id, String label, List<Row> rows, boolean isLikelyMeant) {
+    /** More groups of one origin than this are asked about together. */
+    private static final int MAX_ALIKE = 6;
+
+    public String kind() {
+        return id.split("-", 2)[0];
+    }
+
+    public RowGroup with(List<Row> others) {
+        return new RowGroup(id, label, others, isLikelyMeant);
+    }
+
+    /** Joins the groups that have the same best guess, if there are too many to ask about. */
+    static List<RowGroup> fewer(List<RowGroup> groups) {
+        return fewer(groups, MAX_ALIKE);
+    }
+
+    /** The same, with a limit of its own for the groups that are probably not meant. */
+    public static List<RowGroup> fewer(List<RowGroup> groups, int mostUnlikely) {
+        List<RowGroup> fewer = new ArrayList<>();
+        for (boolean guess : List.of(false, true)) {
+            List<RowGroup> alike =
+                    groups.stream().filter(one -> one.isLikelyMeant == guess).toList();
+            boolean areFew = alike.size() <= (guess ? MAX_ALIKE : mostUnlikely);
+            fewer.addAll(areFew ? alike : List.of(joined(alike)));
+        }
+        return fewer;
+    }
+
+    private static RowGroup joined(List<RowGroup> groups) {
+        RowGroup first = groups.getFirst();
+        List<Row> rows = groups.stream().flatMap(group -> group.rows.stream()).toList();
+        return new RowGroup(first.id + "-more", first.label + ", …", rows, first.isLikelyMeant);
+    }
+}

@@ -1,0 +1,238 @@
+package com.rechain.dao.user.spaces.imports.list.group;
+
+import com.rechain.dao.user.spaces.imports.list.cell.Cells;
+import com.rechain.dao.user.spaces.imports.list.cell.DateCell;
+import com.rechain.dao.user.spaces.imports.list.cell.Hint;
+import com.rechain.dao.user.spaces.imports.list.cell.Meaning;
+import com.rechain.dao.user.spaces.imports.list.cell.NumberCell;
+import com.rechain.dao.user.spaces.imports.list.cell.PersonCell;
+import com.rechain.dao.user.spaces.imports.list.column.Column;
+import com.rechain.dao.user.spaces.imports.list.file.Row;
+import java.time.LocalDate;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
+
+/**
+ * Finds the rows that one column sets apart. The shape of its cells counts under any header: ticks,
+ * or dates in only some rows. Words add kinds of membership and remarks, and give the best guess.
+ */
+public final class StatusColumn {
+    private static final Pattern ANNOTATED = Pattern.compile("[(\\[*†✝]| [-–] |~~");
+    private static final Pattern DEAD = Pattern.compile("[†✝]");
+    private static final Pattern TICK = Pattern.compile("[✓✔☑✅√]\\uFE0F?");
+    private static final Pattern CROSS = Pattern.compile("[✗✘☐❌✖]\\uFE0F?");
+    private static final Pattern BLANK = Pattern.compile("(?i)[-–—/.]*|n/a|null");
+
+    private final Column column;
+    private final Meaning meaning;
+    private final String caption;
+    private final int people;
+    private final Map<String, List<Row>> byValue = new LinkedHashMap<>();
+    private final List<Row> blank = new ArrayList<>();
+
+    public StatusColumn(Column column, Meaning meaning, List<Row> rows) {
+        this.column = column;
+        Meaning unread = column.name().meaning().isName() ? Meaning.NAME : Meaning.IGNORED;
+        this.meaning = meaning.decidesVote() ? meaning : unread;
+        caption = column.caption();
+        people = rows.size();
+        Map<String, String> spellings = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
+        for (Row row : rows) {
+            String written = withoutAddress(row.cell(column.index()));
+            String value = spellings.computeIfAbsent(written, first -> first);
+            boolean isBlank = BLANK.matcher(value).matches();
+            (isBlank ? blank : byValue.computeIfAbsent(value, _ -> new ArrayList<>())).add(row);
+        }
+    }
+
+    private static String withoutAddress(String cell) {
+        if (cell.contains("@") && !cell.contains(" ")) {
+            return "";
+        }
+        return Cells.shorten(PersonCell.address(cell).map(PersonCell::name).orElse(cell));
+    }
+
+    /** Some of the groups may be empty. */
+    public List<RowGroup> groups(LocalDate today) {
+        if (meaning.isName() || meaning == Meaning.EMAIL) {
+            return byValue(this::isAnnotatedName, StatusColumn::saysGone);
+        }
+        if (meaning != Meaning.IGNORED
+                || byValue.isEmpty()
+                || (caption.isEmpty() && mostly(NumberCell::isOne))
+                || column.name().meaning().isPerson()) {
+            return List.of();
+        }
+        boolean isEnd = Hint.anyIn(caption, Hint.END, Hint.GONE, Hint.FORMER);
+        if (!isEnd
+                && Hint.isPersonal(caption)
+                && !mostly(Hint.ACTIVE::isIn)
+                && !Hint.anyIn(caption, Hint.STATUS, Hint.VOTES, Hint.REMARK)) {
+            return byValue(StatusColumn::saysGone, _ -> true);
+        }
+        if (mostly(value -> isYes(value) || isNo(value))
+                && byValue.keySet().stream().noneMatch(value -> value.matches("[2-9]|\\d\\d+"))) {
+            return byTick(isEnd);
+        }
+        if (mostly(DateCell::isOne) && !Hint.REMARK.isIn(caption)) {
+            return byDate(isEnd, today);
+        }
+        return byWords(isEnd);
+    }
+
+    private boolean isAnnotatedName(String name) {
+        return ANNOTATED.matcher(name).find()
+                || saysGone(name)
+                || Hint.TOTAL.is(name)
+                || (meaning == Meaning.EMAIL && (Hint.FORMER.isIn(name) || Cells.hasDigit(name)));
+    }
+
+    private List<RowGroup> byTick(boolean isEnd) {
+        if (isEnd) {
+            return byValue(value -> !isNo(value), _ -> true);
+        }
+        boolean entitles =
+                Hint.ENTITLED.isIn(caption)
+                        && (Hint.VOTES.isIn(caption) || Cells.words(caption).size() == 1);
+        long ticked = rows(StatusColumn::isYes).size();
+        if (!entitles && byValue.size() == 1 && blank.isEmpty()) {
+            return List.of();
+        }
+        if (!entitles && ticked > 0 && 2 * ticked < people) {
+            return byValue(value -> !isNo(value), StatusColumn::saysGone);
+        }
+        Predicate<String> isGone = value -> (entitles && isNo(value)) || saysGone(value);
+        List<RowGroup> groups = new ArrayList<>(byValue(value -> !isYes(value), isGone));
+        boolean isBlankMeant = !entitles || !rows(StatusColumn::isNo).isEmpty();
+        groups.add(group("", "–", ticked > 0 ? blank : List.of(), isBlankMeant));
+        return groups;
+    }
+
+    private List<RowGroup> byDate(boolean isEnd, LocalDate today) {
+        List<RowGroup> groups = new ArrayList<>(byValue(StatusColumn::saysGone, _ -> true));
+        Predicate<String> isPast =
+                value -> DateCell.latest(value).filter(today::isAfter).isPresent();
+        List<Row> past = rows(isPast);
+        boolean isRare = 2 * blank.size() >= people;
+        // A column with days to come, such as "Renewal", may tell who has lapsed.
+        boolean hasFuture =
+                byValue.keySet().stream()
+                        .filter(value -> !NumberCell.isOne(value) && value.matches(".*\\d{4}.*"))
+                        .anyMatch(value ->
+                                DateCell.latest(value).filter(today::isBefore).isPresent());
+        boolean tellsYearPaid = Hint.FEE.isIn(caption) && past.size() < people;
+        if (isEnd || isRare || hasFuture || tellsYearPaid) {
+            groups.add(group("past", example(past), past, !isEnd || past.size() == people));
+        }
+        if (isRare) {
+            List<Row> others = rows(isPast.negate());
+            groups.add(group("future", example(others), others, true));
+        }
+        return groups;
+    }
+
+    private List<RowGroup> byWords(boolean isEnd) {
+        Predicate<String> isFormer = value -> saysGone(value) || Hint.FORMER.isIn(value);
+        if (mostly(NumberCell::isOne) && (byValue.size() == people || !Hint.STATUS.isIn(caption))) {
+            return byValue(isFormer.and(value -> !NumberCell.isOne(value)), StatusColumn::saysGone);
+        }
+        if (isStatus()) {
+            boolean isUniform = byValue.size() == 1 && blank.isEmpty();
+            Predicate<String> isOther = isFormer.or(value -> !(isUniform || isOrdinary(value)));
+            List<RowGroup> groups = new ArrayList<>(byValue(isOther, isFormer));
+            groups.add(group("", "–", mostly(StatusColumn::isOrdinary) ? blank : List.of(), true));
+            return groups;
+        }
+        boolean isRemark =
+                Hint.REMARK.isIn(caption)
+                        ? byValue.size() > 1 || !blank.isEmpty()
+                        : (isEnd || caption.isEmpty())
+                                ? !blank.isEmpty() || mostly(value -> value.startsWith("“"))
+                                : 2 * blank.size() > people && !Hint.OFFICE.isIn(caption);
+        // Under any header, a value that most share makes the others exceptions.
+        String usual =
+                byValue.entrySet().stream()
+                        .filter(one -> one.getValue().size() > 2 && !Hint.OFFICE.isIn(caption))
+                        .filter(one -> 5 * one.getValue().size() >= 3 * people)
+                        .map(Map.Entry::getKey)
+                        .findFirst()
+                        .orElse(null);
+        return byValue(
+                value ->
+                        isRemark
+                                || (usual != null && !value.equals(usual))
+                                || Hint.anyIn(value, Hint.GONE, Hint.FORMER, Hint.LIMITED)
+                                || DEAD.matcher(value).find()
+                                || value.endsWith("*"),
+                StatusColumn::saysGone);
+    }
+
+    private boolean isStatus() {
+        boolean areCodes = byValue.size() == people && mostly(Cells::hasDigit);
+        return !areCodes
+                && !Hint.VOICE.is(caption)
+                && (Hint.anyIn(caption, Hint.STATUS, Hint.VOTES)
+                        || mostly(Hint.ACTIVE::isIn)
+                        || (2 * byValue.size() <= people && Hint.ENTITLED.isIn(caption)));
+    }
+
+    /** "Active" is ordinary, but "no longer active" is not. */
+    private static boolean isOrdinary(String value) {
+        return Hint.ORDINARY.is(value)
+                || (Hint.ORDINARY.isIn(value)
+                        && Cells.words(value).stream().allMatch(Hint.ORDINARY::isIn));
+    }
+
+    private List<RowGroup> byValue(Predicate<String> standsOut, Predicate<String> isGone) {
+        List<RowGroup> groups = new ArrayList<>();
+        byValue.forEach((value, rows) -> {
+            if (standsOut.test(value)) {
+                groups.add(group(value, value, rows, !isGone.test(value)));
+            }
+        });
+        return RowGroup.fewer(groups);
+    }
+
+    private RowGroup group(String key, String value, List<Row> rows, boolean isLikelyMeant) {
+        String id = "status-%d-%x".formatted(column.index() + 1, key.hashCode());
+        String label = caption.isEmpty() ? value : caption + ": " + value;
+        return new RowGroup(id, label, rows, isLikelyMeant);
+    }
+
+    private String example(List<Row> rows) {
+        String first = rows.isEmpty() ? "" : Cells.shorten(rows.getFirst().cell(column.index()));
+        return first + (rows.size() > 1 ? ", …" : "");
+    }
+
+    private List<Row> rows(Predicate<String> test) {
+        return byValue.entrySet().stream()
+                .filter(one -> test.test(one.getKey()))
+                .flatMap(one -> one.getValue().stream())
+                .toList();
+    }
+
+    /** Whether the test holds for more than half of the cells with the first hundred values. */
+    private boolean mostly(Predicate<String> test) {
+        var first = byValue.entrySet().stream().limit(100);
+        return first.mapToInt(one -> one.getValue().size() * (test.test(one.getKey()) ? 1 : -1))
+                        .sum()
+                > 0;
+    }
+
+    private static boolean saysGone(String value) {
+        return DEAD.matcher(value).find() || Hint.GONE.isIn(value);
+    }
+
+    private static boolean isYes(String value) {
+        return Hint.YES.is(value) || TICK.matcher(value).matches();
+    }
+
+    private static boolean isNo(String value) {
+        return Hint.NO.is(value) || CROSS.matcher(value).matches();
+    }
+}

@@ -1,0 +1,132 @@
+package com.rechain.dao.user.spaces.imports.weightimport;
+
+import com.rechain.dao.platform.domain.space.SpaceRole;
+import com.rechain.dao.platform.storage.sql.Columns;
+import com.rechain.dao.platform.storage.sql.Sql;
+import com.rechain.dao.user.spaces.core.weight.Weight;
+import com.rechain.dao.user.spaces.core.weight.WeightLedger;
+import com.rechain.dao.user.spaces.imports.list.cell.PersonReference;
+import java.sql.Connection;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+
+/** Finds many members of a space by id, handle or address, 1,000 with one statement. */
+final class RosterLookup {
+    private static final int BATCH = 1_000;
+    private static final String FIND =
+            """
+            SELECT a.id, a.handle, a.display_name, a.email_key, a.email_verified_at, m.role, %s AS weight
+            FROM account a JOIN membership m ON m.account_id = a.id
+            WHERE m.space_id = ? AND m.state = 'ACTIVE' AND a.%s IN (%s)\
+            """;
+
+    private static final String TOTAL =
+            "SELECT COUNT(*), COALESCE(SUM(%s), 0) FROM membership m WHERE m.space_id = ? AND m.state = 'ACTIVE'"
+                    .formatted(WeightLedger.CURRENT_WEIGHT);
+
+    private RosterLookup() {}
+
+    static Total total(Connection connection, UUID spaceId) throws SQLException {
+        return Sql.of(TOTAL).with(spaceId).first(connection, Total::read).orElseThrow();
+    }
+
+    /**
+     * A member that was found, with the current weight.
+     *
+     * @param confirmed whether the member has proved to own the address of the account
+     */
+    record Found(UUID accountId, String name, SpaceRole role, Weight weight, boolean confirmed) {}
+
+    /** The members of a space that {@code lines} name, by their references. */
+    static Map<PersonReference, Found> find(
+            Connection connection, UUID spaceId, List<WeightLine> lines) throws SQLException {
+        Map<PersonReference, Found> found = new HashMap<>();
+        for (PersonReference.Kind kind : PersonReference.Kind.values()) {
+            List<String> names =
+                    lines.stream()
+                            .map(WeightLine::member)
+                            .filter(member -> member.kind() == kind)
+                            .map(PersonReference::value)
+                            .toList();
+            addAll(connection, spaceId, kind, names, found);
+        }
+        addOtherSpellings(connection, spaceId, lines, found);
+        return found;
+    }
+
+    /** Finds members whose account has the address in another spelling (Unicode or Punycode). */
+    private static void addOtherSpellings(
+            Connection connection,
+            UUID spaceId,
+            List<WeightLine> lines,
+            Map<PersonReference, Found> found)
+            throws SQLException {
+        Map<String, PersonReference> spellings = new HashMap<>();
+        lines.stream()
+                .map(WeightLine::member)
+                .filter(member -> !found.containsKey(member))
+                .forEach(member ->
+                        member.otherValues().forEach(other -> spellings.put(other, member)));
+        Map<PersonReference, Found> others = new HashMap<>();
+        addAll(
+                connection,
+                spaceId,
+                PersonReference.Kind.EMAIL,
+                List.copyOf(spellings.keySet()),
+                others);
+        others.forEach((other, member) -> found.put(spellings.get(other.value()), member));
+    }
+
+    private static void addAll(
+            Connection connection,
+            UUID spaceId,
+            PersonReference.Kind kind,
+            List<String> names,
+            Map<PersonReference, Found> found)
+            throws SQLException {
+        for (int from = 0; from < names.size(); from += BATCH) {
+            List<String> batch = names.subList(from, Math.min(names.size(), from + BATCH));
+            add(connection, spaceId, kind, batch, found);
+        }
+    }
+
+    private static void add(
+            Connection connection,
+            UUID spaceId,
+            PersonReference.Kind kind,
+            List<String> names,
+            Map<PersonReference, Found> found)
+            throws SQLException {
+        String placeholders = String.join(",", Collections.nCopies(names.size(), "?"));
+        Sql find =
+                Sql.of(FIND.formatted(WeightLedger.CURRENT_WEIGHT, kind.column(), placeholders))
+                        .with(spaceId);
+        for (String name : names) {
+            find.with(kind == PersonReference.Kind.USER_ID ? UUID.fromString(name) : name);
+        }
+        find.list(connection, row -> found.put(reference(kind, row), member(row)));
+    }
+
+    private static PersonReference reference(PersonReference.Kind kind, ResultSet row)
+            throws SQLException {
+        String value =
+                kind == PersonReference.Kind.USER_ID
+                        ? Columns.id(row, "id").toString()
+                        : row.getString(kind.column());
+        return new PersonReference(kind, value);
+    }
+
+    private static Found member(ResultSet row) throws SQLException {
+        return new Found(
+                Columns.id(row, "id"),
+                row.getString("display_name"),
+                SpaceRole.valueOf(row.getString("role")),
+                WeightLedger.weight(row),
+                Columns.instantOrNull(row, "email_verified_at") != null);
+    }
+}

@@ -1,0 +1,13 @@
+package com.rechain.dao.user.spaces.imports.weightimport;
+
+import java.math.BigInteger;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+
+/** A number of people, and their weight together. */
+public record Total(int people, BigInteger weight) {
+    /** Reads a count and a sum. */
+    public static Total read(ResultSet row) throws SQLException {
+        return new Total(row.getInt(1), row.getBigDecimal(2).toBigIntegerExact());
+    }
+}

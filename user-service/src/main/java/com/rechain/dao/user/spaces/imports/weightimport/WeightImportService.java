@@ -1,0 +1,306 @@
+package com.rechain.dao.user.spaces.imports.weightimport;
+
+import com.rechain.dao.platform.background.event.outbox.Outbox;
+import com.rechain.dao.platform.background.event.outbox.OutboxMessage;
+import com.rechain.dao.platform.background.event.outbox.OutboxRows;
+import com.rechain.dao.platform.problem.ProblemException;
+import com.rechain.dao.platform.storage.sql.Primary;
+import com.rechain.dao.user.spaces.core.changelog.Change;
+import com.rechain.dao.user.spaces.core.changelog.ChangeKind;
+import com.rechain.dao.user.spaces.core.changelog.ChangeLog;
+import com.rechain.dao.user.spaces.core.roster.MembershipChanged;
+import com.rechain.dao.user.spaces.core.roster.MembershipState;
+import com.rechain.dao.user.spaces.core.space.lookup.SpaceKey;
+import com.rechain.dao.user.spaces.core.space.lookup.SpaceView;
+import com.rechain.dao.user.spaces.core.weight.Checkpoint;
+import com.rechain.dao.user.spaces.core.weight.Weight;
+import com.rechain.dao.user.spaces.core.weight.WeightLedger;
+import com.rechain.dao.user.spaces.core.weight.WeightSource;
+import com.rechain.dao.user.spaces.imports.list.LeftOut;
+import com.rechain.dao.user.spaces.imports.list.LineErrors;
+import com.rechain.dao.user.spaces.imports.list.ListAccess;
+import com.rechain.dao.user.spaces.imports.list.ListAccess.Editor;
+import com.rechain.dao.user.spaces.imports.list.ListLine;
+import com.rechain.dao.user.spaces.imports.list.ListPreview;
+import com.rechain.dao.user.spaces.imports.list.ListPreview.RowView;
+import com.rechain.dao.user.spaces.imports.list.ListPurpose;
+import com.rechain.dao.user.spaces.imports.list.PeopleList;
+import com.rechain.dao.user.spaces.imports.list.Question;
+import com.rechain.dao.user.spaces.imports.list.cell.PersonReference;
+import com.rechain.dao.user.spaces.imports.weightimport.RosterLookup.Found;
+import com.rechain.dao.user.spaces.imports.weightimport.WeightChecks.Assignment;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.transaction.Transactional;
+import java.math.BigInteger;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.time.Instant;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.UUID;
+import java.util.stream.Collectors;
+
+/**
+ * Sets many weights at once. They all count from the same instant on. If one line is not valid,
+ * none is set, unless a list is sent without its invalid rows.
+ */
+@ApplicationScoped
+public class WeightImportService {
+    private static final int BATCH = 1_000;
+
+    private final ListAccess spaces;
+    private final WeightLedger ledger;
+    private final Primary primary;
+    private final Outbox outbox;
+    private final ChangeLog log;
+
+    WeightImportService(
+            ListAccess spaces, WeightLedger ledger, Primary primary, Outbox outbox, ChangeLog log) {
+        this.spaces = spaces;
+        this.ledger = ledger;
+        this.primary = primary;
+        this.outbox = outbox;
+        this.log = log;
+    }
+
+    /** The lines of a list, with the decimals of the space or with those that the list needs. */
+    static List<WeightLine> lines(PeopleList list, SpaceView space) {
+        int decimals = list.decimals(space.weightDecimals());
+        return list.lines().stream()
+                .map(line ->
+                        new WeightLine(
+                                line.place(),
+                                line.person(),
+                                Objects.requireNonNull(line.weight(decimals))))
+                .toList();
+    }
+
+    /** Sets the weights of JSON. */
+    @Transactional
+    ImportView run(SpaceKey key, Editor reader, List<WeightLine> lines) {
+        Instant effectiveAt = ledger.lockExisting(reader.space().id());
+        Editor editor = spaces.requireAgain(key, reader);
+        LineErrors errors = new LineErrors();
+        List<Assignment> valid =
+                WeightChecks.check(
+                        lines,
+                        members(editor, lines, 0),
+                        editor,
+                        (i, rule, message) -> errors.add(lines.get(i).place(), rule, message));
+        if (!errors.isEmpty()) {
+            throw new ProblemException(errors.problem(ListPurpose.WEIGHTS.consequence()));
+        }
+        return write(editor, effectiveAt, valid, List.of(), List.of());
+    }
+
+    /** A member as an editor finds them. */
+    public record Weighed(String name, Weight weight, boolean mayBeSet) {}
+
+    /**
+     * Those of the people who are members, with their weights as they would be with {@code more}
+     * decimals.
+     */
+    public Map<UUID, Weighed> find(Editor editor, Collection<UUID> people, int more) {
+        return members(editor, people.stream().map(id -> line(id, Weight.ZERO)).toList(), more)
+                .values()
+                .stream()
+                .collect(
+                        Collectors.toMap(
+                                Found::accountId,
+                                one ->
+                                        new Weighed(
+                                                one.name(),
+                                                one.weight(),
+                                                WeightChecks.mayWeigh(editor, one))));
+    }
+
+    /** Sets the weights of members, as an import does. */
+    @Transactional
+    public void set(SpaceKey key, Editor editor, Map<UUID, Weight> weights) {
+        run(
+                key,
+                editor,
+                weights.entrySet().stream()
+                        .map(one -> line(one.getKey(), one.getValue()))
+                        .toList());
+    }
+
+    /** All members of a space. */
+    public Total total(UUID spaceId) {
+        return primary.call(c -> RosterLookup.total(c, spaceId));
+    }
+
+    private static WeightLine line(UUID id, Weight weight) {
+        return new WeightLine(
+                "member " + id,
+                new PersonReference(PersonReference.Kind.USER_ID, id.toString()),
+                weight);
+    }
+
+    /** Sets the weights of a list. */
+    @Transactional
+    ImportView run(SpaceKey key, Editor reader, PeopleList list) {
+        Instant effectiveAt = ledger.lockExisting(reader.space().id());
+        Editor editor = spaces.requireAgain(key, reader);
+        List<Assignment> valid = check(editor, list);
+        list.requireUsable();
+        return write(editor, effectiveAt, valid, list.reasons(), list.doubts());
+    }
+
+    /** What a list would change. Writes nothing. */
+    @Transactional
+    ListPreview preview(Editor editor, PeopleList list, int limit) {
+        List<ListLine> read = list.lines();
+        List<Assignment> valid = check(editor, list);
+        List<RowView> rows =
+                valid.stream()
+                        .filter(Assignment::changes)
+                        .map(one -> view(read.get(one.index()), one))
+                        .toList();
+        int decimals = list.decimals(editor.space().weightDecimals());
+        Total total = total(editor.space().id());
+        BigInteger before =
+                total.weight()
+                        .multiply(BigInteger.TEN.pow(decimals - editor.space().weightDecimals()));
+        BigInteger after =
+                valid.stream()
+                        .map(one -> one.weight().value().subtract(one.member().weight().value()))
+                        .reduce(before, BigInteger::add);
+        return ListPreview.of(
+                list,
+                rows,
+                limit,
+                decimals,
+                valid.stream().map(Assignment::weight),
+                new ListPreview.WeightChange(
+                        valid.size() - rows.size(),
+                        before.toString(),
+                        after.toString(),
+                        total.people(),
+                        total.people()),
+                valid.stream()
+                        .filter(one -> !one.changes())
+                        .map(one -> view(read.get(one.index()), one))
+                        .toList());
+    }
+
+    private static RowView view(ListLine line, Assignment one) {
+        Found member = one.member();
+        return new RowView(
+                line.row().number(),
+                line.text(),
+                member.name(),
+                one.weight().toString(),
+                null,
+                null,
+                null,
+                member.accountId(),
+                member.weight().toString(),
+                null,
+                null,
+                null);
+    }
+
+    private List<Assignment> check(Editor editor, PeopleList list) {
+        List<ListLine> read = list.lines();
+        List<WeightLine> lines = lines(list, editor.space());
+        int more = list.decimals(editor.space().weightDecimals()) - editor.space().weightDecimals();
+        return WeightChecks.check(
+                lines,
+                members(editor, lines, more),
+                editor,
+                (i, rule, message) -> list.refuse(read.get(i), rule, message));
+    }
+
+    /**
+     * The members that the lines name, with their weights as they would be with {@code more}
+     * decimals.
+     */
+    private Map<PersonReference, Found> members(Editor editor, List<WeightLine> lines, int more) {
+        Map<PersonReference, Found> members =
+                primary.call(c -> RosterLookup.find(c, editor.space().id(), lines));
+        BigInteger factor = BigInteger.TEN.pow(more);
+        members.replaceAll((_, one) ->
+                new Found(
+                        one.accountId(),
+                        one.name(),
+                        one.role(),
+                        new Weight(one.weight().value().multiply(factor)),
+                        one.confirmed()));
+        return members;
+    }
+
+    private ImportView write(
+            Editor editor,
+            Instant effectiveAt,
+            List<Assignment> valid,
+            List<LeftOut.Reason> leftOut,
+            List<Question.Doubt> doubts) {
+        UUID spaceId = editor.space().id();
+        List<Assignment> changed = valid.stream().filter(Assignment::changes).toList();
+        ledger.append(
+                spaceId,
+                effectiveAt,
+                changed.stream().map(one -> checkpoint(one, editor, effectiveAt)).toList());
+        log.add(
+                spaceId,
+                ChangeLog.Author.person(editor.accountId(), effectiveAt),
+                changed.stream().map(WeightImportService::change).toList());
+        List<OutboxMessage> events =
+                changed.stream().map(one -> event(one, editor, effectiveAt)).toList();
+        primary.call(connection -> announce(connection, events));
+        return new ImportView(
+                spaceId,
+                effectiveAt,
+                changed.size(),
+                valid.size() - changed.size(),
+                leftOut,
+                doubts);
+    }
+
+    private static Checkpoint checkpoint(Assignment one, Editor editor, Instant effectiveAt) {
+        return new Checkpoint(
+                one.member().accountId(),
+                effectiveAt,
+                one.weight(),
+                WeightSource.IMPORTED,
+                editor.accountId());
+    }
+
+    private static Change change(Assignment one) {
+        return new Change(
+                ChangeKind.WEIGHT, one.member().accountId(), one.member().weight(), one.weight());
+    }
+
+    private OutboxMessage event(Assignment one, Editor editor, Instant effectiveAt) {
+        Found member = one.member();
+        SpaceView space = editor.space();
+        return outbox.message(
+                MembershipChanged.TYPE,
+                space.id(),
+                new MembershipChanged(
+                        space.id(),
+                        member.accountId(),
+                        member.role(),
+                        MembershipState.ACTIVE,
+                        one.weight(),
+                        effectiveAt,
+                        false,
+                        new MembershipChanged.Before(
+                                member.role(),
+                                member.weight(),
+                                space.weightDecimals(),
+                                editor.accountId())));
+    }
+
+    private static int announce(Connection connection, List<OutboxMessage> events)
+            throws SQLException {
+        for (int from = 0; from < events.size(); from += BATCH) {
+            OutboxRows.insert(
+                    connection, events.subList(from, Math.min(events.size(), from + BATCH)));
+        }
+        return events.size();
+    }
+}

@@ -1,8 +1,0 @@
-/**
- * Invites thousands of people at once from a table, as spreadsheets save it. If one line is not
- * valid, no invitation is sent.
- */
-@NullMarked
-package com.rechain.dao.user.spaces.invitation.list;
-
-import org.jspecify.annotations.NullMarked;

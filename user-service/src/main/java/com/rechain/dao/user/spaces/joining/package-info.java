@@ -1,8 +1,0 @@
-/**
- * Requests to join a space. {@link com.rechain.dao.user.spaces.joining.JoinRequestResource} lets
- * people ask, and owners and admins admit or refuse them.
- */
-@NullMarked
-package com.rechain.dao.user.spaces.joining;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,9 +1,0 @@
-/**
- * What operators of the platform allow a space: whether it is closed, and its limits. {@link
- * com.rechain.dao.user.spaces.limit.SpaceLimits} refuses what is beyond that. This package depends
- * on no other feature, so that all can use it.
- */
-@NullMarked
-package com.rechain.dao.user.spaces.limit;
-
-import org.jspecify.annotations.NullMarked;

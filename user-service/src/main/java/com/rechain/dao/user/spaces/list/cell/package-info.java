@@ -1,5 +1,0 @@
-/** Reads single cells of a list: people, numbers, roles, languages and the names of columns. */
-@NullMarked
-package com.rechain.dao.user.spaces.list.cell;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Finds the header of a list, and guesses from it and from the content what each column holds. */
-@NullMarked
-package com.rechain.dao.user.spaces.list.column;
-
-import org.jspecify.annotations.NullMarked;

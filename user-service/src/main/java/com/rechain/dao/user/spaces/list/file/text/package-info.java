@@ -1,5 +1,0 @@
-/** Reads lists that are text: CSV, vCard and pasted addresses, in any usual encoding. */
-@NullMarked
-package com.rechain.dao.user.spaces.list.file.text;
-
-import org.jspecify.annotations.NullMarked;

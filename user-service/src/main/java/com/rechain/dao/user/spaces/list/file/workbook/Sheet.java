@@ -1,8 +1,0 @@
-package com.rechain.dao.user.spaces.list.file.workbook;
-
-import com.rechain.dao.user.spaces.list.file.Row;
-import java.util.BitSet;
-import java.util.List;
-
-/** A sheet of a workbook, with as many of its rows as were asked for. */
-record Sheet(String name, boolean hidden, List<Row> rows, BitSet hiddenColumns) {}

@@ -1,5 +1,0 @@
-/** Reads XLSX and ODS as streams, with what is hidden, struck out, coloured or merged. */
-@NullMarked
-package com.rechain.dao.user.spaces.list.file.workbook;
-
-import org.jspecify.annotations.NullMarked;

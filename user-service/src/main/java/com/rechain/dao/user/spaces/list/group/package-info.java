@@ -1,8 +1,0 @@
-/**
- * Finds rows whose people may not be meant: further tables, marked rows, and those with another
- * status.
- */
-@NullMarked
-package com.rechain.dao.user.spaces.list.group;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,37 @@
+package com.rechain.dao.user.spaces.members.ballotlink;
+
+import com.rechain.dao.user.spaces.core.space.lookup.Visibility;
+import java.util.UUID;
+import org.eclipse.microprofile.openapi.annotations.media.Schema;
+import org.jspecify.annotations.Nullable;
+
+/** What the link in a mail about a vote gives: a token for one proposal, and whose ballot it is. */
+@Schema(name = "BallotAccess")
+public record BallotAccessView(
+        @Schema(description = "Reads this proposal and casts a ballot on it, and nothing else")
+                String accessToken,
+        @Schema(examples = "Bearer") String tokenType,
+        @Schema(examples = "600", description = "Seconds") long expiresIn,
+        Voter voter,
+        VoterSpace space,
+        @Schema(description = "The vote is over: the token reads only the proposal and its result")
+                boolean resultOnly) {
+    /** The person whom the mail was sent to. */
+    @Schema(name = "LinkVoter")
+    public record Voter(
+            UUID id,
+            @Schema(examples = "Ada Lovelace") String displayName,
+            @Schema(examples = "en-GB") @Nullable String locale) {}
+
+    /** The space that votes. */
+    @Schema(name = "LinkSpace")
+    public record VoterSpace(
+            @Schema(examples = "Friends of Analytical Engines") String name,
+            Visibility visibility) {}
+
+    /** Leaves the access token out, so that no log has it. */
+    @Override
+    public String toString() {
+        return "BallotAccessView[" + voter.id() + "]";
+    }
+}

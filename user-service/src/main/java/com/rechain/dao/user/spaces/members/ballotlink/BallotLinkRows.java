@@ -1,0 +1,117 @@
+package com.rechain.dao.user.spaces.members.ballotlink;
+
+import com.rechain.dao.platform.storage.sql.Columns;
+import com.rechain.dao.platform.storage.sql.Primary;
+import com.rechain.dao.platform.storage.sql.Sql;
+import jakarta.enterprise.context.ApplicationScoped;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+
+/** The rows behind ballot links, in the primary database. */
+@ApplicationScoped
+public class BallotLinkRows {
+    // A link from before the membership or for another address is void, even if revoking has missed
+    // it.
+    private static final String MEMBERS =
+            """
+            SELECT a.id, COALESCE(a.shared_address, a.email) AS email, l.id AS link_id FROM account a
+            JOIN membership m ON m.space_id = ? AND m.account_id = a.id AND m.state = 'ACTIVE'
+            LEFT JOIN mail_link l ON l.account_id = a.id AND l.kind = 'BALLOT' AND l.subject_id = m.space_id
+                AND l.revoked_at IS NULL AND l.address = COALESCE(a.shared_address, a.email)
+                AND l.created_at >= m.joined_at AND l.expires_at > ?
+            WHERE a.status = 'ACTIVE' AND ((? AND a.email_verified_at IS NOT NULL) OR a.shared_address IS NOT NULL)
+                AND NOT EXISTS (SELECT 1 FROM passkey p WHERE p.account_id = a.id)
+                AND NOT EXISTS (SELECT 1 FROM totp t WHERE t.account_id = a.id AND t.confirmed = TRUE)
+                AND a.id IN \
+            """;
+
+    private static final String HOLDER =
+            """
+            SELECT a.id, a.handle, a.display_name, a.locale, a.home_space_id, l.subject_id, l.address FROM mail_link l
+            JOIN account a ON a.id = l.account_id AND a.status = 'ACTIVE' AND (
+                l.address = COALESCE(a.shared_address, a.email) OR (l.address = '' AND a.home_space_id IS NOT NULL))
+            JOIN membership m ON m.space_id = l.subject_id AND m.account_id = a.id AND m.state = 'ACTIVE'
+            WHERE l.id = ? AND l.kind = 'BALLOT' AND l.revoked_at IS NULL AND l.expires_at > ?
+                AND l.created_at >= m.joined_at\
+            """;
+
+    private static final String INSERT =
+            "INSERT INTO mail_link (id, kind, account_id, address, subject_id, created_at, expires_at) VALUES ";
+
+    private final Primary primary;
+
+    BallotLinkRows(Primary primary) {
+        this.primary = primary;
+    }
+
+    /** A member who may get links, and their row if they have one. */
+    public record Recipient(UUID accountId, String address, @Nullable UUID linkId) {}
+
+    /** The member whom a link was sent to, by mail or in a letter. */
+    public record Holder(
+            UUID id,
+            String handle,
+            String displayName,
+            @Nullable String locale,
+            UUID spaceId,
+            boolean isAddressless,
+            boolean byLetter) {}
+
+    /**
+     * The members among these accounts who have a shared address. If the space allows links, also
+     * those with a confirmed address and no second factor.
+     */
+    List<Recipient> recipients(
+            UUID spaceId, List<UUID> accountIds, Instant validUntil, boolean allowsLinks) {
+        Sql select =
+                Sql.of(MEMBERS + Sql.marks(accountIds.size()))
+                        .with(spaceId, validUntil, allowsLinks);
+        accountIds.forEach(select::with);
+        return primary.call(c ->
+                select.list(
+                        c,
+                        row ->
+                                new Recipient(
+                                        Columns.id(row, "id"),
+                                        row.getString("email"),
+                                        Columns.idOrNull(row, "link_id"))));
+    }
+
+    public void insert(UUID spaceId, List<Recipient> recipients, Instant now, Instant expiresAt) {
+        Sql insert = Sql.of(INSERT);
+        String comma = "";
+        for (Recipient one : recipients) {
+            insert.add(
+                    comma + "(?, 'BALLOT', ?, ?, ?, ?, ?)",
+                    one.linkId(),
+                    one.accountId(),
+                    one.address(),
+                    spaceId,
+                    now,
+                    expiresAt);
+            comma = ", ";
+        }
+        primary.call(insert::update);
+    }
+
+    /** The holder of a link; empty if the link has ended. */
+    public Optional<Holder> holder(UUID linkId, Instant now) {
+        return primary.call(c -> Sql.of(HOLDER).with(linkId, now).first(c, BallotLinkRows::holder));
+    }
+
+    private static Holder holder(ResultSet row) throws SQLException {
+        return new Holder(
+                Columns.id(row, "id"),
+                row.getString("handle"),
+                row.getString("display_name"),
+                row.getString("locale"),
+                Columns.id(row, "subject_id"),
+                row.getBytes("home_space_id") != null,
+                row.getString("address").isEmpty());
+    }
+}

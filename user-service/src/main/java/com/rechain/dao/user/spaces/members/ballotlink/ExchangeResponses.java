@@ -1,0 +1,38 @@
+package com.rechain.dao.user.spaces.members.ballotlink;
+
+import com.rechain.dao.platform.http.problem.ProblemResponses;
+import com.rechain.dao.platform.problem.PlatformProblem;
+import com.rechain.dao.user.identity.link.LinkState;
+import com.rechain.dao.user.shared.web.NoStoreResponses;
+import com.rechain.dao.user.shared.web.UserProblem;
+import com.rechain.dao.user.spaces.members.ballotlink.ExchangeOutcome.Granted;
+import com.rechain.dao.user.spaces.members.ballotlink.ExchangeOutcome.Revoked;
+import com.rechain.dao.user.spaces.members.ballotlink.ExchangeOutcome.SignInNeeded;
+import com.rechain.dao.user.spaces.members.ballotlink.ExchangeOutcome.Unknown;
+import com.rechain.dao.user.spaces.members.ballotlink.ExchangeOutcome.VoteOver;
+import jakarta.ws.rs.core.Response;
+
+/** The responses to people who present a personal link or the code of a letter. */
+public final class ExchangeResponses {
+
+    private ExchangeResponses() {}
+
+    public static Response of(ExchangeOutcome outcome) {
+        return switch (outcome) {
+            case Granted(Record access) -> NoStoreResponses.ok(access);
+            case Unknown() ->
+                    ProblemResponses.of(PlatformProblem.NOT_FOUND.with("There is no such link."));
+            case Revoked() ->
+                    closed(
+                            LinkState.REVOKED,
+                            "The link has ended. Sign in to vote, or use your newest mail or letter.");
+            case VoteOver() -> closed(LinkState.EXPIRED, "The vote is over.");
+            case SignInNeeded() ->
+                    ProblemResponses.of(UserProblem.FULL_SIGN_IN_REQUIRED.with("Sign in to vote."));
+        };
+    }
+
+    private static Response closed(LinkState state, String detail) {
+        return ProblemResponses.of(UserProblem.LINK_CLOSED.with(detail).and("state", state.name()));
+    }
+}

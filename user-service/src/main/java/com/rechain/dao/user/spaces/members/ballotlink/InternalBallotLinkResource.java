@@ -1,0 +1,57 @@
+package com.rechain.dao.user.spaces.members.ballotlink;
+
+import com.rechain.dao.platform.http.internal.InternalOnly;
+import com.rechain.dao.user.shared.web.NoStoreResponses;
+import io.smallrye.common.annotation.RunOnVirtualThread;
+import jakarta.validation.Valid;
+import jakarta.validation.constraints.NotNull;
+import jakarta.validation.constraints.Size;
+import jakarta.ws.rs.POST;
+import jakarta.ws.rs.Path;
+import jakarta.ws.rs.Produces;
+import jakarta.ws.rs.core.MediaType;
+import jakarta.ws.rs.core.Response;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import org.eclipse.microprofile.openapi.annotations.Operation;
+
+/** Gives notification-service the links for the mails about a vote. */
+@Path("/internal/v1/ballot-links")
+@InternalOnly
+@Produces(MediaType.APPLICATION_JSON)
+@RunOnVirtualThread
+public class InternalBallotLinkResource {
+    private final BallotLinks links;
+
+    InternalBallotLinkResource(BallotLinks links) {
+        this.links = links;
+    }
+
+    /** The vote, and at most a thousand people who get a mail about it. */
+    public record LinksRequest(
+            @NotNull UUID spaceId,
+            @NotNull UUID proposalId,
+            @NotNull @Size(max = 1000) List<@NotNull UUID> accountIds) {}
+
+    /** What follows the public address in each link, by account. */
+    public record LinksView(Map<UUID, String> paths) {
+        /** Leaves the paths out, so that no log has the tokens. */
+        @Override
+        public String toString() {
+            return "LinksView[" + paths.size() + "]";
+        }
+    }
+
+    @POST
+    @Operation(hidden = true)
+    public Response links(@NotNull @Valid LinksRequest request) {
+        return NoStoreResponses.ok(
+                new LinksView(
+                        links.paths(
+                                request.spaceId(),
+                                request.proposalId(),
+                                "/p/" + request.proposalId() + "/ballot",
+                                request.accountIds())));
+    }
+}

@@ -1,0 +1,72 @@
+package com.rechain.dao.user.spaces.members.ballotlink;
+
+import com.rechain.dao.user.identity.link.LinkTokens;
+import com.rechain.dao.user.identity.secondfactor.FactorChanges;
+import com.rechain.dao.user.spaces.core.space.SpaceService;
+import com.rechain.dao.user.spaces.core.space.lookup.SpaceKey;
+import com.rechain.dao.user.spaces.core.space.lookup.SpaceView;
+import com.rechain.dao.user.spaces.members.ballotlink.BallotLinkRows.Holder;
+import jakarta.enterprise.context.ApplicationScoped;
+import java.time.Clock;
+import java.time.Duration;
+import java.util.UUID;
+
+/** Finds the member behind a personal link, and checks that the link is still enough for them. */
+@ApplicationScoped
+public class LinkHolders {
+
+    /** How long a link shows the result after the end. */
+    public static final Duration RESULT_SHOWN = Duration.ofDays(90);
+
+    private final BallotLinkRows rows;
+    private final LinkTokens links;
+    private final SpaceService spaces;
+    private final FactorChanges factors;
+    private final Clock clock;
+
+    LinkHolders(
+            BallotLinkRows rows,
+            LinkTokens links,
+            SpaceService spaces,
+            FactorChanges factors,
+            Clock clock) {
+        this.rows = rows;
+        this.links = links;
+        this.spaces = spaces;
+        this.factors = factors;
+        this.clock = clock;
+    }
+
+    /** The result of checking a link. */
+    public sealed interface Check permits Valid, ExchangeOutcome.Refusal {}
+
+    /** A link that works. */
+    public record Valid(UUID linkId, Holder holder, SpaceView space) implements Check {
+
+        public BallotAccessView.Voter voter() {
+            return new BallotAccessView.Voter(holder.id(), holder.displayName(), holder.locale());
+        }
+
+        public BallotAccessView.VoterSpace voterSpace() {
+            return new BallotAccessView.VoterSpace(space.name(), space.visibility());
+        }
+    }
+
+    /** Checks the token of a link to a proposal or a meeting. */
+    public Check check(UUID subjectId, String token) {
+        UUID linkId = links.read(token, subjectId).orElse(null);
+        if (linkId == null) {
+            return new ExchangeOutcome.Unknown();
+        }
+        Holder holder = rows.holder(linkId, clock.instant()).orElse(null);
+        if (holder == null) {
+            return new ExchangeOutcome.Revoked();
+        }
+        SpaceView space = spaces.find(new SpaceKey.ById(holder.spaceId())).orElseThrow();
+        // A member without an address cannot sign in, so no setting demands it of them.
+        return holder.isAddressless()
+                        || (space.ballotLinks() && !factors.of(holder.id()).areAsked())
+                ? new Valid(linkId, holder, space)
+                : new ExchangeOutcome.SignInNeeded();
+    }
+}

@@ -1,0 +1,65 @@
+package com.rechain.dao.user.spaces.members.invitation;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A stored invitation.
+ *
+ * @param state as it was stored; {@link #stateAt} also knows whether the invitation has expired
+ * @param uses how many people have joined by it, if it is an open link
+ * @param invitedBy the owner or admin, or the proposal that has decided it
+ */
+public record Invitation(
+        UUID id,
+        UUID spaceId,
+        Invitee invitee,
+        Offer offer,
+        InvitationState state,
+        int uses,
+        UUID invitedBy,
+        Instant createdAt,
+        Instant sentAt,
+        Instant expiresAt,
+        @Nullable Instant answeredAt) {
+
+    public InvitationState stateAt(Instant now) {
+        return state == InvitationState.PENDING && !now.isBefore(expiresAt)
+                ? InvitationState.EXPIRED
+                : state;
+    }
+
+    /** The same invitation, sent again at {@code now}. */
+    Invitation sentAgain(Instant now, Duration validFor) {
+        return new Invitation(
+                id,
+                spaceId,
+                invitee,
+                offer,
+                state,
+                uses,
+                invitedBy,
+                createdAt,
+                now,
+                now.plus(validFor),
+                answeredAt);
+    }
+
+    /** Whether accepting it makes the person the same member as {@code other}. */
+    public boolean offersTheSameAs(Offer other) {
+        return offer.equalsExceptMessage(other);
+    }
+
+    /** Whether it was last sent after {@code other}. */
+    public boolean isLaterThan(Invitation other) {
+        return sentAt.equals(other.sentAt)
+                ? id.compareTo(other.id) > 0
+                : sentAt.isAfter(other.sentAt);
+    }
+
+    public boolean isPendingAt(Instant now) {
+        return stateAt(now) == InvitationState.PENDING;
+    }
+}

@@ -1,0 +1,16 @@
+package com.rechain.dao.user.spaces.members.invitation;
+
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * How an invitation is closed that was neither answered nor taken back.
+ *
+ * @param answeredBy the invited account, if the state is an answer
+ */
+public record InvitationEnding(
+        InvitationState state, InvitationEndReason reason, @Nullable UUID answeredBy) {
+    public static InvitationEnding revoked(InvitationEndReason reason) {
+        return new InvitationEnding(InvitationState.REVOKED, reason, null);
+    }
+}

@@ -1,0 +1,10 @@
+package com.rechain.dao.user.spaces.members.invitation;
+
+/** How an invitation names whom it is for. */
+public enum InvitationKind {
+    ACCOUNT,
+    /** An e-mail address. It is for the person who proves to read its mail. */
+    ADDRESS,
+    /** A link. It is for everyone who has it. */
+    LINK
+}

@@ -1,0 +1,62 @@
+package com.rechain.dao.user.spaces.members.invitation;
+
+import com.rechain.dao.platform.storage.sql.Columns;
+import com.rechain.dao.platform.storage.sql.Primary;
+import com.rechain.dao.platform.storage.sql.Sql;
+import jakarta.enterprise.context.ApplicationScoped;
+import java.time.Clock;
+import java.time.Instant;
+import java.util.List;
+import java.util.UUID;
+
+/** Stores what has become of the mails about invitations. */
+@ApplicationScoped
+public class InvitationMailStates {
+    // Sending an invitation again revokes the link of the earlier mail.
+    private static final String INVITATIONS =
+            "SELECT subject_id FROM mail_link WHERE kind = 'ACCEPT_INVITATION' AND revoked_at IS NULL AND id IN ";
+    // Reports can arrive twice and in any order, so only a delay can be replaced.
+    private static final String STORE =
+            """
+            UPDATE invitation SET mail_state = ?
+            WHERE (mail_state IS NULL OR mail_state = 'DELAYED') AND sent_at <= ? AND id IN \
+            """;
+
+    private final Primary primary;
+    private final Clock clock;
+
+    InvitationMailStates(Primary primary, Clock clock) {
+        this.primary = primary;
+        this.clock = clock;
+    }
+
+    /**
+     * Notes the state of the mails with these links. Unknown and revoked links are skipped.
+     *
+     * @param state the name of a {@link MailProblem}, or {@code SENT}
+     */
+    public void report(String state, List<UUID> linkIds) {
+        Instant now = clock.instant();
+        List<UUID> invitations =
+                primary.call(c ->
+                        Sql.of(INVITATIONS)
+                                .add(Sql.marks(linkIds.size()), linkIds.toArray())
+                                .list(c, row -> Columns.id(row, 1)));
+        if (!invitations.isEmpty()) {
+            store(state, now, invitations);
+        }
+    }
+
+    /** Notes that an invited account cannot get a mail. */
+    void noAddress(Invitation invitation) {
+        store(MailProblem.NO_ADDRESS.name(), invitation.sentAt(), List.of(invitation.id()));
+    }
+
+    private void store(String state, Instant sentUntil, List<UUID> ids) {
+        primary.call(c ->
+                Sql.of(STORE)
+                        .with(state, sentUntil)
+                        .add(Sql.marks(ids.size()), ids.toArray())
+                        .update(c));
+    }
+}

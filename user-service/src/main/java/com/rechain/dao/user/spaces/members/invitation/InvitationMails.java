@@ -1,0 +1,235 @@
+package com.rechain.dao.user.spaces.members.invitation;
+
+import com.rechain.dao.platform.storage.sql.Columns;
+import com.rechain.dao.platform.storage.sql.Primary;
+import com.rechain.dao.platform.storage.sql.Sql;
+import com.rechain.dao.user.identity.account.lookup.WalletView;
+import com.rechain.dao.user.identity.contact.Contacts;
+import com.rechain.dao.user.identity.link.InvitationResender;
+import com.rechain.dao.user.identity.link.LinkKind;
+import com.rechain.dao.user.identity.link.MailLink;
+import com.rechain.dao.user.identity.link.MailLinks;
+import com.rechain.dao.user.shared.text.email.EmailAddress;
+import com.rechain.dao.user.spaces.core.register.KeptMemberships;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.transaction.Transactional;
+import jakarta.transaction.Transactional.TxType;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Makes the links by which invited people accept. People who were invited by address get theirs in
+ * a mail of its own.
+ */
+@ApplicationScoped
+public class InvitationMails implements InvitationResender {
+    /** So many mails may go out for one space in 24 hours. */
+    public static final int MAX_PER_DAY = 10_000;
+
+    private static final String SENT =
+            """
+            SELECT COUNT(*) FROM invitation i JOIN mail_link l ON l.subject_id = i.id
+            WHERE i.space_id = ? AND i.sent_at > ? AND l.created_at > ?\
+            """;
+    // A proposal can invite too. It has no name here.
+    private static final String FACTS =
+            """
+            SELECT s.name, inviter.display_name, inviter.wallet_address, reader.locale AS reader_locale, inviter.locale AS inviter_locale,
+                reader.time_zone AS reader_zone, inviter.time_zone AS inviter_zone,
+                (SELECT JSON_VALUE(content, '$.voting.timeZone') FROM space_settings
+                    WHERE space_id = s.id ORDER BY version DESC LIMIT 1) AS space_zone
+            FROM space s LEFT JOIN account inviter ON inviter.id = ?
+            LEFT JOIN account reader ON reader.email_key = ? AND reader.email_verified_at IS NOT NULL
+            WHERE s.id = ?\
+            """;
+
+    private static final String NEWEST =
+            """
+            SELECT i.*, l.id AS link_id FROM invitation i JOIN mail_link l ON l.subject_id = i.id
+            WHERE i.mailbox = ? AND i.state = 'PENDING' AND i.expires_at > ?
+                AND l.used_at IS NULL AND l.revoked_at IS NULL
+                AND NOT EXISTS (SELECT 1 FROM account WHERE email_key = ? AND email_verified_at IS NOT NULL)
+            ORDER BY i.sent_at DESC LIMIT 1\
+            """;
+
+    private static final String KEEPING =
+            "SELECT i.* FROM invitation i WHERE i.mailbox = ? AND %s AND NOT EXISTS (SELECT 1 FROM account WHERE email_key = ? AND email_verified_at IS NOT NULL) ORDER BY i.sent_at DESC LIMIT 1"
+                    .formatted(KeptMemberships.IS_KEEPING);
+
+    /**
+     * How long the link lasts that a member asks for whose membership is kept for their address.
+     */
+    private static final Duration ASKED_FOR = Duration.ofDays(7);
+
+    private final MailLinks links;
+    private final Contacts contacts;
+    private final InvitationMailStates states;
+    private final Primary primary;
+    private final Clock clock;
+
+    InvitationMails(
+            MailLinks links,
+            Contacts contacts,
+            InvitationMailStates states,
+            Primary primary,
+            Clock clock) {
+        this.links = links;
+        this.contacts = contacts;
+        this.states = states;
+        this.primary = primary;
+        this.clock = clock;
+    }
+
+    /** Whether {@code more} mails can go out for a space today. */
+    @Transactional(TxType.MANDATORY)
+    public boolean allows(UUID spaceId, int more) {
+        return left(spaceId) >= more;
+    }
+
+    /** How many more mails can go out for a space today. */
+    @Transactional(TxType.MANDATORY)
+    public int left(UUID spaceId) {
+        Instant yesterday = clock.instant().minus(Duration.ofDays(1));
+        int sent =
+                primary.call(c ->
+                                Sql.of(SENT)
+                                        .with(spaceId, yesterday, yesterday)
+                                        .first(c, row -> row.getInt(1)))
+                        .orElse(0);
+        return Math.max(0, MAX_PER_DAY - sent);
+    }
+
+    /**
+     * Makes the link for an invited account. The mail about the invitation takes it along.
+     *
+     * @return its id; empty if the account has confirmed no address
+     */
+    Optional<UUID> link(Invitation invitation, UUID accountId) {
+        Optional<String> confirmed = contacts.address(accountId);
+        if (confirmed.isEmpty()) {
+            states.noAddress(invitation);
+        }
+        return confirmed
+                .map(address ->
+                        links.createForOtherMail(
+                                LinkKind.ACCEPT_INVITATION,
+                                accountId,
+                                address,
+                                invitation.id(),
+                                timeLeft(invitation)))
+                .map(MailLink::id);
+    }
+
+    /** Mails a link to a person who was invited by address. */
+    void send(Invitation invitation, String address) {
+        Facts facts = facts(invitation, address);
+        links.offer(
+                LinkKind.ACCEPT_INVITATION,
+                address,
+                invitation.id(),
+                timeLeft(invitation),
+                facts.locale(),
+                facts.words());
+    }
+
+    @Override
+    public void resendTo(EmailAddress address) {
+        Sql newest = Sql.of(NEWEST).with(address.mailbox(), clock.instant(), address.key());
+        primary.call(c ->
+                        newest.first(
+                                c,
+                                row ->
+                                        Map.entry(
+                                                Columns.id(row, "link_id"),
+                                                InvitationRows.invitation(row))))
+                .ifPresentOrElse(
+                        found -> {
+                            Facts facts = asked(found.getValue(), address);
+                            links.mailAgain(found.getKey(), facts.locale(), facts.words());
+                        },
+                        () -> offerKeptMembership(address));
+    }
+
+    /** Makes a new link, because a membership is kept also after its invitation has expired. */
+    private void offerKeptMembership(EmailAddress address) {
+        Sql keeping = Sql.of(KEEPING).with(address.mailbox(), address.key());
+        primary.call(c -> keeping.first(c, InvitationRows::invitation))
+                .ifPresent(invitation -> {
+                    Facts facts = asked(invitation, address);
+                    String to = ((Invitee.Address) invitation.invitee()).text();
+                    links.offer(
+                            LinkKind.ACCEPT_INVITATION,
+                            to,
+                            invitation.id(),
+                            ASKED_FOR,
+                            facts.locale(),
+                            facts.words());
+                });
+    }
+
+    private Facts asked(Invitation invitation, EmailAddress address) {
+        Facts facts = facts(invitation, address.text());
+        Map<String, String> words = new HashMap<>(facts.words());
+        // A mail that its reader has asked for is sent also after unsubscribing.
+        words.put("requestedByReader", "true");
+        return new Facts(facts.locale(), words);
+    }
+
+    private Duration timeLeft(Invitation invitation) {
+        return Duration.between(clock.instant(), invitation.expiresAt());
+    }
+
+    /** The language of a mail, and the words for its text. */
+    private record Facts(@Nullable String locale, Map<String, String> words) {}
+
+    private Facts facts(Invitation invitation, String address) {
+        String key = EmailAddress.parse(address).map(EmailAddress::key).orElse(address);
+        return primary.call(c ->
+                        Sql.of(FACTS)
+                                .with(invitation.invitedBy(), key, invitation.spaceId())
+                                .first(c, row -> facts(row, invitation.offer())))
+                .orElseGet(() -> new Facts(null, Map.of()));
+    }
+
+    /** What a reader with an account has chosen comes first, and the inviter's own choice last. */
+    private static Facts facts(ResultSet row, Offer offer) throws SQLException {
+        Map<String, String> words = new HashMap<>();
+        words.put("space", row.getString("name"));
+        putIfKnown(words, "message", offer.message().isEmpty() ? null : offer.message());
+        putIfKnown(words, "displayName", offer.name());
+        putIfKnown(words, "invitedBy", WalletView.label(row, "display_name"));
+        putIfKnown(
+                words,
+                "timeZone",
+                first(
+                        row.getString("reader_zone"),
+                        row.getString("space_zone"),
+                        row.getString("inviter_zone")));
+        return new Facts(
+                first(
+                        row.getString("reader_locale"),
+                        offer.locale(),
+                        row.getString("inviter_locale")),
+                words);
+    }
+
+    private static @Nullable String first(@Nullable String... values) {
+        return Arrays.stream(values).filter(Objects::nonNull).findFirst().orElse(null);
+    }
+
+    private static void putIfKnown(Map<String, String> words, String name, @Nullable String value) {
+        if (value != null) {
+            words.put(name, value);
+        }
+    }
+}

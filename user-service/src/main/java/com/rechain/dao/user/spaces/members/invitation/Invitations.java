@@ -1,0 +1,233 @@
+package com.rechain.dao.user.spaces.members.invitation;
+
+import com.rechain.dao.platform.background.event.outbox.Outbox;
+import com.rechain.dao.platform.id.Ids;
+import com.rechain.dao.platform.problem.ProblemException;
+import com.rechain.dao.platform.storage.sql.Columns;
+import com.rechain.dao.platform.storage.sql.Primary;
+import com.rechain.dao.platform.storage.sql.Sql;
+import com.rechain.dao.user.identity.account.AccountClosingStep;
+import com.rechain.dao.user.identity.link.MailLinks;
+import com.rechain.dao.user.spaces.core.limit.SpaceLimits;
+import com.rechain.dao.user.spaces.core.register.RegisterDetails;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.transaction.Transactional;
+import jakarta.transaction.Transactional.TxType;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+
+/** Writes invitations, each together with its event or its mail. Callers check the rules. */
+@ApplicationScoped
+public class Invitations implements AccountClosingStep {
+    /** How long an invitation can be accepted, if its sender chooses nothing else. */
+    public static final Duration USUAL_TIME = Duration.ofDays(30);
+
+    private static final int BATCH = 1_000;
+    private static final String KEPT_UNTIL =
+            "SELECT invitations_until FROM roster WHERE space_id = ? AND invitations_until > ?";
+
+    private final Primary primary;
+    private final Outbox outbox;
+    private final InvitationMails mails;
+    private final MailLinks links;
+    private final InvitationViews views;
+    private final SpaceLimits limits;
+    private final Clock clock;
+    private final RegisterDetails details;
+
+    Invitations(
+            Primary primary,
+            Outbox outbox,
+            InvitationMails mails,
+            MailLinks links,
+            InvitationViews views,
+            SpaceLimits limits,
+            Clock clock,
+            RegisterDetails details) {
+        this.details = details;
+        this.primary = primary;
+        this.outbox = outbox;
+        this.mails = mails;
+        this.links = links;
+        this.views = views;
+        this.limits = limits;
+        this.clock = clock;
+    }
+
+    /**
+     * The time for a personal invitation: {@code wanted}, or enough to outlast an announced
+     * meeting.
+     */
+    public Duration outlastingMeetings(UUID spaceId, Duration wanted) {
+        Instant now = clock.instant();
+        return primary.call(c ->
+                        Sql.of(KEPT_UNTIL)
+                                .with(spaceId, now.plus(wanted))
+                                .first(c, row -> Columns.instant(row, "invitations_until")))
+                .map(until -> Duration.between(now, until))
+                .orElse(wanted);
+    }
+
+    /**
+     * Writes a new invitation. Whether the space may invite is for the caller to check.
+     *
+     * @param waiting the pending one of the same person, which is revoked
+     */
+    @Transactional(TxType.MANDATORY)
+    public Invitation replace(
+            @Nullable Invitation waiting,
+            UUID spaceId,
+            Invitee invitee,
+            Offer offer,
+            Duration validFor,
+            UUID inviter) {
+        Instant now = clock.instant();
+        if (waiting != null) {
+            end(List.of(waiting.id()), InvitationEnding.revoked(InvitationEndReason.REPLACED));
+        }
+        Invitation invitation =
+                new Invitation(
+                        Ids.next(),
+                        spaceId,
+                        invitee,
+                        offer.to(invitee),
+                        InvitationState.PENDING,
+                        0,
+                        inviter,
+                        now,
+                        now,
+                        now.plus(validFor),
+                        null);
+        primary.call(c -> InvitationRows.insert(c, invitation));
+        if (waiting != null) {
+            details.pass(List.of(waiting.id()), invitation.id());
+        }
+        announce(invitation);
+        return invitation;
+    }
+
+    /**
+     * Sends a pending invitation again, with at least as much time as before.
+     *
+     * @throws ProblemException if the space is closed or has invited too many people today
+     */
+    @Transactional(TxType.MANDATORY)
+    public InvitationView resend(Invitation invitation) {
+        renew(invitation);
+        limits.requireFewInvitations(invitation.spaceId());
+        return view(invitation.id());
+    }
+
+    /**
+     * Does the same as {@link #resend}. Whether the space may invite is for the caller to check.
+     */
+    @Transactional(TxType.MANDATORY)
+    public void renew(Invitation invitation) {
+        revokeLinks(invitation);
+        Duration before = Duration.between(invitation.sentAt(), invitation.expiresAt());
+        Duration validFor =
+                invitation.invitee().kind() == InvitationKind.LINK
+                        ? before
+                        : outlastingMeetings(invitation.spaceId(), before);
+        Invitation again = invitation.sentAgain(clock.instant(), validFor);
+        primary.call(c -> InvitationRows.renew(c, again.id(), again.sentAt(), again.expiresAt()));
+        announce(again);
+    }
+
+    /** Tells the invited person, by an event or by mail. Open links are passed on by hand. */
+    private void announce(Invitation invitation) {
+        switch (invitation.invitee()) {
+            case Invitee.Account(UUID id) ->
+                    outbox.append(
+                            MemberInvited.TYPE,
+                            invitation.spaceId(),
+                            MemberInvited.of(
+                                    invitation, id, mails.link(invitation, id).orElse(null)));
+            case Invitee.Address(String address, _) -> mails.send(invitation, address);
+            case Invitee.LinkHolder _ -> {}
+        }
+    }
+
+    /** Closes a pending invitation; returns false if it was closed already. */
+    @Transactional(TxType.MANDATORY)
+    public boolean close(Invitation invitation, InvitationState state, UUID by) {
+        revokeLinks(invitation);
+        return closeKeepingLinks(invitation, state, by);
+    }
+
+    /**
+     * Closes a pending invitation for a person who has not answered, and may still use its mail.
+     */
+    @Transactional(TxType.MANDATORY)
+    public boolean acceptFor(Invitation invitation, UUID memberId) {
+        return closeKeepingLinks(invitation, InvitationState.ACCEPTED, memberId);
+    }
+
+    /**
+     * Mails an invitation that keeps the membership of a member without an account for this
+     * address.
+     */
+    @Transactional(TxType.MANDATORY)
+    public void keepFor(
+            UUID spaceId, UUID memberId, Invitee.Address to, Offer offer, UUID inviter) {
+        Invitation sent =
+                replace(null, spaceId, to, offer, outlastingMeetings(spaceId, USUAL_TIME), inviter);
+        // It was open at no instant, so no electorate counts it beside the member.
+        primary.call(c ->
+                InvitationRows.close(
+                        c, sent.id(), InvitationState.ACCEPTED, memberId, sent.createdAt()));
+    }
+
+    private boolean closeKeepingLinks(Invitation invitation, InvitationState state, UUID by) {
+        boolean wasOpen =
+                primary.call(
+                        c -> InvitationRows.close(c, invitation.id(), state, by, clock.instant()));
+        if (wasOpen && state == InvitationState.ACCEPTED) {
+            details.pass(List.of(invitation.id()), by);
+        }
+        return wasOpen;
+    }
+
+    /** Closes those of the invitations that are pending, and makes their mails useless. */
+    @Transactional(TxType.MANDATORY)
+    public void end(List<UUID> ids, InvitationEnding ending) {
+        for (int from = 0; from < ids.size(); from += BATCH) {
+            List<UUID> batch = ids.subList(from, Math.min(ids.size(), from + BATCH));
+            links.revokeAbout(batch);
+            primary.call(c -> InvitationRows.end(c, batch, ending, clock.instant()));
+            UUID member = ending.answeredBy();
+            if (member != null && ending.state() == InvitationState.ACCEPTED) {
+                details.pass(batch, member);
+            }
+        }
+    }
+
+    private void revokeLinks(Invitation invitation) {
+        if (invitation.invitee().kind() != InvitationKind.LINK) {
+            links.revokeAbout(List.of(invitation.id()));
+        }
+    }
+
+    /** Whether an account has declined the last invitation that it has answered. */
+    @Transactional(TxType.MANDATORY)
+    public boolean hasDeclined(UUID spaceId, UUID accountId) {
+        return primary.call(c -> InvitationRows.hasDeclined(c, spaceId, accountId));
+    }
+
+    @Override
+    public void close(UUID accountId) {
+        primary.call(c -> InvitationRows.forget(c, accountId, clock.instant()));
+    }
+
+    /** An invitation that is known to exist, as owners and admins see it. */
+    @Transactional(TxType.MANDATORY)
+    public InvitationView view(UUID id) {
+        return primary.call(c -> views.find(c, id))
+                .orElseThrow(() ->
+                        new IllegalStateException("the invitation that was just read is missing"));
+    }
+}

@@ -1,0 +1,252 @@
+package com.rechain.dao.user.spaces.members.invitation.admin;
+
+import com.rechain.dao.platform.domain.space.SpaceRole;
+import com.rechain.dao.platform.storage.sql.Primary;
+import com.rechain.dao.user.shared.text.email.EmailAddress;
+import com.rechain.dao.user.spaces.core.register.KeptMemberships;
+import com.rechain.dao.user.spaces.core.roster.Roster;
+import com.rechain.dao.user.spaces.core.space.SpaceService;
+import com.rechain.dao.user.spaces.core.space.lookup.NotInTokenSpace;
+import com.rechain.dao.user.spaces.core.space.lookup.SpaceKey;
+import com.rechain.dao.user.spaces.core.space.lookup.SpaceView;
+import com.rechain.dao.user.spaces.core.weight.WeightLedger;
+import com.rechain.dao.user.spaces.imports.list.cell.PersonReference;
+import com.rechain.dao.user.spaces.members.invitation.Invitation;
+import com.rechain.dao.user.spaces.members.invitation.InvitationKind;
+import com.rechain.dao.user.spaces.members.invitation.InvitationMails;
+import com.rechain.dao.user.spaces.members.invitation.InvitationRows;
+import com.rechain.dao.user.spaces.members.invitation.InvitationState;
+import com.rechain.dao.user.spaces.members.invitation.Invitations;
+import com.rechain.dao.user.spaces.members.invitation.Invitee;
+import com.rechain.dao.user.spaces.members.invitation.Offer;
+import com.rechain.dao.user.spaces.members.invitation.admin.InviteOutcome.AlreadyInvited;
+import com.rechain.dao.user.spaces.members.invitation.admin.InviteOutcome.AlreadyMember;
+import com.rechain.dao.user.spaces.members.invitation.admin.InviteOutcome.Closed;
+import com.rechain.dao.user.spaces.members.invitation.admin.InviteOutcome.Invited;
+import com.rechain.dao.user.spaces.members.invitation.admin.InviteOutcome.NotAllowed;
+import com.rechain.dao.user.spaces.members.invitation.admin.InviteOutcome.Revoked;
+import com.rechain.dao.user.spaces.members.invitation.admin.InviteOutcome.SentAgain;
+import com.rechain.dao.user.spaces.members.invitation.admin.InviteOutcome.TooManyMails;
+import com.rechain.dao.user.spaces.members.invitation.admin.InviteOutcome.UnknownInvitation;
+import com.rechain.dao.user.spaces.members.invitation.admin.InviteOutcome.UnknownSpace;
+import com.rechain.dao.user.spaces.members.invitation.admin.InviteOutcome.UnknownUser;
+import com.rechain.dao.user.spaces.members.invitation.admin.InviteOutcome.UserBanned;
+import com.rechain.dao.user.spaces.members.invitation.admin.InviteeLookup.InviteeAccount;
+import com.rechain.dao.user.spaces.members.invitation.sending.SingleInvitations;
+import com.rechain.dao.user.spaces.members.invitation.sending.SingleInvitations.Sent;
+import com.rechain.dao.user.spaces.members.invitation.validity.InvitationReview;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.transaction.Transactional;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.function.BiFunction;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Lets owners and admins invite people, and correct, revoke and resend invitations. They can only
+ * offer roles that they could give a new member themselves.
+ */
+@ApplicationScoped
+class InvitationService {
+    /** So long after an invitation was sent, it can be sent again. */
+    static final Duration MAIL_PAUSE = Duration.ofMinutes(10);
+
+    private final SpaceService spaces;
+    private final Roster roster;
+    private final Invitations invitations;
+    private final SingleInvitations sending;
+    private final AddressCorrections corrections;
+    private final InvitationReview review;
+    private final InvitationMails mails;
+    private final WeightLedger ledger;
+    private final Primary primary;
+    private final KeptMemberships kept;
+
+    InvitationService(
+            SpaceService spaces,
+            Roster roster,
+            Invitations invitations,
+            SingleInvitations sending,
+            AddressCorrections corrections,
+            InvitationReview review,
+            InvitationMails mails,
+            WeightLedger ledger,
+            Primary primary,
+            KeptMemberships kept) {
+        this.kept = kept;
+        this.spaces = spaces;
+        this.roster = roster;
+        this.invitations = invitations;
+        this.sending = sending;
+        this.corrections = corrections;
+        this.review = review;
+        this.mails = mails;
+        this.ledger = ledger;
+        this.primary = primary;
+    }
+
+    /** Invites one person, or makes an open link. */
+    @Transactional
+    InviteOutcome invite(SpaceKey key, UUID editorId, InviteRequest request) {
+        SpaceView space = spaces.findVisible(key, editorId).orElse(null);
+        if (space == null) {
+            return new UnknownSpace();
+        }
+        ledger.lockExisting(space.id());
+        Offer offer = request.offer();
+        if (!mayOffer(space.id(), editorId, offer.role())) {
+            return new NotAllowed();
+        }
+        NotInTokenSpace.refuseWeight(space, offer.weight());
+        PersonReference person = person(request);
+        InviteeAccount known = person == null ? null : find(space.id(), person);
+        if (known != null && known.isMember()) {
+            return new AlreadyMember();
+        }
+        if (known != null && known.isBanned()) {
+            return new UserBanned();
+        }
+        Invitee invitee = invitee(request, known).orElse(null);
+        if (invitee == null) {
+            return new UnknownUser();
+        }
+        if (isKept(space.id(), invitee)) {
+            return new AlreadyMember();
+        }
+        if (invitee.kind() != InvitationKind.LINK && !mails.allows(space.id(), 1)) {
+            return new TooManyMails(Duration.ofHours(1));
+        }
+        Sent sent = sending.send(space.id(), invitee, offer, request.validFor(), editorId);
+        return sent.isNew()
+                ? new Invited(sent.invitation())
+                : new AlreadyInvited(sent.invitation());
+    }
+
+    /** Replaces an invitation that is pending or has expired by one to another address. */
+    @Transactional
+    InviteOutcome correct(SpaceKey key, UUID editorId, UUID invitationId, EmailAddress address) {
+        Invitee.Address to = Invitee.Address.of(address);
+        return change(
+                key,
+                editorId,
+                invitationId,
+                (old, now) -> corrections.correct(old, to, editorId, now));
+    }
+
+    /** Revokes an invitation. Doing it again changes nothing. */
+    @Transactional
+    InviteOutcome revoke(SpaceKey key, UUID editorId, UUID invitationId) {
+        return change(
+                key,
+                editorId,
+                invitationId,
+                (invitation, _) ->
+                        invitation.state() == InvitationState.REVOKED
+                                        || invitations.close(
+                                                invitation, InvitationState.REVOKED, editorId)
+                                ? new Revoked()
+                                : new Closed());
+    }
+
+    /**
+     * Sends an invitation again that is pending or has expired, and gives it the same time anew.
+     */
+    @Transactional
+    InviteOutcome resend(SpaceKey key, UUID editorId, UUID invitationId) {
+        return change(key, editorId, invitationId, this::resend);
+    }
+
+    private InviteOutcome resend(Invitation invitation, Instant now) {
+        if (review.keepValid(invitation.spaceId(), List.of(invitation)).isEmpty()) {
+            return new Closed();
+        }
+        if (invitation.invitee().kind() != InvitationKind.LINK) {
+            Duration wait = Duration.between(now, invitation.sentAt().plus(MAIL_PAUSE));
+            if (wait.isPositive()) {
+                return new TooManyMails(wait);
+            }
+            if (!mails.allows(invitation.spaceId(), 1)) {
+                return new TooManyMails(Duration.ofHours(1));
+            }
+        }
+        return new SentAgain(invitations.resend(invitation));
+    }
+
+    private InviteOutcome change(
+            SpaceKey key,
+            UUID editorId,
+            UUID invitationId,
+            BiFunction<Invitation, Instant, InviteOutcome> change) {
+        SpaceView space = spaces.findVisible(key, editorId).orElse(null);
+        if (space == null) {
+            return new UnknownSpace();
+        }
+        Instant now = ledger.lockExisting(space.id());
+        if (!mayOffer(space.id(), editorId, SpaceRole.MEMBER)) {
+            return new NotAllowed();
+        }
+        Invitation invitation =
+                primary.call(c -> InvitationRows.find(c, invitationId))
+                        .filter(found -> found.spaceId().equals(space.id()))
+                        .orElse(null);
+        if (invitation == null) {
+            return new UnknownInvitation();
+        }
+        return mayOffer(space.id(), editorId, invitation.offer().role())
+                ? change.apply(invitation, now)
+                : new NotAllowed();
+    }
+
+    /** A second invitation would count a member without an account twice. */
+    private boolean isKept(UUID spaceId, Invitee invitee) {
+        return switch (invitee) {
+            case Invitee.Account(UUID id) -> kept.forAccount(spaceId, id).isPresent();
+            case Invitee.Address(_, String mailbox) ->
+                    !kept.forMailboxes(spaceId, List.of(mailbox)).isEmpty();
+            case Invitee.LinkHolder _ -> false;
+        };
+    }
+
+    private boolean mayOffer(UUID spaceId, UUID editorId, SpaceRole offered) {
+        return roster.role(spaceId, editorId)
+                .filter(editor -> editor.mayChange(null, offered))
+                .isPresent();
+    }
+
+    private @Nullable InviteeAccount find(UUID spaceId, PersonReference person) {
+        return primary.call(c -> InviteeLookup.find(c, spaceId, List.of(person))).get(person);
+    }
+
+    private static @Nullable PersonReference person(InviteRequest request) {
+        if (request.userId() != null) {
+            String id = request.userId().toString();
+            return new PersonReference(PersonReference.Kind.USER_ID, id);
+        }
+        if (request.handle() != null) {
+            return PersonReference.parse(PersonReference.Kind.HANDLE, request.handle())
+                    .orElseThrow();
+        }
+        return request.email() == null
+                ? null
+                : PersonReference.parse(PersonReference.Kind.EMAIL, request.email()).orElseThrow();
+    }
+
+    /** Whom the request is for; empty if there is no such account. */
+    private static Optional<Invitee> invitee(
+            InviteRequest request, @Nullable InviteeAccount known) {
+        if (request.wantsLink()) {
+            return Optional.of(new Invitee.LinkHolder());
+        }
+        // An invitation by address stays one even if the address has an account: who invites does
+        // not learn whose it is.
+        if (request.email() != null) {
+            return EmailAddress.parse(request.email()).map(Invitee.Address::of);
+        }
+        return known == null
+                ? Optional.empty()
+                : Optional.of(new Invitee.Account(known.accountId()));
+    }
+}

@@ -1,0 +1,248 @@
+package com.rechain.dao.user.spaces.members.invitation.answer;
+
+import com.rechain.dao.platform.problem.Problem;
+import com.rechain.dao.platform.problem.ProblemException;
+import com.rechain.dao.user.identity.link.LinkKind;
+import com.rechain.dao.user.identity.link.MailLink;
+import com.rechain.dao.user.identity.link.action.LinkAnswers;
+import com.rechain.dao.user.identity.link.action.LinkField;
+import com.rechain.dao.user.identity.link.action.LinkOutcome;
+import com.rechain.dao.user.identity.link.action.LinkOutcome.Done;
+import com.rechain.dao.user.identity.link.action.LinkOutcome.Refused;
+import com.rechain.dao.user.identity.link.action.LinkOutcome.Spent;
+import com.rechain.dao.user.identity.link.action.SignInAction;
+import com.rechain.dao.user.identity.login.throttle.LoginConfig;
+import com.rechain.dao.user.identity.password.PasswordHash;
+import com.rechain.dao.user.shared.security.SecurityLog;
+import com.rechain.dao.user.shared.text.Handle;
+import com.rechain.dao.user.shared.text.email.EmailAddress;
+import com.rechain.dao.user.shared.web.Client;
+import com.rechain.dao.user.shared.web.UserProblem;
+import com.rechain.dao.user.spaces.core.roster.MemberView;
+import com.rechain.dao.user.spaces.members.invitation.Invitation;
+import com.rechain.dao.user.spaces.members.invitation.InvitationState;
+import com.rechain.dao.user.spaces.members.invitation.answer.AnswerOutcome.AlreadyMember;
+import com.rechain.dao.user.spaces.members.invitation.answer.AnswerOutcome.Banned;
+import com.rechain.dao.user.spaces.members.invitation.answer.AnswerOutcome.Closed;
+import com.rechain.dao.user.spaces.members.invitation.answer.AnswerOutcome.Declined;
+import com.rechain.dao.user.spaces.members.invitation.answer.AnswerOutcome.Joined;
+import com.rechain.dao.user.spaces.members.invitation.answer.AnswerOutcome.NeedsOwnInvitation;
+import com.rechain.dao.user.spaces.members.invitation.answer.AnswerOutcome.UnknownInvitation;
+import com.rechain.dao.user.spaces.members.invitation.answer.InvitedNewcomer.Reading;
+import com.rechain.dao.user.spaces.members.invitation.takeover.Takeovers;
+import io.quarkus.narayana.jta.QuarkusTransaction;
+import jakarta.enterprise.context.ApplicationScoped;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.function.Function;
+import java.util.function.Supplier;
+
+/**
+ * Accepts the invitation that a mail has brought. The account that has confirmed the address
+ * becomes a member. If there is none, the person creates one on the page, unless the invitation is
+ * for an account. An account that only claims the address gets nothing: everyone can register with
+ * the address of someone else.
+ *
+ * <p>The link signs in to a new account only. It is valid for weeks and gets forwarded, so it must
+ * not open an account that exists.
+ */
+@ApplicationScoped
+public class AcceptInvitationAction implements SignInAction {
+    /** The last of the handles that are proposed has a random number. */
+    private static final int HANDLE_ATTEMPTS = 10;
+
+    private final InvitationAnswers answering;
+    private final NewcomerRegistration newcomers;
+    private final MailedInvitations mailed;
+    private final LoginConfig login;
+    private final SecurityLog log;
+    private final UnconfirmedAccounts unconfirmed;
+    private final Takeovers takeovers;
+
+    AcceptInvitationAction(
+            InvitationAnswers answering,
+            NewcomerRegistration newcomers,
+            MailedInvitations mailed,
+            LoginConfig login,
+            SecurityLog log,
+            UnconfirmedAccounts unconfirmed,
+            Takeovers takeovers) {
+        this.takeovers = takeovers;
+        this.answering = answering;
+        this.newcomers = newcomers;
+        this.mailed = mailed;
+        this.login = login;
+        this.log = log;
+        this.unconfirmed = unconfirmed;
+    }
+
+    @Override
+    public LinkKind kind() {
+        return LinkKind.ACCEPT_INVITATION;
+    }
+
+    @Override
+    public List<LinkField> fields(MailLink link) {
+        return mailed.ofNewcomer(link).isPresent()
+                ? List.of(LinkField.DISPLAY_NAME, LinkField.HANDLE, LinkField.PASSWORD)
+                : List.of();
+    }
+
+    @Override
+    public Optional<List<LinkField>> signInFields(MailLink link) {
+        return mailed.ofNewcomer(link)
+                .map(invitation -> {
+                    List<LinkField> fields = new ArrayList<>();
+                    if (invitation.offer().name() == null) {
+                        fields.add(LinkField.DISPLAY_NAME);
+                    }
+                    if (!login.byMail()) {
+                        fields.add(LinkField.PASSWORD);
+                    }
+                    return fields;
+                });
+    }
+
+    @Override
+    public Map<String, String> words(MailLink link) {
+        return mailed.words(link);
+    }
+
+    @Override
+    public LinkOutcome perform(MailLink link, LinkAnswers answers, Client client) {
+        Invitation invitation = mailed.invitation(link).orElse(null);
+        if (invitation == null) {
+            return new Spent();
+        }
+        Optional<UUID> holder = mailed.holder(invitation, link);
+        if (holder.isEmpty() && MailedInvitations.isForAccount(invitation)) {
+            return new Spent();
+        }
+        Proof<UUID> proof =
+                holder.isPresent()
+                        ? accept(link, invitation, holder::get, id -> id)
+                        : register(link, invitation, answers, true, id -> id);
+        return switch (proof) {
+            case Proof.Used(_) -> new Done();
+            case Proof.Refused(Problem problem) -> new Refused(problem);
+            case Proof.Spent() -> new Spent();
+        };
+    }
+
+    @Override
+    public <T> Proof<T> prove(MailLink link, LinkAnswers answers, Function<UUID, T> signIn) {
+        return mailed.ofNewcomer(link)
+                .map(invitation -> registerWithFreeHandle(link, invitation, answers, signIn))
+                .orElseGet(Proof.Spent::new);
+    }
+
+    /** A namesake who accepts at the same time can take the handle, which no one has chosen. */
+    private <T> Proof<T> registerWithFreeHandle(
+            MailLink link, Invitation invitation, LinkAnswers answers, Function<UUID, T> signIn) {
+        for (int attempt = 1; ; attempt++) {
+            Proof<T> proof =
+                    register(
+                            link,
+                            invitation,
+                            completed(answers, invitation),
+                            !login.byMail(),
+                            signIn);
+            if (attempt == HANDLE_ATTEMPTS
+                    || !(proof instanceof Proof.Refused(Problem problem))
+                    || !problem.code().equals(UserProblem.HANDLE_TAKEN.code())) {
+                return proof;
+            }
+        }
+    }
+
+    /**
+     * The answers, with name and language of the invitation where they have none, and with a
+     * handle.
+     */
+    private LinkAnswers completed(LinkAnswers answers, Invitation invitation) {
+        String name =
+                answers.displayName() == null ? invitation.offer().name() : answers.displayName();
+        return new LinkAnswers(
+                answers.password(),
+                newcomers.handleFor(name).map(Handle::text).orElse(null),
+                name,
+                answers.locale() == null ? invitation.offer().locale() : answers.locale(),
+                answers.newAccount());
+    }
+
+    private <T> Proof<T> register(
+            MailLink link,
+            Invitation invitation,
+            LinkAnswers answers,
+            boolean needsPassword,
+            Function<UUID, T> signIn) {
+        EmailAddress address = EmailAddress.parse(link.address()).orElse(null);
+        if (address == null) {
+            return new Proof.Spent<>();
+        }
+        return switch (InvitedNewcomer.read(answers, address, needsPassword)) {
+            case Reading.Mistaken(Problem problem) -> new Proof.Refused<>(problem);
+            case Reading.Complete(InvitedNewcomer newcomer) ->
+                    newcomers
+                            .flaw(newcomer)
+                            .or(() -> unconfirmed.refusal(link, answers))
+                            .<Proof<T>>map(Proof.Refused::new)
+                            .orElseGet(() -> register(link, invitation, newcomer, signIn));
+        };
+    }
+
+    private <T> Proof<T> register(
+            MailLink link,
+            Invitation invitation,
+            InvitedNewcomer newcomer,
+            Function<UUID, T> signIn) {
+        PasswordHash hash = newcomers.hash(newcomer);
+        return accept(
+                link,
+                invitation,
+                () -> {
+                    UUID account = newcomers.register(newcomer, hash);
+                    log.registered(account);
+                    // Only an account that is in no space yet can be merged into a member's.
+                    return invitation.state() == InvitationState.PENDING
+                            ? takeovers.takeOverMemberships(account)
+                            : account;
+                },
+                signIn);
+    }
+
+    /** Uses the link, accepts the invitation and signs in, all or nothing. */
+    private <T> Proof<T> accept(
+            MailLink link,
+            Invitation invitation,
+            Supplier<UUID> account,
+            Function<UUID, T> signIn) {
+        try {
+            return QuarkusTransaction.requiringNew()
+                    .call(() ->
+                            answering
+                                    .acceptMailed(link, invitation, account)
+                                    .map(AcceptInvitationAction::memberId)
+                                    .<Proof<T>>map(id -> new Proof.Used<>(signIn.apply(id)))
+                                    .orElseGet(Proof.Spent::new));
+        } catch (AnswerRefusedException refused) {
+            return new Proof.Refused<>(refused.problem());
+        } catch (ProblemException refused) {
+            // The space is closed or full.
+            return new Proof.Refused<>(refused.problem());
+        }
+    }
+
+    private static UUID memberId(AnswerOutcome outcome) {
+        return switch (outcome) {
+            case Joined(MemberView member) -> member.userId();
+            case AlreadyMember(MemberView member) -> member.userId();
+            case Banned _ -> throw new AnswerRefusedException(AnswerResponses.banned());
+            case Closed _, Declined _, NeedsOwnInvitation _, UnknownInvitation _ ->
+                    throw new AnswerRefusedException(AnswerResponses.closed());
+        };
+    }
+}

@@ -1,0 +1,167 @@
+package com.rechain.dao.user.spaces.members.invitation.answer;
+
+import com.rechain.dao.platform.storage.sql.Primary;
+import com.rechain.dao.user.spaces.core.roster.MemberView;
+import com.rechain.dao.user.spaces.core.roster.MembershipState;
+import com.rechain.dao.user.spaces.core.roster.Roster;
+import com.rechain.dao.user.spaces.core.roster.RosterChanges;
+import com.rechain.dao.user.spaces.core.weight.Weight;
+import com.rechain.dao.user.spaces.core.weight.WeightLedger;
+import com.rechain.dao.user.spaces.core.weight.WeightSource;
+import com.rechain.dao.user.spaces.members.invitation.Invitation;
+import com.rechain.dao.user.spaces.members.invitation.InvitationKind;
+import com.rechain.dao.user.spaces.members.invitation.InvitationRows;
+import com.rechain.dao.user.spaces.members.invitation.InvitationState;
+import com.rechain.dao.user.spaces.members.invitation.Invitations;
+import com.rechain.dao.user.spaces.members.invitation.Invitee;
+import com.rechain.dao.user.spaces.members.invitation.takeover.Takeovers;
+import com.rechain.dao.user.spaces.members.invitation.validity.InvitationAssessment;
+import com.rechain.dao.user.spaces.members.invitation.validity.InvitationReview;
+import com.rechain.dao.user.spaces.members.invitation.validity.InvitedPerson;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.transaction.Transactional;
+import jakarta.transaction.Transactional.TxType;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Makes people members who present an invitation or an open link. It decides under the lock of the
+ * space's roster, so that an invitation is never used after it has ended.
+ */
+@ApplicationScoped
+class Admissions {
+    private final Invitations invitations;
+    private final InvitationReview review;
+    private final Roster roster;
+    private final WeightLedger ledger;
+    private final Primary primary;
+    private final Takeovers takeovers;
+
+    Admissions(
+            Invitations invitations,
+            InvitationReview review,
+            Roster roster,
+            WeightLedger ledger,
+            Primary primary,
+            Takeovers takeovers) {
+        this.takeovers = takeovers;
+        this.invitations = invitations;
+        this.review = review;
+        this.roster = roster;
+        this.ledger = ledger;
+        this.primary = primary;
+    }
+
+    /** Admits an account that has proved to be the invited person, or to have the link. */
+    @Transactional(TxType.MANDATORY)
+    AnswerOutcome accept(Invitation presented, UUID accountId) {
+        Instant now = ledger.lockExisting(presented.spaceId());
+        Invitation invitation = usable(presented, now).orElse(null);
+        Optional<MemberView> taken = takeovers.take(presented, accountId, now);
+        if (taken.isPresent()) {
+            return new AnswerOutcome.Joined(taken.get());
+        }
+        if (invitation == null) {
+            return acceptedBefore(presented, accountId).orElseGet(AnswerOutcome.Closed::new);
+        }
+        Invitee account = new Invitee.Account(accountId);
+        InvitationAssessment assessment = review.people(invitation.spaceId(), List.of(account));
+        InvitedPerson person = assessment.person(account);
+        Invitation own = assessment.valid(account).filter(one -> one.isPendingAt(now)).orElse(null);
+        boolean isLink = invitation.invitee().kind() == InvitationKind.LINK;
+        if (isLink) {
+            // A personal invitation comes before an open link.
+            return own == null
+                    ? byOpenLink(invitation, person, accountId, now)
+                    : admit(own, own, accountId, now);
+        }
+        if (review.presentedBy(person, invitation).isPresent()) {
+            return obstacle(invitation.spaceId(), person, accountId)
+                    .orElseGet(AnswerOutcome.Closed::new);
+        }
+        // The link may have gone to an address that the account has not confirmed.
+        return admit(
+                invitation,
+                own != null && own.isLaterThan(invitation) ? own : invitation,
+                accountId,
+                now);
+    }
+
+    /** The invitation as it is stored now, if it can be answered. Needs the lock of the roster. */
+    Optional<Invitation> usable(Invitation invitation, Instant now) {
+        return find(invitation.id())
+                .filter(found -> found.isPendingAt(now))
+                .filter(found -> !review.keepValid(found.spaceId(), List.of(found)).isEmpty());
+    }
+
+    /**
+     * The outcome for a member whose invitation was accepted: a client that got no response sends
+     * its request again.
+     */
+    Optional<AnswerOutcome> acceptedBefore(Invitation invitation, UUID accountId) {
+        return is(invitation, InvitationState.ACCEPTED)
+                ? roster.member(invitation.spaceId(), accountId)
+                        .map(AnswerOutcome.AlreadyMember::new)
+                : Optional.empty();
+    }
+
+    /** Whether the invitation is stored in this state now. */
+    boolean is(Invitation invitation, InvitationState state) {
+        return find(invitation.id()).filter(found -> found.state() == state).isPresent();
+    }
+
+    Optional<Invitation> find(UUID invitationId) {
+        return primary.call(c -> InvitationRows.find(c, invitationId));
+    }
+
+    /** The outcome for members and banned people. */
+    private Optional<AnswerOutcome> obstacle(UUID spaceId, InvitedPerson person, UUID accountId) {
+        return person.state() == MembershipState.BANNED
+                ? Optional.of(new AnswerOutcome.Banned())
+                : roster.member(spaceId, accountId).map(AnswerOutcome.AlreadyMember::new);
+    }
+
+    private AnswerOutcome byOpenLink(
+            Invitation link, InvitedPerson person, UUID accountId, Instant now) {
+        if (person.state() == MembershipState.REMOVED) {
+            return new AnswerOutcome.NeedsOwnInvitation();
+        }
+        return obstacle(link.spaceId(), person, accountId)
+                .orElseGet(() -> {
+                    primary.call(c -> InvitationRows.countUse(c, link.id()));
+                    // An open link is for newcomers: with its weight, people could leave and come
+                    // back to more.
+                    return join(
+                            link,
+                            person.state() == null ? link.offer().weight() : null,
+                            accountId,
+                            now);
+                });
+    }
+
+    /** Closes {@code answered}, and gives the role and weight of {@code latest}. */
+    private AnswerOutcome admit(
+            Invitation answered, Invitation latest, UUID accountId, Instant now) {
+        return invitations.close(answered, InvitationState.ACCEPTED, accountId)
+                ? join(latest, latest.offer().weight(), accountId, now)
+                : new AnswerOutcome.Closed();
+    }
+
+    private AnswerOutcome join(
+            Invitation invitation, @Nullable Weight weight, UUID accountId, Instant now) {
+        RosterChanges.Reason reason =
+                weight == null
+                        ? new RosterChanges.Reason(accountId, now, WeightSource.JOINED)
+                        : new RosterChanges.Reason(invitation.invitedBy(), now, WeightSource.SET);
+        return new AnswerOutcome.Joined(
+                roster.admit(
+                        invitation.spaceId(),
+                        accountId,
+                        invitation.offer().role(),
+                        weight,
+                        reason));
+    }
+}

@@ -1,0 +1,195 @@
+package com.rechain.dao.user.spaces.members.invitation.answer;
+
+import com.rechain.dao.user.identity.account.AccountService;
+import com.rechain.dao.user.identity.account.lookup.AccountView;
+import com.rechain.dao.user.identity.link.LinkKind;
+import com.rechain.dao.user.identity.link.MailLink;
+import com.rechain.dao.user.identity.link.MailLinks;
+import com.rechain.dao.user.shared.text.email.EmailAddress;
+import com.rechain.dao.user.spaces.core.roster.MemberView;
+import com.rechain.dao.user.spaces.core.weight.WeightLedger;
+import com.rechain.dao.user.spaces.members.invitation.Invitation;
+import com.rechain.dao.user.spaces.members.invitation.InvitationKind;
+import com.rechain.dao.user.spaces.members.invitation.InvitationState;
+import com.rechain.dao.user.spaces.members.invitation.Invitations;
+import com.rechain.dao.user.spaces.members.invitation.Invitee;
+import com.rechain.dao.user.spaces.members.invitation.OpenLinks;
+import com.rechain.dao.user.spaces.members.invitation.answer.AnswerOutcome.Closed;
+import com.rechain.dao.user.spaces.members.invitation.answer.AnswerOutcome.Declined;
+import com.rechain.dao.user.spaces.members.invitation.answer.AnswerOutcome.Joined;
+import com.rechain.dao.user.spaces.members.invitation.answer.AnswerOutcome.UnknownInvitation;
+import com.rechain.dao.user.spaces.members.invitation.takeover.Takeovers;
+import com.rechain.dao.user.spaces.members.invitation.validity.InvitationReview;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.transaction.Transactional;
+import jakarta.transaction.Transactional.TxType;
+import java.time.Instant;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.function.Supplier;
+
+/**
+ * Finds the invitation that a person answers, by its id or by a link, and accepts or declines it.
+ */
+@ApplicationScoped
+public class InvitationAnswers {
+    private final AccountService accounts;
+    private final Invitations invitations;
+    private final OpenLinks links;
+    private final MailLinks mailLinks;
+    private final InvitationReview review;
+    private final Admissions admissions;
+    private final WeightLedger ledger;
+    private final UnconfirmedAccounts unconfirmed;
+    private final Takeovers takeovers;
+
+    InvitationAnswers(
+            AccountService accounts,
+            Invitations invitations,
+            OpenLinks links,
+            MailLinks mailLinks,
+            InvitationReview review,
+            Admissions admissions,
+            WeightLedger ledger,
+            UnconfirmedAccounts unconfirmed,
+            Takeovers takeovers) {
+        this.takeovers = takeovers;
+        this.accounts = accounts;
+        this.invitations = invitations;
+        this.links = links;
+        this.mailLinks = mailLinks;
+        this.review = review;
+        this.admissions = admissions;
+        this.ledger = ledger;
+        this.unconfirmed = unconfirmed;
+    }
+
+    /** Accepts an invitation of the account, or of an address that it has confirmed. */
+    @Transactional
+    public AnswerOutcome accept(UUID invitationId, UUID accountId) {
+        return own(invitationId, accountId)
+                .map(invitation -> admissions.accept(invitation, accountId))
+                .orElseGet(UnknownInvitation::new);
+    }
+
+    /** Accepts the invitation by which an account may join this space, if there is one. */
+    @Transactional(TxType.MANDATORY)
+    public Optional<MemberView> acceptPending(UUID spaceId, UUID accountId, Instant now) {
+        Optional<MemberView> taken = takeovers.take(spaceId, accountId, now);
+        if (taken.isPresent()) {
+            return taken;
+        }
+        return review.person(spaceId, new Invitee.Account(accountId))
+                .map(found -> admissions.accept(found, accountId))
+                .flatMap(outcome ->
+                        outcome instanceof Joined(MemberView member)
+                                ? Optional.of(member)
+                                : Optional.empty());
+    }
+
+    /**
+     * Declines an invitation. Owners cannot simply add the person after that. Declining again
+     * changes nothing.
+     */
+    @Transactional
+    public AnswerOutcome decline(UUID invitationId, UUID accountId) {
+        Invitation invitation = own(invitationId, accountId).orElse(null);
+        if (invitation == null) {
+            return new UnknownInvitation();
+        }
+        Instant now = ledger.lockExisting(invitation.spaceId());
+        boolean declined =
+                admissions.usable(invitation, now).isPresent()
+                        ? invitations.close(invitation, InvitationState.DECLINED, accountId)
+                        : takeovers.decline(invitation, now)
+                                || admissions.is(invitation, InvitationState.DECLINED);
+        return declined ? new Declined() : new Closed();
+    }
+
+    /**
+     * Joins by an open link, or by the link in a mail. Who was invited by address may join with any
+     * account, not only with one that has this address.
+     */
+    @Transactional
+    public AnswerOutcome join(String token, UUID accountId) {
+        Optional<UUID> open = links.read(token);
+        if (open.isPresent()) {
+            return admissions
+                    .find(open.get())
+                    .filter(invitation -> invitation.invitee().kind() == InvitationKind.LINK)
+                    .map(invitation -> admissions.accept(invitation, accountId))
+                    .orElseGet(UnknownInvitation::new);
+        }
+        MailLink mailed = mailLinks.open(token).orElse(null);
+        return mailed == null
+                ? mailLinks
+                        .used(token)
+                        .flatMap(this::invitation)
+                        .flatMap(invitation -> admissions.acceptedBefore(invitation, accountId))
+                        .orElseGet(UnknownInvitation::new)
+                : invitation(mailed)
+                        .filter(invitation -> invitation.invitee().canBe(accountId))
+                        .map(invitation -> join(mailed, invitation, accountId))
+                        .orElseGet(UnknownInvitation::new);
+    }
+
+    private AnswerOutcome join(MailLink mailed, Invitation invitation, UUID accountId) {
+        Optional<AnswerOutcome> outcome = acceptMailed(mailed, invitation, () -> accountId);
+        if (outcome.isPresent()) {
+            // Taking a membership over can give the account another id.
+            unconfirmed.confirm(
+                    outcome.get() instanceof Joined(MemberView member)
+                            ? member.userId()
+                            : accountId,
+                    mailed);
+        }
+        return outcome.or(() -> admissions.acceptedBefore(invitation, accountId))
+                .orElseGet(Closed::new);
+    }
+
+    /** What a link from a mail invites to; empty if it is for something else. */
+    private Optional<Invitation> invitation(MailLink link) {
+        return link.kind() == LinkKind.ACCEPT_INVITATION
+                ? Optional.ofNullable(link.subjectId()).flatMap(admissions::find)
+                : Optional.empty();
+    }
+
+    /**
+     * Uses a link from a mail and accepts its invitation; empty if the link cannot be used any
+     * more.
+     *
+     * @param account makes the account, if the person has none yet
+     */
+    @Transactional(TxType.MANDATORY)
+    Optional<AnswerOutcome> acceptMailed(
+            MailLink link, Invitation invitation, Supplier<UUID> account) {
+        // Before the link, because revoking an invitation locks them in this order too.
+        ledger.lockExisting(invitation.spaceId());
+        return mailLinks.use(link)
+                ? Optional.of(admissions.accept(invitation, account.get()))
+                : Optional.empty();
+    }
+
+    private Optional<Invitation> own(UUID invitationId, UUID accountId) {
+        return admissions
+                .find(invitationId)
+                .filter(invitation ->
+                        switch (invitation.invitee()) {
+                            case Invitee.Account(UUID id) -> id.equals(accountId);
+                            case Invitee.Address(_, String mailbox) ->
+                                    confirmed(accountId)
+                                            .filter(own -> own.mailbox().equals(mailbox))
+                                            .isPresent();
+                            case Invitee.LinkHolder _ -> false;
+                        });
+    }
+
+    /** The address of an account, if its holder has proved to read its mail. */
+    private Optional<Invitee.Address> confirmed(UUID accountId) {
+        return accounts.findActive(accountId)
+                .filter(account -> account.emailVerifiedAt() != null)
+                .map(AccountView::email)
+                .flatMap(EmailAddress::parse)
+                .map(Invitee.Address::of);
+    }
+}

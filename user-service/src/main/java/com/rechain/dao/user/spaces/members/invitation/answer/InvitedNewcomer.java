@@ -1,0 +1,72 @@
+package com.rechain.dao.user.spaces.members.invitation.answer;
+
+import com.rechain.dao.platform.problem.PlatformProblem;
+import com.rechain.dao.platform.problem.Problem;
+import com.rechain.dao.platform.text.TextRule;
+import com.rechain.dao.platform.text.WrittenText;
+import com.rechain.dao.user.identity.account.NewAccount;
+import com.rechain.dao.user.identity.link.action.LinkAnswers;
+import com.rechain.dao.user.shared.text.Handle;
+import com.rechain.dao.user.shared.text.LanguageTag;
+import com.rechain.dao.user.shared.text.email.EmailAddress;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What an invited person without an account has filled in.
+ *
+ * @param account what the account is registered with
+ * @param password not checked yet; null if the person signs in by mail
+ */
+record InvitedNewcomer(NewAccount account, @Nullable String password) {
+    private static final TextRule NAME = TextRule.line(1, 100);
+
+    /** The result of reading the answers. */
+    sealed interface Reading {
+        record Complete(InvitedNewcomer newcomer) implements Reading {}
+
+        /** The first mistake in the answers. */
+        record Mistaken(Problem problem) implements Reading {}
+    }
+
+    static Reading read(LinkAnswers answers, EmailAddress address, boolean needsPassword) {
+        Handle handle =
+                answers.handle() == null ? null : Handle.parse(answers.handle()).orElse(null);
+        if (handle == null) {
+            return mistake("handle", "must have 3 to 32 of the characters a-z, 0-9, _ and -");
+        }
+        String name =
+                answers.displayName() == null ? "" : WrittenText.cleanLine(answers.displayName());
+        if (NAME.check("displayName", name).isPresent()) {
+            return mistake(
+                    "displayName", "must have 1 to 100 characters and no control characters");
+        }
+        if (needsPassword && answers.password() == null) {
+            return mistake("password", "must not be null");
+        }
+        String locale = answers.locale();
+        if (locale != null && !LanguageTag.Check.isTag(locale)) {
+            return mistake("locale", "must be a language tag such as de-CH");
+        }
+        NewAccount account = new NewAccount(handle, address, name, locale);
+        return new Reading.Complete(new InvitedNewcomer(account, answers.password()));
+    }
+
+    private static Reading mistake(String field, String message) {
+        return new Reading.Mistaken(
+                PlatformProblem.MALFORMED_REQUEST
+                        .with(field + " " + message + ".")
+                        .because(field, "form", message));
+    }
+
+    /** The names that make a password easy to guess. */
+    List<String> names() {
+        return List.of(account.email().text(), account.handle().text(), account.displayName());
+    }
+
+    /** Leaves the password out, so that no log has it. */
+    @Override
+    public String toString() {
+        return "InvitedNewcomer[" + account.handle().text() + "]";
+    }
+}

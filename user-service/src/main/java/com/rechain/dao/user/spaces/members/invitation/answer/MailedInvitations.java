@@ -1,0 +1,104 @@
+package com.rechain.dao.user.spaces.members.invitation.answer;
+
+import com.rechain.dao.platform.storage.sql.Primary;
+import com.rechain.dao.user.identity.account.AccountService;
+import com.rechain.dao.user.identity.account.lookup.AccountView;
+import com.rechain.dao.user.identity.link.MailLink;
+import com.rechain.dao.user.spaces.core.space.SpaceService;
+import com.rechain.dao.user.spaces.core.space.lookup.SpaceKey;
+import com.rechain.dao.user.spaces.core.space.lookup.SpaceView;
+import com.rechain.dao.user.spaces.imports.list.cell.PersonReference;
+import com.rechain.dao.user.spaces.members.invitation.Invitation;
+import com.rechain.dao.user.spaces.members.invitation.InvitationKind;
+import com.rechain.dao.user.spaces.members.invitation.InvitationRows;
+import com.rechain.dao.user.spaces.members.invitation.admin.InviteeLookup;
+import jakarta.enterprise.context.ApplicationScoped;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+
+/** Tells which invitation the link in a mail brings, who can accept it, and what its page says. */
+@ApplicationScoped
+class MailedInvitations {
+    private final SpaceService spaces;
+    private final AccountService accounts;
+    private final Primary primary;
+    private final UnconfirmedAccounts unconfirmed;
+
+    MailedInvitations(
+            SpaceService spaces,
+            AccountService accounts,
+            Primary primary,
+            UnconfirmedAccounts unconfirmed) {
+        this.spaces = spaces;
+        this.accounts = accounts;
+        this.primary = primary;
+        this.unconfirmed = unconfirmed;
+    }
+
+    /** The words for the page of the link. */
+    Map<String, String> words(MailLink link) {
+        Map<String, @Nullable String> words =
+                new HashMap<>(Map.of("address", link.address(), "space", ""));
+        invitation(link)
+                .ifPresent(invitation -> {
+                    SpaceView space =
+                            spaces.find(new SpaceKey.ById(invitation.spaceId())).orElseThrow();
+                    Optional<AccountView> holder = holder(invitation, link).flatMap(accounts::find);
+                    words.put("space", space.name());
+                    words.put("spaceId", space.id().toString());
+                    words.put("slug", space.slug());
+                    words.put("message", invitation.offer().message());
+                    words.put(
+                            "invitedBy",
+                            accounts.findActive(invitation.invitedBy())
+                                    .map(AccountView::displayName)
+                                    .orElse(null));
+                    words.put("handle", holder.map(AccountView::handle).orElse(null));
+                    words.put("name", invitation.offer().name());
+                    words.put(
+                            "locale",
+                            holder.map(AccountView::locale).orElse(invitation.offer().locale()));
+                });
+        unconfirmed
+                .of(link)
+                .ifPresent(account -> words.put("unconfirmedAccount", account.handle()));
+        Map<String, String> known = new HashMap<>();
+        words.forEach(
+                (name, word) -> Optional.ofNullable(word).ifPresent(text -> known.put(name, text)));
+        return known;
+    }
+
+    Optional<Invitation> invitation(MailLink link) {
+        return Optional.ofNullable(link.subjectId())
+                .flatMap(id -> primary.call(c -> InvitationRows.find(c, id)));
+    }
+
+    /** The invitation of the link, if the person has no account yet. */
+    Optional<Invitation> ofNewcomer(MailLink link) {
+        return invitation(link)
+                .filter(found -> !isForAccount(found) && holder(found, link).isEmpty());
+    }
+
+    static boolean isForAccount(Invitation invitation) {
+        return invitation.invitee().kind() == InvitationKind.ACCOUNT;
+    }
+
+    /** The account that has confirmed the address of the link, if it can accept. */
+    Optional<UUID> holder(Invitation invitation, MailLink link) {
+        return PersonReference.parse(PersonReference.Kind.EMAIL, link.address())
+                .flatMap(person ->
+                        primary
+                                .call(c ->
+                                        InviteeLookup.find(
+                                                c, invitation.spaceId(), List.of(person)))
+                                .values()
+                                .stream()
+                                .findFirst())
+                .map(InviteeLookup.InviteeAccount::accountId)
+                .filter(invitation.invitee()::canBe);
+    }
+}

@@ -1,0 +1,119 @@
+package com.rechain.dao.user.spaces.members.invitation.answer;
+
+import com.rechain.dao.platform.problem.Problem;
+import com.rechain.dao.user.identity.account.AccountService;
+import com.rechain.dao.user.identity.account.AddressOwnership;
+import com.rechain.dao.user.identity.account.lookup.AccountView;
+import com.rechain.dao.user.identity.link.LinkKind;
+import com.rechain.dao.user.identity.link.MailLinks;
+import com.rechain.dao.user.identity.password.PasswordHash;
+import com.rechain.dao.user.identity.password.PasswordHasher;
+import com.rechain.dao.user.identity.password.policy.PasswordPolicy;
+import com.rechain.dao.user.identity.registration.RegistrationOutcome.EmailTaken;
+import com.rechain.dao.user.identity.registration.RegistrationOutcome.HandleTaken;
+import com.rechain.dao.user.identity.registration.RegistrationOutcome.Registered;
+import com.rechain.dao.user.identity.registration.RegistrationService;
+import com.rechain.dao.user.shared.text.Handle;
+import com.rechain.dao.user.shared.text.HandleProposal;
+import com.rechain.dao.user.shared.web.UserProblem;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.transaction.Transactional;
+import jakarta.transaction.Transactional.TxType;
+import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Creates accounts for invited people. A link in a mail has proved their address already, so they
+ * need not confirm it again. An open link proves nothing.
+ */
+@ApplicationScoped
+class NewcomerRegistration {
+    private static final int NUMBERS = 1_000_000;
+
+    private final AccountService accounts;
+    private final RegistrationService registration;
+    private final AddressOwnership addresses;
+    private final PasswordPolicy policy;
+    private final PasswordHasher hasher;
+    private final MailLinks links;
+
+    NewcomerRegistration(
+            AccountService accounts,
+            RegistrationService registration,
+            AddressOwnership addresses,
+            PasswordPolicy policy,
+            PasswordHasher hasher,
+            MailLinks links) {
+        this.accounts = accounts;
+        this.registration = registration;
+        this.addresses = addresses;
+        this.policy = policy;
+        this.hasher = hasher;
+        this.links = links;
+    }
+
+    /** Why the newcomer's password cannot be used; empty if it can. */
+    Optional<Problem> flaw(InvitedNewcomer newcomer) {
+        return Optional.ofNullable(newcomer.password())
+                .flatMap(password -> policy.flawOf(password, newcomer.names()))
+                .map(flaw -> flaw.problem("password"));
+    }
+
+    /** Call it before the transaction: the password may have to wait in the queue. */
+    @Nullable PasswordHash hash(InvitedNewcomer newcomer) {
+        String password = newcomer.password();
+        return password == null ? null : hasher.hash(password);
+    }
+
+    /** A free handle. It is not made of the address, which other members do not see. */
+    Optional<Handle> handleFor(@Nullable String name) {
+        return accounts.firstFree(
+                HandleProposal.of(
+                        Stream.<@Nullable String>of(name),
+                        ThreadLocalRandom.current().nextInt(NUMBERS)));
+    }
+
+    /**
+     * Creates the account with its confirmed address, in the current transaction.
+     *
+     * @throws AnswerRefusedException if the handle or the address belongs to another account
+     */
+    @Transactional(TxType.MANDATORY)
+    UUID register(InvitedNewcomer newcomer, @Nullable PasswordHash hash) {
+        UUID account = registerUnconfirmed(newcomer, hash);
+        if (addresses.isTaken(account, newcomer.account().email())) {
+            throw new AnswerRefusedException(emailTaken());
+        }
+        addresses.give(account, newcomer.account().email());
+        links.revoke(account, Set.of(LinkKind.CONFIRM_ADDRESS));
+        return account;
+    }
+
+    /**
+     * Creates the account of a person who has not proved the address, in the current transaction.
+     * The person gets a mail to confirm it.
+     *
+     * @throws AnswerRefusedException if the handle or the address belongs to another account
+     */
+    @Transactional(TxType.MANDATORY)
+    UUID registerUnconfirmed(InvitedNewcomer newcomer, @Nullable PasswordHash hash) {
+        return switch (registration.register(newcomer.account(), hash)) {
+            case Registered(AccountView account) -> account.id();
+            case EmailTaken() -> throw new AnswerRefusedException(emailTaken());
+            case HandleTaken() ->
+                    throw new AnswerRefusedException(
+                            UserProblem.HANDLE_TAKEN
+                                    .with("Choose another handle.")
+                                    .because("handle", "unique", "belongs to another account"));
+        };
+    }
+
+    private static Problem emailTaken() {
+        return UserProblem.EMAIL_TAKEN.with(
+                "Sign in to the account that has this address, and accept the invitation there.");
+    }
+}

@@ -1,0 +1,92 @@
+package com.rechain.dao.user.spaces.members.invitation.answer;
+
+import com.rechain.dao.platform.problem.Problem;
+import com.rechain.dao.platform.storage.sql.Primary;
+import com.rechain.dao.platform.storage.sql.Sql;
+import com.rechain.dao.user.identity.account.AccountService;
+import com.rechain.dao.user.identity.account.AddressOwnership;
+import com.rechain.dao.user.identity.account.lookup.AccountStatus;
+import com.rechain.dao.user.identity.account.lookup.AccountView;
+import com.rechain.dao.user.identity.link.LinkKind;
+import com.rechain.dao.user.identity.link.MailLink;
+import com.rechain.dao.user.identity.link.MailLinks;
+import com.rechain.dao.user.identity.link.action.LinkAnswers;
+import com.rechain.dao.user.shared.security.SecurityLog;
+import com.rechain.dao.user.shared.text.email.EmailAddress;
+import com.rechain.dao.user.shared.web.UserProblem;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.transaction.Transactional;
+import jakarta.transaction.Transactional.TxType;
+import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
+
+/**
+ * Handles an account that was registered with an invited address and has not confirmed it. The link
+ * alone must not open it, and its password alone must not accept: either may be a stranger's.
+ */
+@ApplicationScoped
+class UnconfirmedAccounts {
+    private static final String ANY_SPACE =
+            "SELECT 1 FROM membership WHERE account_id = ? AND state = 'ACTIVE' LIMIT 1";
+
+    private final AccountService accounts;
+    private final AddressOwnership addresses;
+    private final MailLinks links;
+    private final Primary primary;
+    private final SecurityLog log;
+
+    UnconfirmedAccounts(
+            AccountService accounts,
+            AddressOwnership addresses,
+            MailLinks links,
+            Primary primary,
+            SecurityLog log) {
+        this.accounts = accounts;
+        this.addresses = addresses;
+        this.links = links;
+        this.primary = primary;
+        this.log = log;
+    }
+
+    Optional<AccountView> of(MailLink link) {
+        return EmailAddress.parse(link.address())
+                .flatMap(accounts::findByEmail)
+                .filter(UnconfirmedAccounts::isUnconfirmed);
+    }
+
+    /** Refuses a second account that the person has not asked for, if the first is in a space. */
+    Optional<Problem> refusal(MailLink link, LinkAnswers answers) {
+        return of(link).filter(account ->
+                        !Boolean.TRUE.equals(answers.newAccount()) && isInASpace(account.id()))
+                .map(_ ->
+                        UserProblem.EMAIL_TAKEN.with(
+                                "An unconfirmed account has this address. If it is yours, sign in and send the token to"
+                                        + " POST /api/v1/invitation-links/{token}. If not, send newAccount: true."));
+    }
+
+    /** Confirms the address of an account whose holder has used a link that was mailed there. */
+    @Transactional(TxType.MANDATORY)
+    void confirm(UUID accountId, MailLink link) {
+        Optional<String> mailbox = EmailAddress.parse(link.address()).map(EmailAddress::mailbox);
+        accounts.find(accountId)
+                .filter(UnconfirmedAccounts::isUnconfirmed)
+                .flatMap(account -> EmailAddress.parse(account.email()))
+                .filter(own ->
+                        mailbox.equals(Optional.of(own.mailbox()))
+                                && !addresses.isTaken(accountId, own))
+                .ifPresent(own -> {
+                    addresses.give(accountId, own);
+                    links.revoke(accountId, Set.of(LinkKind.CONFIRM_ADDRESS));
+                    log.addressConfirmed(accountId);
+                });
+    }
+
+    private boolean isInASpace(UUID accountId) {
+        return primary.call(c -> Sql.of(ANY_SPACE).with(accountId).first(c, _ -> true)).isPresent();
+    }
+
+    private static boolean isUnconfirmed(AccountView account) {
+        return account.status() == AccountStatus.ACTIVE && account.emailVerifiedAt() == null;
+    }
+}

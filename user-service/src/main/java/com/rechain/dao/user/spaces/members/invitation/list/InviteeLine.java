@@ -1,0 +1,92 @@
+package com.rechain.dao.user.spaces.members.invitation.list;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.rechain.dao.user.shared.text.email.EmailAddress;
+import com.rechain.dao.user.spaces.core.register.MemberDetails;
+import com.rechain.dao.user.spaces.core.space.lookup.SpaceView;
+import com.rechain.dao.user.spaces.core.weight.Weight;
+import com.rechain.dao.user.spaces.imports.list.ListLine;
+import com.rechain.dao.user.spaces.imports.list.ListPreview.RowView;
+import com.rechain.dao.user.spaces.imports.list.PeopleList;
+import com.rechain.dao.user.spaces.imports.list.cell.PersonReference;
+import com.rechain.dao.user.spaces.members.invitation.Offer;
+import java.math.BigInteger;
+import java.util.Objects;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A line of a list of people to invite. It is a part of the hash of an idempotency key.
+ *
+ * @param place where it was read, such as {@code line 17}
+ * @param text the name as it was written
+ */
+record InviteeLine(
+        String place,
+        PersonReference person,
+        String text,
+        Offer offer,
+        // Without a null, so that a list without details keeps the hash of its idempotency key.
+        @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable MemberDetails details) {
+
+    /** {@code usual} has what counts where a cell is empty. */
+    static InviteeLine of(ListLine line, Offer usual, PeopleList list, SpaceView space) {
+        Weight own = line.weight(list.decimals(space.weightDecimals()));
+        Weight other = usual.weight() == null ? null : scaled(usual.weight(), list, space);
+        MemberDetails details = ListedDetails.of(list, line);
+        Offer offer =
+                new Offer(
+                        Objects.requireNonNullElse(line.role(), usual.role()),
+                        own == null ? other : own,
+                        Objects.requireNonNullElse(line.message(), usual.message()),
+                        line.name(),
+                        line.locale() == null ? usual.locale() : line.locale());
+        return new InviteeLine(
+                line.place(),
+                line.person(),
+                line.text(),
+                offer,
+                details.equals(MemberDetails.NONE) ? null : details);
+    }
+
+    /** A weight of the space with the decimals that the list needs. */
+    static BigInteger scaled(BigInteger weight, PeopleList list, SpaceView space) {
+        return weight.multiply(
+                BigInteger.TEN.pow(list.decimals(space.weightDecimals()) - space.weightDecimals()));
+    }
+
+    static Weight scaled(Weight weight, PeopleList list, SpaceView space) {
+        return new Weight(scaled(weight.value(), list, space));
+    }
+
+    RowView view(int number, @Nullable String name, @Nullable Boolean isAddressless) {
+        return new RowView(
+                number,
+                text,
+                name,
+                Objects.toString(offer.weight(), null),
+                offer.role(),
+                offer.locale(),
+                offer.message().isEmpty() ? null : offer.message(),
+                null,
+                null,
+                isAddressless,
+                details,
+                null);
+    }
+
+    InviteeLine with(Offer other) {
+        return new InviteeLine(place, person, text, other, details);
+    }
+
+    /** The same text for all lines of a list that name a person in one way. */
+    String identity() {
+        return address().map(EmailAddress::mailbox).orElse(person.value());
+    }
+
+    Optional<EmailAddress> address() {
+        return person.kind() == PersonReference.Kind.EMAIL
+                ? EmailAddress.parse(text)
+                : Optional.empty();
+    }
+}

@@ -1,0 +1,151 @@
+package com.rechain.dao.user.spaces.members.invitation.list;
+
+import com.rechain.dao.platform.storage.sql.Primary;
+import com.rechain.dao.user.spaces.core.limit.SpaceLimits;
+import com.rechain.dao.user.spaces.core.register.MemberDetails;
+import com.rechain.dao.user.spaces.core.register.RegisterDetails;
+import com.rechain.dao.user.spaces.core.space.lookup.SpaceKey;
+import com.rechain.dao.user.spaces.core.space.lookup.SpaceView;
+import com.rechain.dao.user.spaces.core.weight.Weight;
+import com.rechain.dao.user.spaces.imports.list.LeftOut;
+import com.rechain.dao.user.spaces.imports.list.ListAccess;
+import com.rechain.dao.user.spaces.imports.list.ListAccess.Editor;
+import com.rechain.dao.user.spaces.imports.list.ListPreview;
+import com.rechain.dao.user.spaces.imports.list.ListPreview.RowView;
+import com.rechain.dao.user.spaces.imports.list.PeopleList;
+import com.rechain.dao.user.spaces.members.invitation.Offer;
+import com.rechain.dao.user.spaces.members.invitation.list.ListPlanner.Named;
+import com.rechain.dao.user.spaces.members.invitation.sending.BulkInvitations;
+import com.rechain.dao.user.spaces.members.invitation.sending.InviteeStatus;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.transaction.Transactional;
+import java.math.BigInteger;
+import java.time.Clock;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.UUID;
+import java.util.stream.Stream;
+
+/** Shows what a list of invitations would do, and does it. */
+@ApplicationScoped
+class InviteeListService {
+    private final ListAccess spaces;
+    private final ListPlanner planner;
+    private final BulkInvitations invitations;
+    private final ListAdditions additions;
+    private final ListUpdates updates;
+    private final ListTotals totals;
+    private final RegisterDetails details;
+    private final SpaceLimits limits;
+    private final Primary primary;
+    private final Clock clock;
+
+    InviteeListService(
+            ListAccess spaces,
+            ListPlanner planner,
+            BulkInvitations invitations,
+            ListAdditions additions,
+            ListUpdates updates,
+            ListTotals totals,
+            RegisterDetails details,
+            SpaceLimits limits,
+            Primary primary,
+            Clock clock) {
+        this.spaces = spaces;
+        this.planner = planner;
+        this.invitations = invitations;
+        this.additions = additions;
+        this.updates = updates;
+        this.totals = totals;
+        this.details = details;
+        this.limits = limits;
+        this.primary = primary;
+        this.clock = clock;
+    }
+
+    /** The lines of a list, with {@code usual} where their cells are empty. */
+    static List<InviteeLine> lines(PeopleList list, Offer usual, SpaceView space) {
+        return list.lines().stream().map(line -> InviteeLine.of(line, usual, list, space)).toList();
+    }
+
+    /** What {@link #invite} would do. Writes nothing. */
+    @Transactional
+    ListPreview preview(Editor editor, PeopleList list, Offer usual, int limit) {
+        ListPlanner.Plan plan = planner.plan(editor, list, usual);
+        List<RowView> rows = plan.rows();
+        return ListPreview.of(
+                list,
+                rows,
+                limit,
+                list.decimals(editor.space().weightDecimals()),
+                rows.stream()
+                        .map(RowView::weight)
+                        .filter(Objects::nonNull)
+                        .map(BigInteger::new)
+                        .map(Weight::new),
+                totals.of(editor.space(), list, rows, plan.usualWeight()),
+                null);
+    }
+
+    /**
+     * Invites the people of the list who are new to the space, and on request updates the others.
+     *
+     * @throws ProblemException if the list has mistakes or open questions. Nothing changes
+     */
+    @Transactional
+    InviteeListView invite(SpaceKey key, Editor reader, PeopleList list, Offer usual) {
+        additions.lock(reader.space().id(), list);
+        Editor editor = spaces.requireAgain(key, reader);
+        UUID spaceId = editor.space().id();
+        limits.requireOpen(spaceId);
+        ListPlanner.Plan plan = planner.plan(editor, list, usual);
+        list.requireUsable();
+        updates.apply(key, editor, plan.updates());
+        details.store(spaceId, additions.add(editor, plan.addressless()));
+        List<InviteeStatus> sent =
+                invitations.send(
+                        spaceId,
+                        Stream.concat(plan.invited().stream(), plan.replaced().stream())
+                                .map(Named::entry)
+                                .toList(),
+                        editor.accountId());
+        storeDetails(
+                editor,
+                plan.invited().stream().filter(one -> one.read().details() != null).toList());
+        List<LeftOut.Reason> leftOut = list.reasons();
+        List<String> rules = leftOut.stream().map(LeftOut.Reason::rule).toList();
+        return new InviteeListView(
+                (int) sent.stream().filter(InviteeStatus::isSent).count(),
+                list.readsAddressless() ? plan.addressless().additions().size() : null,
+                list.options().update() ? plan.updates().size() : null,
+                Collections.frequency(rules, "invited"),
+                Collections.frequency(rules, "joined"),
+                list.ignoredColumns(),
+                leftOut,
+                list.doubts());
+    }
+
+    private void storeDetails(Editor editor, List<Named> invited) {
+        if (invited.isEmpty()) {
+            return;
+        }
+        Standings now =
+                primary.call(c ->
+                        Standings.of(
+                                c,
+                                editor,
+                                invited.stream().map(Named::invitee).toList(),
+                                clock.instant()));
+        Map<UUID, MemberDetails> byInvitation = new HashMap<>();
+        invited.forEach(one ->
+                now.invitation(one.invitee())
+                        .ifPresent(invitation ->
+                                byInvitation.put(
+                                        invitation.id(),
+                                        Objects.requireNonNull(one.read().details()))));
+        details.store(editor.space().id(), byInvitation);
+    }
+}

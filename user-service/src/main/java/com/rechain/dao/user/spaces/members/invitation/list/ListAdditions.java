@@ -1,0 +1,127 @@
+package com.rechain.dao.user.spaces.members.invitation.list;
+
+import com.rechain.dao.platform.domain.space.SpaceRole;
+import com.rechain.dao.user.spaces.core.register.MemberDetails;
+import com.rechain.dao.user.spaces.core.space.lookup.NotInTokenSpace;
+import com.rechain.dao.user.spaces.core.weight.Weight;
+import com.rechain.dao.user.spaces.core.weight.WeightLedger;
+import com.rechain.dao.user.spaces.imports.addressless.AddresslessMembers;
+import com.rechain.dao.user.spaces.imports.addressless.ListComparison;
+import com.rechain.dao.user.spaces.imports.addressless.ListedPeople;
+import com.rechain.dao.user.spaces.imports.addressless.NewMember;
+import com.rechain.dao.user.spaces.imports.list.ListAccess.Editor;
+import com.rechain.dao.user.spaces.imports.list.ListLine;
+import com.rechain.dao.user.spaces.imports.list.ListPreview.RowView;
+import com.rechain.dao.user.spaces.imports.list.PeopleList;
+import com.rechain.dao.user.spaces.members.invitation.Offer;
+import jakarta.enterprise.context.ApplicationScoped;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.function.Predicate;
+
+/** Makes members of the people in a list who have no address of their own. */
+@ApplicationScoped
+class ListAdditions {
+    private final ListComparison comparison;
+    private final AddresslessMembers members;
+    private final WeightLedger ledger;
+
+    ListAdditions(ListComparison comparison, AddresslessMembers members, WeightLedger ledger) {
+        this.comparison = comparison;
+        this.members = members;
+        this.ledger = ledger;
+    }
+
+    /**
+     * The people of a list who have no address of their own.
+     *
+     * @param mayBeMember whether a line with an address has the name of a member without one
+     */
+    record Plan(
+            List<RowView> additions,
+            List<ListedPeople.Member> members,
+            Predicate<ListLine> mayBeMember) {}
+
+    /**
+     * Locks the roster if the list may add or change members, so that two lists cannot add one
+     * person twice.
+     */
+    void lock(UUID spaceId, PeopleList list) {
+        if (list.lines().stream()
+                .anyMatch(line ->
+                        (list.readsAddressless() && line.name() != null)
+                                || (list.options().update() && line.row().width() > 1))) {
+            ledger.lockExisting(spaceId);
+        }
+    }
+
+    /** Takes the people without an address of their own out of {@code list}. Writes nothing. */
+    Plan plan(Editor editor, PeopleList list, Offer usual) {
+        Plan plan =
+                comparison
+                        .takeOut(editor, list)
+                        .map(found ->
+                                new Plan(
+                                        found.newcomers().stream()
+                                                .map(line ->
+                                                        view(
+                                                                line,
+                                                                InviteeLine.of(
+                                                                        line,
+                                                                        usual,
+                                                                        list,
+                                                                        editor.space())))
+                                                .toList(),
+                                        found.members(),
+                                        found::mayBeMember))
+                        .orElseGet(() -> new Plan(List.of(), List.of(), _ -> false));
+        if (!plan.additions().isEmpty()) {
+            NotInTokenSpace.ADDRESSLESS.refuseIn(editor.space());
+        }
+        return plan;
+    }
+
+    /** Returns the details of the new members that have any. */
+    Map<UUID, MemberDetails> add(Editor editor, Plan plan) {
+        Map<UUID, MemberDetails> details = new HashMap<>();
+        if (plan.additions().isEmpty()) {
+            return details;
+        }
+        UUID spaceId = editor.space().id();
+        Instant now = ledger.lockExisting(spaceId);
+        for (RowView row : plan.additions()) {
+            NewMember member =
+                    new NewMember(
+                            Objects.requireNonNull(row.name()),
+                            Optional.ofNullable(row.weight()).flatMap(Weight::parse).orElse(null),
+                            row.person().isEmpty() ? null : row.person(),
+                            row.language());
+            UUID id =
+                    members.admit(
+                                    spaceId,
+                                    member,
+                                    AddresslessMembers.Step.ADDED,
+                                    editor.accountId(),
+                                    now)
+                            .userId();
+            Optional.ofNullable(row.details()).ifPresent(own -> details.put(id, own));
+        }
+        return details;
+    }
+
+    private static RowView view(ListLine line, InviteeLine read) {
+        Offer offer =
+                new Offer(
+                        SpaceRole.MEMBER,
+                        read.offer().weight(),
+                        "",
+                        line.name(),
+                        read.offer().locale());
+        return read.with(offer).view(line.row().number(), line.name(), true);
+    }
+}

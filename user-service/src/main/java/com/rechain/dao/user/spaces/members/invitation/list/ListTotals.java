@@ -1,0 +1,65 @@
+package com.rechain.dao.user.spaces.members.invitation.list;
+
+import com.rechain.dao.platform.storage.sql.Primary;
+import com.rechain.dao.platform.storage.sql.Sql;
+import com.rechain.dao.user.spaces.core.space.lookup.SpaceView;
+import com.rechain.dao.user.spaces.core.weight.Weight;
+import com.rechain.dao.user.spaces.imports.list.ListPreview;
+import com.rechain.dao.user.spaces.imports.list.ListPreview.RowView;
+import com.rechain.dao.user.spaces.imports.list.PeopleList;
+import com.rechain.dao.user.spaces.imports.weightimport.Total;
+import com.rechain.dao.user.spaces.imports.weightimport.WeightImportService;
+import jakarta.enterprise.context.ApplicationScoped;
+import java.math.BigInteger;
+import java.time.Clock;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+
+/** Tells how many members and invitees a space has before and after a list, and their weight. */
+@ApplicationScoped
+class ListTotals {
+    private static final String INVITED =
+            """
+            SELECT COUNT(*), COALESCE(SUM(COALESCE(weight, ?)), 0) FROM invitation
+            WHERE space_id = ? AND state = 'PENDING' AND kind <> 'LINK' AND expires_at > ?\
+            """;
+
+    private final WeightImportService weights;
+    private final Primary primary;
+    private final Clock clock;
+
+    ListTotals(WeightImportService weights, Primary primary, Clock clock) {
+        this.weights = weights;
+        this.primary = primary;
+        this.clock = clock;
+    }
+
+    /** {@code usual} is the weight that the space gives. */
+    ListPreview.WeightChange of(
+            SpaceView space, PeopleList list, List<RowView> rows, Weight usual) {
+        Total members = weights.total(space.id());
+        Sql select = Sql.of(INVITED).with(usual.value(), space.id(), clock.instant());
+        Total invited = primary.call(c -> select.first(c, Total::read)).orElseThrow();
+        BigInteger before = InviteeLine.scaled(members.weight().add(invited.weight()), list, space);
+        BigInteger after = before;
+        for (RowView row : rows) {
+            after =
+                    after.add(
+                                    row.weight() == null
+                                            ? InviteeLine.scaled(usual.value(), list, space)
+                                            : new BigInteger(row.weight()))
+                            .subtract(new BigInteger(Objects.toString(row.weightBefore(), "0")));
+        }
+        int people = members.people() + invited.people();
+        return new ListPreview.WeightChange(
+                (int)
+                        list.leftOut().stream()
+                                .filter(row -> Set.of("invited", "joined").contains(row.rule()))
+                                .count(),
+                before.toString(),
+                after.toString(),
+                people,
+                people + (int) rows.stream().filter(row -> row.changes() == null).count());
+    }
+}

@@ -1,0 +1,230 @@
+package com.rechain.dao.user.spaces.members.invitation.list;
+
+import com.rechain.dao.platform.storage.sql.Primary;
+import com.rechain.dao.platform.storage.sql.Sql;
+import com.rechain.dao.user.spaces.core.register.MemberDetails;
+import com.rechain.dao.user.spaces.core.register.RegisterDetails;
+import com.rechain.dao.user.spaces.core.space.lookup.SpaceKey;
+import com.rechain.dao.user.spaces.core.weight.Weight;
+import com.rechain.dao.user.spaces.imports.addressless.ListComparison;
+import com.rechain.dao.user.spaces.imports.addressless.ListedPeople;
+import com.rechain.dao.user.spaces.imports.list.ListAccess.Editor;
+import com.rechain.dao.user.spaces.imports.list.ListLine;
+import com.rechain.dao.user.spaces.imports.list.ListPreview.Change;
+import com.rechain.dao.user.spaces.imports.list.ListPreview.RowView;
+import com.rechain.dao.user.spaces.imports.list.PeopleList;
+import com.rechain.dao.user.spaces.imports.weightimport.WeightImportService;
+import com.rechain.dao.user.spaces.imports.weightimport.WeightImportService.Weighed;
+import com.rechain.dao.user.spaces.members.invitation.Invitation;
+import com.rechain.dao.user.spaces.members.invitation.Invitee;
+import com.rechain.dao.user.spaces.members.invitation.Offer;
+import jakarta.enterprise.context.ApplicationScoped;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+
+/** Gives the members and invitees in a list what their rows say. An empty cell changes nothing. */
+@ApplicationScoped
+class ListUpdates {
+    private static final String RENAME =
+            "UPDATE invitation SET invitee_name = ? WHERE id = ? AND state = 'PENDING'";
+
+    private final WeightImportService weights;
+    private final RegisterDetails details;
+    private final ListComparison addressless;
+    private final Primary primary;
+
+    ListUpdates(
+            WeightImportService weights,
+            RegisterDetails details,
+            ListComparison addressless,
+            Primary primary) {
+        this.weights = weights;
+        this.details = details;
+        this.addressless = addressless;
+        this.primary = primary;
+    }
+
+    /** A line, the pending invitation of its person, and what the line offers. */
+    record Invited(ListLine line, Invitation pending, Offer offer) {}
+
+    /**
+     * What changes for one person.
+     *
+     * @param id of the account or the invitation
+     */
+    record Update(UUID id, RowView view) {
+        Optional<String> after(String field) {
+            return Objects.requireNonNull(view.changes()).stream()
+                    .filter(change -> change.field().equals(field))
+                    .map(Change::after)
+                    .findFirst();
+        }
+    }
+
+    /** Leaves out of {@code list} the members for whom nothing changes, and returns the others. */
+    List<Update> ofMembers(Editor editor, PeopleList list, List<ListedPeople.Member> members) {
+        List<UUID> ids =
+                members.stream()
+                        .filter(_ -> list.options().update())
+                        .map(ListedPeople.Member::id)
+                        .toList();
+        int decimals = list.decimals(editor.space().weightDecimals());
+        Map<UUID, Weighed> found =
+                new HashMap<>(
+                        weights.find(editor, ids, decimals - editor.space().weightDecimals()));
+        Map<UUID, MemberDetails> stored = details.of(editor.space().id(), ids);
+        List<Update> updates = new ArrayList<>();
+        for (ListedPeople.Member one : members) {
+            ListLine line = one.line();
+            Weighed member = found.remove(one.id());
+            List<Change> changes = new ArrayList<>();
+            if (member == null) {
+                list.skip(line, "joined", "is a member already", null);
+                continue;
+            }
+            Weight weight = Objects.requireNonNullElse(line.weight(decimals), member.weight());
+            if (!weight.equals(member.weight()) && !member.mayBeSet()) {
+                list.skip(
+                        line,
+                        "weight-kept",
+                        "is a member whose weight only an owner may change",
+                        null);
+                continue;
+            }
+            note(changes, "weight", member.weight(), weight);
+            note(changes, "name", member.name(), one.newName());
+            note(changes, stored.get(one.id()), ListedDetails.of(list, line));
+            if (changes.isEmpty()) {
+                list.skip(line, "joined", "is a member already", null);
+            } else {
+                updates.add(
+                        new Update(
+                                one.id(),
+                                new RowView(
+                                        line.row().number(),
+                                        line.text(),
+                                        member.name(),
+                                        weight.toString(),
+                                        null,
+                                        null,
+                                        null,
+                                        one.id(),
+                                        member.weight().toString(),
+                                        null,
+                                        null,
+                                        changes)));
+            }
+        }
+        return updates;
+    }
+
+    /** The same for invitees. {@code usual} is the weight that the space gives. */
+    List<Update> ofInvitees(Editor editor, PeopleList list, List<Invited> invitees, Weight usual) {
+        Map<UUID, MemberDetails> stored =
+                details.of(
+                        editor.space().id(),
+                        invitees.stream().map(one -> one.pending().id()).toList());
+        List<Update> updates = new ArrayList<>();
+        for (Invited one : invitees) {
+            ListLine line = one.line();
+            Offer before = one.pending().offer();
+            Offer after = one.offer();
+            Weight was =
+                    InviteeLine.scaled(
+                            Objects.requireNonNullElse(before.weight(), usual),
+                            list,
+                            editor.space());
+            Weight weight =
+                    Objects.requireNonNullElse(
+                            after.weight(), InviteeLine.scaled(usual, list, editor.space()));
+            MemberDetails own = stored.getOrDefault(one.pending().id(), MemberDetails.NONE);
+            MemberDetails listed = ListedDetails.of(list, line);
+            boolean isReplaced = !one.pending().offersTheSameAs(after);
+            boolean takesName =
+                    one.pending().invitee() instanceof Invitee.Address
+                            && (isReplaced
+                                    || (list.options().update()
+                                            && (before.name() == null
+                                                    || (own.number() != null
+                                                            && own.number()
+                                                                    .equals(listed.number())))));
+            List<Change> changes = new ArrayList<>();
+            note(changes, "weight", was, weight);
+            note(changes, "role", before.role(), after.role());
+            note(changes, "name", before.name(), takesName ? after.name() : null);
+            note(changes, own, listed);
+            if (changes.isEmpty() && !isReplaced) {
+                list.skip(line, "invited", "is invited already", null);
+            } else {
+                updates.add(
+                        new Update(
+                                one.pending().id(),
+                                new RowView(
+                                        line.row().number(),
+                                        line.text(),
+                                        after.name(),
+                                        Objects.toString(after.weight(), null),
+                                        isReplaced ? after.role() : null,
+                                        after.locale(),
+                                        after.message().isEmpty() ? null : after.message(),
+                                        null,
+                                        was.toString(),
+                                        null,
+                                        null,
+                                        changes)));
+            }
+        }
+        return updates;
+    }
+
+    /**
+     * Needs the lock of the roster. An invitation gets another weight or role by being replaced.
+     */
+    void apply(SpaceKey key, Editor editor, List<Update> updates) {
+        Map<UUID, Weight> newWeights = new LinkedHashMap<>();
+        Map<UUID, MemberDetails> newDetails = new HashMap<>();
+        for (Update one : updates) {
+            if (one.view().userId() == null) {
+                one.after("name")
+                        .ifPresent(
+                                name -> primary.call(Sql.of(RENAME).with(name, one.id())::update));
+            } else {
+                one.after("name").ifPresent(name -> addressless.rename(editor, one.id(), name));
+                one.after("weight")
+                        .flatMap(Weight::parse)
+                        .ifPresent(weight -> newWeights.put(one.id(), weight));
+            }
+            newDetails.put(
+                    one.id(),
+                    new MemberDetails(
+                            one.after("number").orElse(null),
+                            one.after("postalAddress").orElse(null)));
+        }
+        newDetails.values().removeIf(MemberDetails.NONE::equals);
+        details.store(editor.space().id(), newDetails);
+        if (!newWeights.isEmpty()) {
+            weights.set(key, editor, newWeights);
+        }
+    }
+
+    private static void note(
+            List<Change> changes, @Nullable MemberDetails stored, MemberDetails listed) {
+        MemberDetails before = Objects.requireNonNullElse(stored, MemberDetails.NONE);
+        note(changes, "number", before.number(), listed.number());
+        note(changes, "postalAddress", before.postalAddress(), listed.postalAddress());
+    }
+
+    private static void note(
+            List<Change> changes, String field, @Nullable Object before, @Nullable Object after) {
+        if (after != null && !after.equals(before)) {
+            changes.add(new Change(field, Objects.toString(before, ""), after.toString()));
+        }
+    }
+}

@@ -1,0 +1,63 @@
+package com.rechain.dao.user.spaces.members.invitation.list;
+
+import com.rechain.dao.user.spaces.core.register.MemberDetails;
+import com.rechain.dao.user.spaces.imports.list.ListLine;
+import com.rechain.dao.user.spaces.imports.list.PeopleList;
+import com.rechain.dao.user.spaces.imports.list.cell.Cells;
+import com.rechain.dao.user.spaces.imports.list.cell.Meaning;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** Reads the member number of a line, and joins its postal address to the lines of an envelope. */
+final class ListedDetails {
+    // Not at the commas of "12, rue Haute" and "Calle Mayor, 5".
+    private static final Pattern BREAK =
+            Pattern.compile(
+                    "(?<!^\\d{1,4}\\p{L}?)[,،;]\\s*+(?!\\d{1,3}\\s?[\\p{L}º°]{0,3}(?:[,،;]|$))");
+
+    private ListedDetails() {}
+
+    /** An empty cell keeps what the register has, and so does one that cannot be stored. */
+    static MemberDetails of(PeopleList list, ListLine line) {
+        if (!list.options().update()) {
+            return MemberDetails.NONE;
+        }
+        MemberDetails number = new MemberDetails(cell(list, line, Meaning.MEMBER_NUMBER), null);
+        MemberDetails address = new MemberDetails(null, address(list, line));
+        return Stream.of(number, address)
+                .filter(part -> part.flaw().isEmpty())
+                .reduce(MemberDetails.NONE, (all, part) -> part.over(all));
+    }
+
+    /** The language of the headers tells the order of the parts. */
+    private static String address(PeopleList list, ListLine line) {
+        String street = cell(list, line, Meaning.STREET);
+        String house = cell(list, line, Meaning.HOUSE_NUMBER);
+        String postcode = cell(list, line, Meaning.POSTCODE);
+        String town = cell(list, line, Meaning.TOWN);
+        if (street.isEmpty()) {
+            return "";
+        }
+        String header =
+                list.columns().stream()
+                        .filter(column -> column.meaning() == Meaning.TOWN)
+                        .map(column -> Cells.plain(column.header()))
+                        .findFirst()
+                        .orElse("");
+        boolean isEnglish = header.matches(".*(city|town).*");
+        boolean isNumberFirst = isEnglish || header.matches("ville|commune");
+        boolean isWhole = (house + postcode + town).isEmpty() && street.lines().count() == 1;
+        return String.join(
+                "\n",
+                isWhole
+                        ? BREAK.matcher(street).replaceAll("\n")
+                        : isNumberFirst ? house + " " + street : street + " " + house,
+                isEnglish ? town + " " + postcode : postcode + " " + town,
+                cell(list, line, Meaning.COUNTRY));
+    }
+
+    private static String cell(PeopleList list, ListLine line, Meaning meaning) {
+        String cell = list.cell(line, meaning);
+        return Cells.plain(cell).isEmpty() ? "" : cell;
+    }
+}

@@ -1,0 +1,80 @@
+package com.rechain.dao.user.spaces.members.invitation.list;
+
+import com.rechain.dao.platform.storage.sql.Sql;
+import com.rechain.dao.user.shared.text.email.EmailAddress;
+import com.rechain.dao.user.spaces.core.roster.MembershipState;
+import com.rechain.dao.user.spaces.imports.list.ListAccess.Editor;
+import com.rechain.dao.user.spaces.members.invitation.Invitation;
+import com.rechain.dao.user.spaces.members.invitation.Invitee;
+import com.rechain.dao.user.spaces.members.invitation.validity.InvitationAssessment;
+import com.rechain.dao.user.spaces.members.invitation.validity.InvitedPerson;
+import com.rechain.dao.user.spaces.members.invitation.validity.SpaceFacts;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Which of the people in a list are members, and which have a pending invitation. */
+final class Standings {
+    private static final String ADDRESS = "SELECT email FROM account WHERE id = ?";
+
+    private final Map<Invitee, UUID> members = new HashMap<>();
+    private final Map<Invitee, Invitation> invitations = new HashMap<>();
+
+    private Standings() {}
+
+    /** The editor's own address counts even if it is not confirmed. */
+    static Standings of(Connection connection, Editor editor, List<Invitee> people, Instant now)
+            throws SQLException {
+        SpaceFacts facts = new SpaceFacts(connection, editor.space().id());
+        InvitationAssessment assessment = InvitationAssessment.of(facts, people, now);
+        Map<String, InvitedPerson> answerers =
+                facts.answerers(
+                        people.stream()
+                                .flatMap(one -> mailbox(one).stream())
+                                .collect(Collectors.toSet()));
+        Optional<String> own =
+                Sql.of(ADDRESS)
+                        .with(editor.accountId())
+                        .first(connection, row -> row.getString(1))
+                        .flatMap(EmailAddress::parse)
+                        .map(EmailAddress::mailbox);
+        Standings found = new Standings();
+        for (Invitee one : people) {
+            Stream.concat(
+                            Stream.of(assessment.person(one)),
+                            mailbox(one).map(answerers::get).stream())
+                    .filter(person -> person.state() == MembershipState.ACTIVE)
+                    .findFirst()
+                    .map(InvitedPerson::accountId)
+                    .or(() ->
+                            own.filter(_ -> own.equals(mailbox(one))).map(_ -> editor.accountId()))
+                    .ifPresent(id -> found.members.put(one, id));
+            assessment
+                    .valid(one)
+                    .filter(invitation -> invitation.isPendingAt(now))
+                    .ifPresent(invitation -> found.invitations.put(one, invitation));
+        }
+        return found;
+    }
+
+    Optional<UUID> member(Invitee person) {
+        return Optional.ofNullable(members.get(person));
+    }
+
+    Optional<Invitation> invitation(Invitee person) {
+        return Optional.ofNullable(invitations.get(person));
+    }
+
+    private static Optional<String> mailbox(Invitee person) {
+        return person instanceof Invitee.Address address
+                ? Optional.of(address.mailbox())
+                : Optional.empty();
+    }
+}

@@ -1,0 +1,72 @@
+package com.rechain.dao.user.spaces.members.invitation.sending;
+
+import com.rechain.dao.user.spaces.core.roster.MembershipState;
+import com.rechain.dao.user.spaces.members.invitation.Invitation;
+import com.rechain.dao.user.spaces.members.invitation.Offer;
+import com.rechain.dao.user.spaces.members.invitation.validity.InvitedPerson;
+import org.jspecify.annotations.Nullable;
+
+/** Where a person on a list stands in a space. It never names an account or an address. */
+public enum InviteeStatus {
+    /** Has no invitation, or one that has expired or was taken back. */
+    NEW,
+    /** Has a pending invitation with another role or weight, which the new one replaces. */
+    OTHER_OFFER,
+    /** Has a pending invitation with the same role and weight. */
+    SAME_OFFER,
+    MEMBER,
+    /** A member with another address has accepted an invitation to this one. */
+    JOINED_UNDER_OTHER_ADDRESS,
+    DECLINED,
+    LEFT,
+    REMOVED,
+    BANNED,
+    /** An earlier entry names the same person. */
+    REPEATED;
+
+    /** Whether a list sends this person an invitation. */
+    public boolean isSent() {
+        return this == NEW || this == OTHER_OFFER;
+    }
+
+    /**
+     * The status of a person who is named for the first time.
+     *
+     * @param answerer who has last answered an invitation to the person's address
+     * @param pending the person's invitation that can still be accepted
+     */
+    static InviteeStatus of(
+            InvitedPerson person,
+            @Nullable InvitedPerson answerer,
+            @Nullable Invitation pending,
+            Offer offer) {
+        InviteeStatus own = history(person);
+        InviteeStatus other = answerer == null ? NEW : history(answerer);
+        if (own == MEMBER || own == BANNED) {
+            return own;
+        }
+        if (other == MEMBER) {
+            return JOINED_UNDER_OTHER_ADDRESS;
+        }
+        if (own != NEW || other != NEW) {
+            return own == NEW ? other : own;
+        }
+        if (pending == null) {
+            return NEW;
+        }
+        return pending.offersTheSameAs(offer) ? SAME_OFFER : OTHER_OFFER;
+    }
+
+    private static InviteeStatus history(InvitedPerson person) {
+        MembershipState state = person.state();
+        if (state == null) {
+            return person.declinedAt() == null ? NEW : DECLINED;
+        }
+        return switch (state) {
+            case ACTIVE -> MEMBER;
+            case LEFT -> LEFT;
+            case REMOVED -> REMOVED;
+            case BANNED -> BANNED;
+        };
+    }
+}

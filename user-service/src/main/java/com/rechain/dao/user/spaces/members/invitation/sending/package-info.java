@@ -1,0 +1,10 @@
+/**
+ * Who gets a new invitation: {@link
+ * com.rechain.dao.user.spaces.members.invitation.sending.SingleInvitations} invites one person on
+ * purpose, and {@link com.rechain.dao.user.spaces.members.invitation.sending.BulkInvitations} those
+ * of a list who are new to the space.
+ */
+@NullMarked
+package com.rechain.dao.user.spaces.members.invitation.sending;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,115 @@
+package com.rechain.dao.user.spaces.members.invitation.takeover;
+
+import com.rechain.dao.platform.domain.personaldata.PageQuery;
+import com.rechain.dao.platform.domain.personaldata.PersonalData;
+import com.rechain.dao.platform.domain.personaldata.PersonalDataDocument;
+import com.rechain.dao.platform.domain.space.SpaceRole;
+import com.rechain.dao.platform.id.Ids;
+import com.rechain.dao.platform.storage.sql.Columns;
+import com.rechain.dao.platform.storage.sql.Primary;
+import com.rechain.dao.platform.storage.sql.Sql;
+import com.rechain.dao.user.identity.account.AccountClosingStep;
+import com.rechain.dao.user.identity.account.AccountService;
+import com.rechain.dao.user.spaces.core.register.KeptMembership;
+import com.rechain.dao.user.spaces.core.register.RegisterDetails;
+import com.rechain.dao.user.spaces.core.register.SuccessionStep;
+import com.rechain.dao.user.spaces.core.roster.Membership;
+import com.rechain.dao.user.spaces.core.roster.MembershipState;
+import com.rechain.dao.user.spaces.core.roster.Roster;
+import com.rechain.dao.user.spaces.core.roster.RosterChanges;
+import com.rechain.dao.user.spaces.core.weight.Weight;
+import com.rechain.dao.user.spaces.core.weight.WeightSource;
+import com.rechain.dao.user.spaces.imports.addressless.AddresslessMembers;
+import io.quarkus.arc.All;
+import jakarta.enterprise.context.ApplicationScoped;
+import java.io.IOException;
+import java.time.Instant;
+import java.util.List;
+import java.util.UUID;
+
+/**
+ * Moves a kept membership to another account, with its weight, details and the proxies that it
+ * holds. The old account keeps its name for earlier votes and minutes, and is closed with the new
+ * one.
+ */
+@ApplicationScoped
+class MembershipMoves implements AccountClosingStep, PersonalData {
+    private static final String SUCCEED = "UPDATE account SET successor_id = ? WHERE id = ?";
+    private static final String INVITATIONS =
+            "UPDATE invitation SET answered_by = ? WHERE answered_by = ? AND state = 'ACCEPTED'";
+    private static final String EARLIER =
+            "SELECT id, home_space_id, display_name FROM account WHERE successor_id = ? AND id > ? ORDER BY id LIMIT 500";
+    private static final String FORGET =
+            "UPDATE account SET successor_id = NULL WHERE successor_id = ?";
+
+    private final List<SuccessionStep> steps;
+    private final AddresslessMembers members;
+    private final RegisterDetails details;
+    private final AccountService accounts;
+    private final Roster roster;
+    private final RosterChanges changes;
+    private final Primary primary;
+
+    MembershipMoves(
+            @All List<SuccessionStep> steps,
+            AddresslessMembers members,
+            RegisterDetails details,
+            AccountService accounts,
+            Roster roster,
+            RosterChanges changes,
+            Primary primary) {
+        this.steps = steps;
+        this.members = members;
+        this.details = details;
+        this.accounts = accounts;
+        this.roster = roster;
+        this.changes = changes;
+        this.primary = primary;
+    }
+
+    /** The id and the name under which the person was a member of a space before. */
+    record EarlierMember(UUID id, UUID spaceId, String name) {}
+
+    /** Needs the lock of the roster. The number of members does not grow, so no limit applies. */
+    void move(KeptMembership kept, UUID accountId, SpaceRole role, RosterChanges.Reason reason) {
+        UUID spaceId = kept.spaceId();
+        UUID from = kept.memberId();
+        Instant now = reason.effectiveAt();
+        Weight weight = changes.weight(spaceId, from, now);
+        steps.forEach(step -> step.pass(spaceId, from, accountId, now));
+        details.pass(List.of(from), accountId);
+        primary.call(Sql.of(INVITATIONS).with(accountId, from)::update);
+        members.readdress(spaceId, from, null, now);
+        primary.call(Sql.of(SUCCEED).with(accountId, from)::update);
+        roster.exclude(
+                spaceId,
+                from,
+                MembershipState.LEFT,
+                new RosterChanges.Reason(from, now, WeightSource.LEFT));
+        Membership own = roster.find(spaceId, accountId).orElse(null);
+        if (own != null && own.isActive()) {
+            changes.change(own.as(role), weight, reason);
+        } else {
+            changes.add(own, Membership.active(spaceId, accountId, role, now), weight, reason);
+        }
+    }
+
+    @Override
+    public void write(UUID personId, PersonalDataDocument document) throws IOException {
+        document.list(
+                "earlierMemberIds",
+                PageQuery.byId(
+                        EARLIER,
+                        personId,
+                        EarlierMember::id,
+                        row ->
+                                new EarlierMember(
+                                        Columns.id(row, 1), Columns.id(row, 2), row.getString(3))));
+    }
+
+    @Override
+    public void close(UUID accountId) {
+        primary.call(Sql.of(EARLIER).with(accountId, Ids.BEFORE_ALL)::ids).forEach(accounts::close);
+        primary.call(Sql.of(FORGET).with(accountId)::update);
+    }
+}

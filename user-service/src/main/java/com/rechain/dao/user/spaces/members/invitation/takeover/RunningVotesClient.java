@@ -1,0 +1,42 @@
+package com.rechain.dao.user.spaces.members.invitation.takeover;
+
+import com.rechain.dao.platform.domain.proposalservice.UnderWayApi;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.ws.rs.ProcessingException;
+import jakarta.ws.rs.WebApplicationException;
+import java.util.Optional;
+import java.util.UUID;
+import org.eclipse.microprofile.faulttolerance.Retry;
+import org.eclipse.microprofile.faulttolerance.Timeout;
+import org.eclipse.microprofile.faulttolerance.exceptions.TimeoutException;
+import org.eclipse.microprofile.rest.client.inject.RestClient;
+import org.jboss.logging.Logger;
+
+/** Asks proposal-service whether the ids of a space's members are in use. */
+@ApplicationScoped
+class RunningVotesClient {
+    private static final Logger LOG = Logger.getLogger(RunningVotesClient.class);
+
+    private final UnderWayApi proposals;
+
+    RunningVotesClient(@RestClient UnderWayApi proposals) {
+        this.proposals = proposals;
+    }
+
+    /** What is under way in a space; empty if proposal-service does not answer. */
+    Optional<UnderWayApi.UnderWay> in(UUID spaceId) {
+        try {
+            return Optional.of(ask(spaceId));
+        } catch (ProcessingException | WebApplicationException | TimeoutException e) {
+            LOG.warnf("Failed to ask proposal-service for running votes; a takeover waits: %s", e);
+            return Optional.empty();
+        }
+    }
+
+    /** Retries, because several pooled connections may be stale. Not private, to be intercepted. */
+    @Timeout(2_000)
+    @Retry(maxRetries = 4, jitter = 0, maxDuration = 2_000, retryOn = ProcessingException.class)
+    UnderWayApi.UnderWay ask(UUID spaceId) {
+        return proposals.underWay(spaceId);
+    }
+}

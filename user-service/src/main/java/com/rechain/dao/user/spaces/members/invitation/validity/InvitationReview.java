@@ -1,0 +1,127 @@
+package com.rechain.dao.user.spaces.members.invitation.validity;
+
+import com.rechain.dao.platform.storage.sql.Primary;
+import com.rechain.dao.user.spaces.members.invitation.Invitation;
+import com.rechain.dao.user.spaces.members.invitation.InvitationEndReason;
+import com.rechain.dao.user.spaces.members.invitation.InvitationEnding;
+import com.rechain.dao.user.spaces.members.invitation.InvitationKind;
+import com.rechain.dao.user.spaces.members.invitation.InvitationState;
+import com.rechain.dao.user.spaces.members.invitation.Invitations;
+import com.rechain.dao.user.spaces.members.invitation.Invitee;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.transaction.Transactional;
+import jakarta.transaction.Transactional.TxType;
+import java.time.Clock;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.function.Function;
+import java.util.function.Predicate;
+
+/** Applies the rules to stored invitations, and closes those that have ended. */
+@ApplicationScoped
+public class InvitationReview {
+    private final Invitations invitations;
+    private final Primary primary;
+    private final Clock clock;
+
+    InvitationReview(Invitations invitations, Primary primary, Clock clock) {
+        this.invitations = invitations;
+        this.primary = primary;
+        this.clock = clock;
+    }
+
+    /**
+     * Reviews the invitations of these people. Afterwards each has at most one that is unanswered.
+     */
+    @Transactional(TxType.MANDATORY)
+    public InvitationAssessment people(UUID spaceId, Collection<? extends Invitee> invitees) {
+        InvitationAssessment assessment =
+                primary.call(c ->
+                        InvitationAssessment.of(
+                                new SpaceFacts(c, spaceId), invitees, clock.instant()));
+        assessment.endings().forEach((ending, ids) -> invitations.end(ids, ending));
+        return assessment;
+    }
+
+    /** Reviews the invitations of one person, and returns the valid one. It may have expired. */
+    @Transactional(TxType.MANDATORY)
+    public Optional<Invitation> person(UUID spaceId, Invitee invitee) {
+        return people(spaceId, List.of(invitee)).valid(invitee);
+    }
+
+    /**
+     * Reviews invitations and open links of a space, and returns those that are unanswered and
+     * valid. Read them under the lock of the roster.
+     */
+    @Transactional(TxType.MANDATORY)
+    public List<Invitation> keepValid(UUID spaceId, List<Invitation> some) {
+        List<Invitation> backed =
+                keepBacked(
+                        spaceId,
+                        some.stream()
+                                .filter(one -> one.state() == InvitationState.PENDING)
+                                .toList());
+        InvitationAssessment assessment =
+                people(
+                        spaceId,
+                        backed.stream()
+                                .filter(one -> !isLink(one))
+                                .map(Invitation::invitee)
+                                .toList());
+        return backed.stream()
+                .filter(one ->
+                        isLink(one)
+                                || assessment
+                                        .valid(one.invitee())
+                                        .filter(valid -> valid.id().equals(one.id()))
+                                        .isPresent())
+                .toList();
+    }
+
+    /**
+     * Reviews a personal invitation for the account that presents its link. The account need not
+     * have the invited address.
+     *
+     * @return why it has ended; empty if it is valid for this person
+     */
+    @Transactional(TxType.MANDATORY)
+    public Optional<InvitationEndReason> presentedBy(InvitedPerson person, Invitation invitation) {
+        Optional<InvitationEnding> ending =
+                InvitationRules.ending(invitation, person, clock.instant());
+        ending.ifPresent(one -> invitations.end(List.of(invitation.id()), one));
+        return ending.map(InvitationEnding::reason);
+    }
+
+    /** Whether the sender of an invitation could still give its role. */
+    public boolean isBacked(Invitation invitation) {
+        return InvitationRules.isBacked(
+                invitation,
+                primary.call(c ->
+                                new SpaceFacts(c, invitation.spaceId())
+                                        .senders(List.of(invitation)))
+                        .apply(invitation.invitedBy()));
+    }
+
+    /**
+     * Ends those of the invitations whose sender could not send them now, and returns the others.
+     */
+    List<Invitation> keepBacked(UUID spaceId, List<Invitation> some) {
+        if (some.isEmpty()) {
+            return some;
+        }
+        Function<UUID, InvitationSender> senders =
+                primary.call(c -> new SpaceFacts(c, spaceId).senders(some));
+        Predicate<Invitation> isBacked =
+                one -> InvitationRules.isBacked(one, senders.apply(one.invitedBy()));
+        invitations.end(
+                some.stream().filter(isBacked.negate()).map(Invitation::id).toList(),
+                InvitationEnding.revoked(InvitationEndReason.SENDER_LOST_ROLE));
+        return some.stream().filter(isBacked).toList();
+    }
+
+    private static boolean isLink(Invitation invitation) {
+        return invitation.invitee().kind() == InvitationKind.LINK;
+    }
+}

@@ -1,0 +1,93 @@
+package com.rechain.dao.user.spaces.members.invitation.validity;
+
+import com.rechain.dao.platform.domain.space.SpaceRole;
+import com.rechain.dao.user.spaces.core.roster.MembershipState;
+import com.rechain.dao.user.spaces.members.invitation.Invitation;
+import com.rechain.dao.user.spaces.members.invitation.InvitationEndReason;
+import com.rechain.dao.user.spaces.members.invitation.InvitationEnding;
+import com.rechain.dao.user.spaces.members.invitation.InvitationState;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/** Decides which unanswered invitations end. It reads and writes nothing. */
+final class InvitationRules {
+    /** The clocks of two instances differ by less than this. */
+    private static final Duration CLOCK_SKEW = Duration.ofSeconds(1);
+
+    private InvitationRules() {}
+
+    /**
+     * Whether the sender may give the role, in the same membership in which they have offered it.
+     */
+    static boolean isBacked(Invitation invitation, InvitationSender sender) {
+        return switch (sender) {
+            case InvitationSender.Proposal() -> true;
+            case InvitationSender.Gone() -> false;
+            case InvitationSender.Member(SpaceRole role, Instant joinedAt) ->
+                    role.mayChange(null, invitation.offer().role())
+                            && joinedAt.isBefore(invitation.createdAt().plus(CLOCK_SKEW));
+        };
+    }
+
+    /** How the invitations of one person end. At most one is missing in the result: it is valid. */
+    static Map<Invitation, InvitationEnding> endings(
+            InvitedPerson person,
+            Collection<Invitation> invitations,
+            Function<UUID, InvitationSender> senders,
+            Instant now) {
+        Map<Invitation, InvitationEnding> endings = new HashMap<>();
+        Invitation valid = null;
+        for (Invitation one : invitations) {
+            Optional<InvitationEnding> ending =
+                    isBacked(one, senders.apply(one.invitedBy()))
+                            ? ending(one, person, now)
+                            : Optional.of(
+                                    InvitationEnding.revoked(InvitationEndReason.SENDER_LOST_ROLE));
+            endings.put(one, ending.orElse(InvitationEnding.revoked(InvitationEndReason.REPLACED)));
+            if (ending.isEmpty() && (valid == null || one.isLaterThan(valid))) {
+                valid = one;
+            }
+        }
+        endings.remove(valid);
+        return endings;
+    }
+
+    /** How a personal invitation ends by what has become of the person; empty if it is valid. */
+    static Optional<InvitationEnding> ending(
+            Invitation invitation, InvitedPerson person, Instant now) {
+        if (person.state() == MembershipState.ACTIVE) {
+            // As accepted, it gives the vote that an electorate has frozen for it.
+            return Optional.of(
+                    invitation.isPendingAt(now)
+                            ? new InvitationEnding(
+                                    InvitationState.ACCEPTED,
+                                    InvitationEndReason.JOINED_OTHERWISE,
+                                    person.accountId())
+                            : InvitationEnding.revoked(InvitationEndReason.JOINED_OTHERWISE));
+        }
+        if (person.state() == MembershipState.BANNED) {
+            return Optional.of(InvitationEnding.revoked(InvitationEndReason.BANNED));
+        }
+        if (wasSentBefore(invitation, person.changedAt())) {
+            return Optional.of(InvitationEnding.revoked(InvitationEndReason.MEMBERSHIP_ENDED));
+        }
+        return wasSentBefore(invitation, person.declinedAt())
+                ? Optional.of(
+                        new InvitationEnding(
+                                InvitationState.DECLINED,
+                                InvitationEndReason.DECLINED_ANOTHER,
+                                person.accountId()))
+                : Optional.empty();
+    }
+
+    private static boolean wasSentBefore(Invitation invitation, @Nullable Instant event) {
+        return event != null && invitation.sentAt().isBefore(event);
+    }
+}

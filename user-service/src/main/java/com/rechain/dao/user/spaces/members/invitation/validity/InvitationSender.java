@@ -1,0 +1,15 @@
+package com.rechain.dao.user.spaces.members.invitation.validity;
+
+import com.rechain.dao.platform.domain.space.SpaceRole;
+import java.time.Instant;
+
+/** Who has sent an invitation, as they stand in its space now. */
+sealed interface InvitationSender {
+    /** A decision of the space. It can give every role. */
+    record Proposal() implements InvitationSender {}
+
+    record Member(SpaceRole role, Instant joinedAt) implements InvitationSender {}
+
+    /** An account that is no member, or is suspended or closed. */
+    record Gone() implements InvitationSender {}
+}

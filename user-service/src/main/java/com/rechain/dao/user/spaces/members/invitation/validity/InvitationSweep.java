@@ -1,0 +1,68 @@
+package com.rechain.dao.user.spaces.members.invitation.validity;
+
+import com.rechain.dao.platform.storage.sql.Columns;
+import com.rechain.dao.platform.storage.sql.Primary;
+import com.rechain.dao.platform.storage.sql.Sql;
+import com.rechain.dao.user.spaces.core.weight.WeightLedger;
+import com.rechain.dao.user.spaces.members.invitation.Invitation;
+import com.rechain.dao.user.spaces.members.invitation.InvitationRows;
+import io.quarkus.narayana.jta.QuarkusTransaction;
+import io.quarkus.scheduler.Scheduled;
+import jakarta.enterprise.context.ApplicationScoped;
+import java.time.Clock;
+import java.util.List;
+import java.util.UUID;
+
+/**
+ * Reviews all pending invitations. It finds those that an earlier version has left behind, also
+ * during an upgrade, and those of a list that was sent while its sender or an invitee changed.
+ */
+@ApplicationScoped
+class InvitationSweep {
+    private static final int AT_ONCE = 500;
+    private static final UUID BEFORE_ALL = new UUID(0, 0);
+    private static final String SPACES =
+            "SELECT DISTINCT space_id FROM invitation WHERE state = 'PENDING' AND expires_at > ?";
+    private static final String NEXT =
+            "SELECT * FROM invitation WHERE space_id = ? AND state = 'PENDING' AND id > ? ORDER BY id LIMIT ?";
+
+    private final InvitationReview review;
+    private final WeightLedger ledger;
+    private final Primary primary;
+    private final Clock clock;
+
+    InvitationSweep(InvitationReview review, WeightLedger ledger, Primary primary, Clock clock) {
+        this.review = review;
+        this.ledger = ledger;
+        this.primary = primary;
+        this.clock = clock;
+    }
+
+    @Scheduled(every = "6h", delayed = "1m")
+    void sweep() {
+        primary.call(c -> Sql.of(SPACES).with(clock.instant()).list(c, row -> Columns.id(row, 1)))
+                .forEach(this::sweep);
+    }
+
+    /** In steps, so that the roster is locked only briefly. */
+    private void sweep(UUID spaceId) {
+        List<Invitation> some = step(spaceId, BEFORE_ALL);
+        while (some.size() == AT_ONCE) {
+            some = step(spaceId, some.getLast().id());
+        }
+    }
+
+    private List<Invitation> step(UUID spaceId, UUID after) {
+        return QuarkusTransaction.requiringNew()
+                .call(() -> {
+                    ledger.lockExisting(spaceId);
+                    List<Invitation> some =
+                            primary.call(c ->
+                                    Sql.of(NEXT)
+                                            .with(spaceId, after, AT_ONCE)
+                                            .list(c, InvitationRows::invitation));
+                    review.keepValid(spaceId, some);
+                    return some;
+                });
+    }
+}

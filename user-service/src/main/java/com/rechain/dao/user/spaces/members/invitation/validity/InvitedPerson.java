@@ -1,0 +1,35 @@
+package com.rechain.dao.user.spaces.members.invitation.validity;
+
+import com.rechain.dao.user.spaces.core.roster.MembershipState;
+import com.rechain.dao.user.spaces.members.invitation.Invitee;
+import java.time.Instant;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What a space knows about the person whom an invitation names. An account and the address that it
+ * has confirmed are the same person, and have equal records.
+ *
+ * @param accountId null for an address that no account has confirmed
+ * @param mailbox null for an account without a confirmed address
+ * @param state null if the person never was a member and is not banned
+ * @param changedAt when the membership was last changed
+ * @param declinedAt when the person last declined an invitation to the space
+ */
+public record InvitedPerson(
+        @Nullable UUID accountId,
+        @Nullable String mailbox,
+        @Nullable MembershipState state,
+        @Nullable Instant changedAt,
+        @Nullable Instant declinedAt) {
+
+    /** A person of whom only the invitation tells. */
+    static InvitedPerson unknown(Invitee invitee) {
+        return new InvitedPerson(
+                invitee instanceof Invitee.Account(UUID id) ? id : null,
+                invitee instanceof Invitee.Address address ? address.mailbox() : null,
+                null,
+                null,
+                null);
+    }
+}

@@ -1,0 +1,23 @@
+package com.rechain.dao.user.spaces.members.joining;
+
+import com.rechain.dao.platform.storage.sql.Primary;
+import com.rechain.dao.platform.storage.sql.Sql;
+import com.rechain.dao.user.identity.account.AccountClosingStep;
+import jakarta.enterprise.context.ApplicationScoped;
+import java.util.UUID;
+
+/** Deletes the requests of an account that is closed, with what the person has written. */
+@ApplicationScoped
+class JoinRequestErasure implements AccountClosingStep {
+    private final Primary primary;
+
+    JoinRequestErasure(Primary primary) {
+        this.primary = primary;
+    }
+
+    @Override
+    public void close(UUID accountId) {
+        primary.call(c ->
+                Sql.of("DELETE FROM join_request WHERE account_id = ?").with(accountId).update(c));
+    }
+}

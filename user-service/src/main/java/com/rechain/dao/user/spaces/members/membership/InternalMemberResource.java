@@ -1,0 +1,48 @@
+package com.rechain.dao.user.spaces.members.membership;
+
+import com.rechain.dao.platform.domain.space.SpaceRole;
+import com.rechain.dao.platform.http.internal.InternalOnly;
+import com.rechain.dao.platform.http.problem.ProblemResponses;
+import com.rechain.dao.platform.problem.PlatformProblem;
+import com.rechain.dao.user.spaces.core.weight.Weight;
+import io.smallrye.common.annotation.RunOnVirtualThread;
+import jakarta.ws.rs.GET;
+import jakarta.ws.rs.Path;
+import jakarta.ws.rs.PathParam;
+import jakarta.ws.rs.Produces;
+import jakarta.ws.rs.core.MediaType;
+import jakarta.ws.rs.core.Response;
+import java.time.Instant;
+import java.util.UUID;
+import org.eclipse.microprofile.openapi.annotations.Operation;
+
+/** Tells other services the current role and weight of a member, read from the primary. */
+@Path("/internal/v1/spaces/{spaceId}/members/{userId}")
+@InternalOnly
+@Produces(MediaType.APPLICATION_JSON)
+@RunOnVirtualThread
+public class InternalMemberResource {
+    private final MembershipService memberships;
+
+    InternalMemberResource(MembershipService memberships) {
+        this.memberships = memberships;
+    }
+
+    /** What other services need to know of a member. */
+    public record MemberSummary(UUID userId, SpaceRole role, Weight weight, Instant joinedAt) {}
+
+    @GET
+    @Operation(hidden = true)
+    public Response member(@PathParam("spaceId") UUID spaceId, @PathParam("userId") UUID userId) {
+        return memberships
+                .find(spaceId, userId)
+                .map(member ->
+                        new MemberSummary(
+                                member.userId(), member.role(), member.weight(), member.joinedAt()))
+                .map(summary -> Response.ok(summary).build())
+                .orElseGet(() ->
+                        ProblemResponses.of(
+                                PlatformProblem.NOT_FOUND.with(
+                                        "This user is not an active member of the space.")));
+    }
+}

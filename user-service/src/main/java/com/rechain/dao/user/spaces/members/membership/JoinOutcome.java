@@ -1,0 +1,20 @@
+package com.rechain.dao.user.spaces.members.membership;
+
+import com.rechain.dao.user.spaces.core.roster.MemberView;
+
+/** The result of joining a space. */
+public sealed interface JoinOutcome {
+    record Joined(MemberView member) implements JoinOutcome {}
+
+    record AlreadyMember(MemberView member) implements JoinOutcome {}
+
+    /** The space has a request to decide about first, or the caller was removed from it. */
+    record ByRequest() implements JoinOutcome {}
+
+    record ByInvitation() implements JoinOutcome {}
+
+    record Banned() implements JoinOutcome {}
+
+    /** There is no such space, or the caller may not see it. */
+    record UnknownSpace() implements JoinOutcome {}
+}

@@ -1,0 +1,8 @@
+/**
+ * Removes members from a space and bans people, each with a reason. Both hold: removed people come
+ * back only if an owner or admin agrees, and banned ones only after the ban is lifted.
+ */
+@NullMarked
+package com.rechain.dao.user.spaces.members.membership.removal;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,39 @@
+package com.rechain.dao.user.spaces.members.standing;
+
+import com.rechain.dao.platform.http.internal.InternalOnly;
+import io.smallrye.common.annotation.RunOnVirtualThread;
+import jakarta.validation.Valid;
+import jakarta.validation.constraints.NotNull;
+import jakarta.validation.constraints.Size;
+import jakarta.ws.rs.POST;
+import jakarta.ws.rs.Path;
+import jakarta.ws.rs.Produces;
+import jakarta.ws.rs.core.MediaType;
+import java.util.List;
+import org.eclipse.microprofile.openapi.annotations.Operation;
+
+/** Tells notification-service what the readers of its mails are to their spaces now. */
+@Path("/internal/v1/standings")
+@InternalOnly
+@Produces(MediaType.APPLICATION_JSON)
+@RunOnVirtualThread
+public class InternalStandingResource {
+    private final Standings standings;
+
+    InternalStandingResource(Standings standings) {
+        this.standings = standings;
+    }
+
+    /** The people who are asked for. */
+    public record StandingsRequest(
+            @NotNull @Size(min = 1, max = 1000) List<@NotNull @Valid AccountInSpace> people) {}
+
+    /** The standing of each of them, in any order. */
+    public record StandingsView(List<StandingView> standings) {}
+
+    @POST
+    @Operation(hidden = true)
+    public StandingsView standings(@NotNull @Valid StandingsRequest request) {
+        return new StandingsView(standings.of(request.people()));
+    }
+}

@@ -1,5 +1,0 @@
-/** Lists the spaces that a person belongs to, with their role in each. */
-@NullMarked
-package com.rechain.dao.user.spaces.ownspace;
-
-import org.jspecify.annotations.NullMarked;

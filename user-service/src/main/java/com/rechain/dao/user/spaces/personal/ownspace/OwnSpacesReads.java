@@ -1,0 +1,119 @@
+package com.rechain.dao.user.spaces.personal.ownspace;
+
+import com.rechain.dao.platform.domain.space.SpaceRole;
+import com.rechain.dao.platform.http.paging.Cursor;
+import com.rechain.dao.platform.http.paging.Page;
+import com.rechain.dao.platform.storage.replica.PrimaryFirstReads;
+import com.rechain.dao.platform.storage.replica.ReplicaReads;
+import com.rechain.dao.platform.storage.replica.Versioned;
+import com.rechain.dao.platform.storage.sql.Columns;
+import com.rechain.dao.platform.storage.sql.Sql;
+import com.rechain.dao.user.spaces.core.roster.RoleReads;
+import com.rechain.dao.user.spaces.core.space.lookup.SpaceReads;
+import com.rechain.dao.user.spaces.core.space.lookup.SpaceView;
+import com.rechain.dao.user.spaces.core.weight.WeightLedger;
+import com.rechain.dao.user.spaces.governance.settings.SettingsReads;
+import com.rechain.dao.user.spaces.personal.ownspace.SpaceOverview.OwnMembership;
+import jakarta.enterprise.context.ApplicationScoped;
+import java.sql.Connection;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+
+/** Reads from the replica which spaces a person belongs to. */
+@ApplicationScoped
+class OwnSpacesReads {
+    private static final String SPACES =
+            """
+            SELECT s.*, m.role, m.joined_at, %s AS weight
+            FROM membership m JOIN space s ON s.id = m.space_id
+            WHERE m.account_id = ? AND m.state = 'ACTIVE' AND m.space_id < ?
+            ORDER BY m.space_id DESC LIMIT ?\
+            """
+                    .formatted(WeightLedger.CURRENT_WEIGHT);
+
+    private static final String MEMBERSHIP =
+            """
+            SELECT m.role, m.joined_at, %s AS weight FROM membership m
+            WHERE m.space_id = ? AND m.account_id = ? AND m.state = 'ACTIVE'\
+            """
+                    .formatted(WeightLedger.CURRENT_WEIGHT);
+
+    private static final String SPACE = "SELECT * FROM space WHERE id = ?";
+    private static final String ID = "SELECT id FROM space WHERE slug = ?";
+
+    private final ReplicaReads reads;
+    private final PrimaryFirstReads newest;
+
+    OwnSpacesReads(ReplicaReads reads, PrimaryFirstReads newest) {
+        this.newest = newest;
+        this.reads = reads;
+    }
+
+    /** A page of the spaces of an account, newest space first. */
+    Page<OwnSpaceView> list(UUID accountId, int limit, @Nullable String cursor) {
+        UUID before = Cursor.before(cursor);
+        List<OwnSpaceView> rows =
+                reads.read(c ->
+                        Sql.of(SPACES)
+                                .with(accountId, before, limit + 1)
+                                .list(c, OwnSpacesReads::view));
+        return Page.of(rows, limit, row -> Cursor.encode(row.space().id()));
+    }
+
+    Versioned<Optional<UUID>> idOf(String slug, long required) {
+        return reads.read(required, c -> Sql.of(ID).with(slug).first(c, row -> Columns.id(row, 1)));
+    }
+
+    /** The overview of any space, also of a private one. */
+    Versioned<Optional<SpaceOverview>> withoutMembership(UUID id, long required) {
+        return reads.read(
+                required,
+                c -> {
+                    Optional<SpaceView> space = Sql.of(SPACE).with(id).first(c, SpaceReads::view);
+                    return space.isEmpty()
+                            ? Optional.empty()
+                            : Optional.of(
+                                    new SpaceOverview(
+                                            space.get(),
+                                            SettingsReads.latest(c, id),
+                                            space.get().token() == null
+                                                    ? null
+                                                    : RoleReads.admins(c, id),
+                                            null));
+                });
+    }
+
+    Versioned<Optional<OwnMembership>> membership(UUID spaceId, UUID accountId, long required) {
+        return reads.read(required, c -> membership(c, spaceId, accountId));
+    }
+
+    /** From the primary, which has a removal at once. */
+    Optional<OwnMembership> currentMembership(UUID spaceId, UUID accountId) {
+        return newest.read(c -> membership(c, spaceId, accountId));
+    }
+
+    private static Optional<OwnMembership> membership(
+            Connection connection, UUID spaceId, UUID accountId) throws SQLException {
+        return Sql.of(MEMBERSHIP)
+                .with(spaceId, accountId)
+                .first(
+                        connection,
+                        row ->
+                                new OwnMembership(
+                                        SpaceRole.valueOf(row.getString("role")),
+                                        WeightLedger.weight(row),
+                                        Columns.instant(row, "joined_at")));
+    }
+
+    private static OwnSpaceView view(ResultSet row) throws SQLException {
+        return new OwnSpaceView(
+                SpaceReads.view(row),
+                SpaceRole.valueOf(row.getString("role")),
+                WeightLedger.weight(row),
+                Columns.instant(row, "joined_at"));
+    }
+}

@@ -1,0 +1,77 @@
+package com.rechain.dao.user.spaces.personal.personaldata;
+
+import com.rechain.dao.platform.storage.sql.Columns;
+import com.rechain.dao.platform.storage.sql.Primary;
+import com.rechain.dao.platform.storage.sql.Sql;
+import com.rechain.dao.user.identity.account.AccountClosingStep;
+import com.rechain.dao.user.identity.account.AccountService;
+import com.rechain.dao.user.identity.account.lookup.AccountView;
+import com.rechain.dao.user.shared.text.email.EmailAddress;
+import com.rechain.dao.user.spaces.core.register.RegisterDetails;
+import jakarta.enterprise.context.ApplicationScoped;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.time.Clock;
+import java.time.Instant;
+import java.util.List;
+import java.util.UUID;
+
+/**
+ * Removes the address of a closed account from invitations and links that were mailed there. They
+ * cannot be used any more. An address that was never confirmed may belong to another person, so its
+ * invitations stay.
+ */
+@ApplicationScoped
+class AddressErasure implements AccountClosingStep {
+    private static final String INVITATIONS = "SELECT id FROM invitation WHERE mailbox = ?";
+    private static final String REVOKE =
+            """
+            UPDATE invitation SET state = 'REVOKED', answered_at = ?
+            WHERE mailbox = ? AND state = 'PENDING'\
+            """;
+    private static final String FORGET_INVITATIONS =
+            "UPDATE invitation SET address = '', mailbox = '', invitee_name = NULL WHERE mailbox = ?";
+    private static final String FORGET_LINKS =
+            "UPDATE mail_link SET address = '', revoked_at = COALESCE(revoked_at, ?) WHERE ";
+
+    private final AccountService accounts;
+    private final Primary primary;
+    private final Clock clock;
+    private final RegisterDetails details;
+
+    AddressErasure(AccountService accounts, Primary primary, Clock clock, RegisterDetails details) {
+        this.details = details;
+        this.accounts = accounts;
+        this.primary = primary;
+        this.clock = clock;
+    }
+
+    @Override
+    public void close(UUID accountId) {
+        accounts.find(accountId)
+                .filter(account -> account.emailVerifiedAt() != null)
+                .map(AccountView::email)
+                .flatMap(EmailAddress::parse)
+                .ifPresent(address -> primary.call(connection -> forget(connection, address)));
+    }
+
+    private int forget(Connection connection, EmailAddress address) throws SQLException {
+        Instant now = clock.instant();
+        String mailbox = address.mailbox();
+        List<UUID> invitations =
+                Sql.of(INVITATIONS).with(mailbox).list(connection, row -> Columns.id(row, "id"));
+        for (UUID invitation : invitations) {
+            Sql.of(FORGET_LINKS).with(now).add("subject_id = ?", invitation).update(connection);
+        }
+        details.forget(invitations);
+        Sql.of(REVOKE).with(now, mailbox).update(connection);
+        Sql.of(FORGET_INVITATIONS).with(mailbox).update(connection);
+        // Links that were asked for before an account had the address. Those of other accounts
+        // stay:
+        // one of them may undo a theft.
+        return Sql.of(FORGET_LINKS)
+                .with(now)
+                .add("account_id IS NULL AND address IN (?, ?)", address.text(), address.key())
+                .update(connection);
+    }
+}

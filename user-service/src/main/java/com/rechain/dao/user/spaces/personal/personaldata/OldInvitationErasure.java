@@ -1,0 +1,66 @@
+package com.rechain.dao.user.spaces.personal.personaldata;
+
+import com.rechain.dao.platform.background.schedule.DueWork;
+import com.rechain.dao.platform.storage.sql.Primary;
+import com.rechain.dao.platform.storage.sql.Sql;
+import com.rechain.dao.user.spaces.core.register.KeptMemberships;
+import com.rechain.dao.user.spaces.core.register.RegisterDetails;
+import io.quarkus.scheduler.Scheduled;
+import jakarta.enterprise.context.ApplicationScoped;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+
+/**
+ * Removes the addresses, names and numbers from old invitations. Many of them belong to people who
+ * never had an account that they could close. One that keeps a membership for its address still
+ * needs it.
+ */
+@ApplicationScoped
+class OldInvitationErasure {
+    private static final Duration KEPT = Duration.ofDays(90);
+    // Each invitation is looked at for a month, and then never again.
+    private static final Duration LOOKED_AT = Duration.ofDays(30);
+    private static final String FORGET =
+            """
+            UPDATE invitation i SET address = '', mailbox = '', invitee_name = NULL
+            WHERE expires_at > ? AND expires_at <= ? AND mailbox <> '' AND NOT %s LIMIT 1000\
+            """
+                    .formatted(KeptMemberships.IS_KEEPING);
+
+    private static final String WITH_DETAILS =
+            """
+            SELECT i.id FROM invitation i JOIN register_entry r ON r.space_id = i.space_id AND r.person_id = i.id
+            WHERE i.expires_at > ? AND i.expires_at <= ? LIMIT 1000\
+            """;
+
+    private final DueWork work;
+    private final Primary primary;
+    private final Clock clock;
+    private final RegisterDetails details;
+
+    OldInvitationErasure(Primary primary, Clock clock, DueWork work, RegisterDetails details) {
+        this.details = details;
+        this.work = work;
+        this.primary = primary;
+        this.clock = clock;
+    }
+
+    /** Removes the addresses of invitations that expired 90 days ago, used or not. */
+    @Scheduled(every = "6h", delayed = "25m")
+    void forget() {
+        Instant until = clock.instant().minus(KEPT);
+        // In steps, so that locks are short.
+        work.drain(() -> forget(until) + forgetDetails(until) > 0);
+    }
+
+    private int forget(Instant until) {
+        return primary.call(connection ->
+                Sql.of(FORGET).with(until.minus(LOOKED_AT), until).update(connection));
+    }
+
+    private int forgetDetails(Instant until) {
+        return details.forget(
+                primary.call(Sql.of(WITH_DETAILS).with(until.minus(LOOKED_AT), until)::ids));
+    }
+}

@@ -1,0 +1,67 @@
+package com.rechain.dao.user.spaces.personal.personaldata;
+
+import com.rechain.dao.platform.storage.sql.Columns;
+import com.rechain.dao.platform.storage.sql.Primary;
+import com.rechain.dao.platform.storage.sql.Sql;
+import com.rechain.dao.user.identity.account.AccountClosingStep;
+import jakarta.enterprise.context.ApplicationScoped;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.List;
+import java.util.UUID;
+
+/**
+ * Removes texts by and about the holder of a closed account: messages in invitations, reasons of
+ * removals, and the responses that are kept for repeated requests.
+ */
+@ApplicationScoped
+class TextErasure implements AccountClosingStep {
+    private static final String MESSAGES =
+            "UPDATE invitation SET message = '' WHERE invited_by = ? AND message <> ''";
+    private static final String REASONS = "UPDATE removal SET reason = '' WHERE account_id = ?";
+    private static final String RESPONSES =
+            "SELECT scope_id, caller_id, request_key FROM idempotency_key WHERE caller_id = ?";
+    // Registrations have no caller yet.
+    private static final String REGISTRATION = " AND location = ?";
+    private static final String DELETE_RESPONSE =
+            "DELETE FROM idempotency_key WHERE scope_id = ? AND caller_id = ? AND request_key = ?";
+    private static final UUID NO_ACCOUNT = new UUID(0, 0);
+
+    private final Primary primary;
+
+    TextErasure(Primary primary) {
+        this.primary = primary;
+    }
+
+    private record ResponseKey(UUID scopeId, UUID callerId, String requestKey) {}
+
+    @Override
+    public void close(UUID accountId) {
+        primary.call(connection -> forget(connection, accountId));
+    }
+
+    private static int forget(Connection connection, UUID accountId) throws SQLException {
+        Sql.of(MESSAGES).with(accountId).update(connection);
+        Sql.of(REASONS).with(accountId).update(connection);
+        deleteResponses(connection, Sql.of(RESPONSES).with(accountId));
+        return deleteResponses(
+                connection,
+                Sql.of(RESPONSES).with(NO_ACCOUNT).add(REGISTRATION, "/api/v1/users/" + accountId));
+    }
+
+    /** Reads without locks first, so that it does not wait for requests that are being answered. */
+    private static int deleteResponses(Connection connection, Sql select) throws SQLException {
+        List<ResponseKey> keys =
+                select.list(
+                        connection,
+                        row ->
+                                new ResponseKey(
+                                        Columns.id(row, 1), Columns.id(row, 2), row.getString(3)));
+        for (ResponseKey key : keys) {
+            Sql.of(DELETE_RESPONSE)
+                    .with(key.scopeId(), key.callerId(), key.requestKey())
+                    .update(connection);
+        }
+        return keys.size();
+    }
+}

@@ -1,5 +1,0 @@
-/** Tells proposal-service in one response what it needs to decide whether a user may publish. */
-@NullMarked
-package com.rechain.dao.user.spaces.publishing;
-
-import org.jspecify.annotations.NullMarked;

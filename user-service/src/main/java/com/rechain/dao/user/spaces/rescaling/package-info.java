@@ -1,8 +1,0 @@
-/**
- * Changes the decimals of a space. {@code WeightRescaling} converts the weights of members,
- * invitations and settings in one transaction, or refuses with the cause.
- */
-@NullMarked
-package com.rechain.dao.user.spaces.rescaling;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,8 +1,0 @@
-/**
- * Tells notification-service who runs a space and who has left it. It needs this for spaces that
- * are older than itself.
- */
-@NullMarked
-package com.rechain.dao.user.spaces.roster.export;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,6 +1,0 @@
-package com.rechain.dao.user.spaces.settings;
-
-import com.rechain.dao.platform.domain.weight.WeightScale;
-
-/** Settings, and how the amounts of weight in them are read. */
-public record ScaledSettings(SettingsView settings, WeightScale scale) {}

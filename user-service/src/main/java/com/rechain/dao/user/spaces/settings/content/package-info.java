@@ -1,8 +1,0 @@
-/**
- * What the settings of a space say: their form, the rules that they must keep, and their canonical
- * JSON.
- */
-@NullMarked
-package com.rechain.dao.user.spaces.settings.content;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,8 +1,0 @@
-/**
- * The governance settings of a space: who may publish proposals, how many members sign them, and
- * how long their actions wait. Owners, admins or a proposal change them.
- */
-@NullMarked
-package com.rechain.dao.user.spaces.settings;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** What a new space is founded with: the request, its template and its first settings. */
-@NullMarked
-package com.rechain.dao.user.spaces.space.founding;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Tells notification-service who is a member, has asked to join or is invited, before it mails. */
-@NullMarked
-package com.rechain.dao.user.spaces.standing;
-
-import org.jspecify.annotations.NullMarked;

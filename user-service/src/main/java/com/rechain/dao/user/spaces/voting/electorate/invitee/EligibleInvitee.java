@@ -1,0 +1,18 @@
+package com.rechain.dao.user.spaces.voting.electorate.invitee;
+
+import com.rechain.dao.user.spaces.core.weight.Weight;
+import java.util.List;
+import java.util.UUID;
+
+/**
+ * A person who is invited and not a member yet.
+ *
+ * @param invitationIds all open invitations of the person, newest first
+ * @param weight what the newest one offers
+ * @param weightDecimals the decimals of that weight, which are the present ones of the space
+ */
+public record EligibleInvitee(List<UUID> invitationIds, Weight weight, int weightDecimals) {
+    public EligibleInvitee {
+        invitationIds = List.copyOf(invitationIds);
+    }
+}

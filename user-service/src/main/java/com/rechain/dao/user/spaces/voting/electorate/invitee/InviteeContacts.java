@@ -1,0 +1,193 @@
+package com.rechain.dao.user.spaces.voting.electorate.invitee;
+
+import com.rechain.dao.platform.domain.userservice.BulkCalls;
+import com.rechain.dao.platform.domain.userservice.Contact;
+import com.rechain.dao.platform.domain.userservice.ElectorateApi.InviteeContact;
+import com.rechain.dao.platform.storage.sql.Columns;
+import com.rechain.dao.platform.storage.sql.Primary;
+import com.rechain.dao.platform.storage.sql.Sql;
+import com.rechain.dao.user.identity.contact.ContactView;
+import com.rechain.dao.user.identity.contact.Contacts;
+import com.rechain.dao.user.shared.text.email.EmailAddress;
+import com.rechain.dao.user.spaces.core.roster.MembershipState;
+import com.rechain.dao.user.spaces.core.weight.Weight;
+import com.rechain.dao.user.spaces.members.invitation.Invitation;
+import com.rechain.dao.user.spaces.members.invitation.InvitationRows;
+import com.rechain.dao.user.spaces.members.invitation.Invitee;
+import com.rechain.dao.user.spaces.members.invitation.validity.InvitedPerson;
+import com.rechain.dao.user.spaces.members.invitation.validity.SpaceFacts;
+import jakarta.enterprise.context.ApplicationScoped;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.time.Clock;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Finds the people behind frozen invitations, and their present invitations. Reads the primary. */
+@ApplicationScoped
+public class InviteeContacts {
+    private static final String FROZEN =
+            """
+            SELECT i.*, f.id AS frozen_id FROM invitation f JOIN invitation i ON i.id = COALESCE(f.corrected_to, f.id)
+            WHERE f.space_id = ? AND f.kind <> 'LINK' AND f.id IN \
+            """;
+    private static final String LINKS =
+            """
+            SELECT l.id, l.subject_id, l.address, COALESCE(i.invitee_locale, inviter.locale) AS locale
+            FROM mail_link l JOIN invitation i ON i.id = l.subject_id
+            LEFT JOIN account inviter ON inviter.id = i.invited_by
+            WHERE l.used_at IS NULL AND l.revoked_at IS NULL AND l.expires_at > ?
+                AND i.state = 'PENDING' AND NOT (i.mail_state <=> 'REFUSED') AND l.subject_id IN \
+            """;
+
+    private final Contacts contacts;
+    private final Primary primary;
+    private final Clock clock;
+
+    InviteeContacts(Contacts contacts, Primary primary, Clock clock) {
+        this.contacts = contacts;
+        this.primary = primary;
+        this.clock = clock;
+    }
+
+    /**
+     * A frozen invitation, its person, and the newest one that is unanswered, else the addressed
+     * one.
+     *
+     * @param addressed the frozen one, or the one to its corrected address
+     */
+    private record Invited(
+            UUID frozenId, Invitation addressed, InvitedPerson person, Invitation latest) {}
+
+    private record OpenLink(UUID id, UUID invitationId, String address, @Nullable String locale) {}
+
+    /** The people who have an open invitation now, each with the weight of the newest. */
+    public Map<InviteeContact, Weight> open(UUID spaceId) {
+        Map<UUID, Weight> weights = new HashMap<>();
+        primary.call(c -> OpenInvitations.at(c, spaceId, clock.instant()))
+                .forEach(one -> weights.put(one.invitationIds().getFirst(), one.weight()));
+        return BulkCalls.of(weights.keySet(), ids -> of(spaceId, ids)).stream()
+                .collect(
+                        Collectors.toMap(
+                                one -> one,
+                                one -> Objects.requireNonNull(weights.get(one.invitationId()))));
+    }
+
+    /** Takes 1 to 1,000 ids. Unknown ones are left out. */
+    List<InviteeContact> of(UUID spaceId, List<UUID> invitationIds) {
+        List<Invited> all = primary.call(c -> invited(new SpaceFacts(c, spaceId), invitationIds));
+        if (all.isEmpty()) {
+            return List.of();
+        }
+        Map<UUID, OpenLink> links = links(all.stream().map(one -> one.latest().id()).toArray());
+        Map<@Nullable UUID, ContactView> accounts = new HashMap<>();
+        contacts.of(
+                        all.stream()
+                                .flatMap(one -> Stream.ofNullable(one.person().accountId()))
+                                .toList())
+                .forEach(account -> accounts.put(account.id(), account));
+        return all.stream()
+                .map(one ->
+                        contact(
+                                one,
+                                accounts.get(one.person().accountId()),
+                                links.get(one.latest().id())))
+                .toList();
+    }
+
+    private static List<Invited> invited(SpaceFacts facts, List<UUID> ids) throws SQLException {
+        List<Map.Entry<UUID, Invitation>> frozen =
+                Sql.of(FROZEN)
+                        .with(facts.spaceId())
+                        .add(Sql.marks(ids.size()), ids.toArray())
+                        .list(
+                                facts.connection(),
+                                row ->
+                                        Map.entry(
+                                                Columns.id(row, "frozen_id"),
+                                                InvitationRows.invitation(row)));
+        Map<Invitee, InvitedPerson> people =
+                facts.people(frozen.stream().map(one -> one.getValue().invitee()).toList());
+        Map<InvitedPerson, List<Invitation>> unanswered = facts.unanswered(people.values());
+        List<Invited> all = new ArrayList<>();
+        for (Map.Entry<UUID, Invitation> entry : frozen) {
+            Invitation one = entry.getValue();
+            InvitedPerson person = Objects.requireNonNull(people.get(one.invitee()));
+            Optional<Invitation> latest =
+                    unanswered.getOrDefault(person, List.of()).stream()
+                            .max(Comparator.comparing(Invitation::sentAt));
+            all.add(new Invited(entry.getKey(), one, person, latest.orElse(one)));
+        }
+        return all;
+    }
+
+    private Map<UUID, OpenLink> links(Object[] invitationIds) {
+        Sql select =
+                Sql.of(LINKS)
+                        .with(clock.instant())
+                        .add(Sql.marks(invitationIds.length), invitationIds);
+        Map<UUID, OpenLink> links = new HashMap<>();
+        primary.call(c -> select.list(c, InviteeContacts::link))
+                .forEach(link -> links.put(link.invitationId(), link));
+        return links;
+    }
+
+    private static OpenLink link(ResultSet row) throws SQLException {
+        return new OpenLink(
+                Columns.id(row, 1), Columns.id(row, 2), row.getString(3), row.getString(4));
+    }
+
+    private static InviteeContact contact(
+            Invited one, @Nullable ContactView account, @Nullable OpenLink link) {
+        // Admins learn neither the account behind an address nor the address of an account.
+        String email = one.addressed().invitee() instanceof Invitee.Address to ? to.text() : null;
+        String name =
+                email == null && account != null
+                        ? account.displayName()
+                        : one.latest().offer().name();
+        Contact reader = link == null ? null : reader(one, account, link);
+        return new InviteeContact(
+                one.frozenId(),
+                name,
+                email == null || email.isEmpty() ? null : email,
+                one.person().state() == MembershipState.ACTIVE ? one.person().accountId() : null,
+                link == null || reader == null ? null : link.id(),
+                reader);
+    }
+
+    /** Null if the account is suspended, or has given up the address of the link. */
+    private static @Nullable Contact reader(
+            Invited one, @Nullable ContactView account, OpenLink link) {
+        if (one.person().accountId() == null) {
+            return new Contact(
+                    one.frozenId(),
+                    link.address(),
+                    link.locale(),
+                    null,
+                    one.latest().offer().name(),
+                    null);
+        }
+        boolean isOwn =
+                EmailAddress.parse(link.address())
+                        .filter(address -> address.mailbox().equals(one.person().mailbox()))
+                        .isPresent();
+        return account == null || !isOwn
+                ? null
+                : new Contact(
+                        account.id(),
+                        link.address(),
+                        account.locale() == null ? link.locale() : account.locale(),
+                        account.timeZone(),
+                        account.displayName(),
+                        account.handle());
+    }
+}

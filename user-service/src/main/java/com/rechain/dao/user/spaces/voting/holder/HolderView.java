@@ -1,0 +1,21 @@
+package com.rechain.dao.user.spaces.voting.holder;
+
+import com.rechain.dao.user.chain.Addresses;
+import com.rechain.dao.user.chain.BlockView;
+import java.util.UUID;
+import org.eclipse.microprofile.openapi.annotations.media.Schema;
+import org.jspecify.annotations.Nullable;
+
+/** An address in the newest reading of a space's token. */
+@Schema(name = "SpaceHolder")
+record HolderView(
+        @Schema(examples = Addresses.EXAMPLE) String address,
+        @Schema(description = "The id of its account, which need not exist") UUID userId,
+        @Schema(
+                        examples = "250",
+                        description =
+                                "The own weight; 0 if the address is excluded or below the minimum")
+                String weight,
+        @Schema(description = "In the smallest unit of the token") String balance,
+        @Schema(description = "The address that this weight flows to") @Nullable String delegate,
+        BlockView block) {}

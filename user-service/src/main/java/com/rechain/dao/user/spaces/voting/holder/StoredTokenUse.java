@@ -1,0 +1,35 @@
+package com.rechain.dao.user.spaces.voting.holder;
+
+import com.rechain.dao.platform.storage.sql.Primary;
+import com.rechain.dao.platform.storage.sql.Sql;
+import com.rechain.dao.user.chain.token.Token;
+import com.rechain.dao.user.chain.token.TokenUse;
+import jakarta.enterprise.context.ApplicationScoped;
+
+/** Finds the spaces of a token on the primary. */
+@ApplicationScoped
+class StoredTokenUse implements TokenUse {
+    private static final String SPACE =
+            "SELECT 1 FROM space WHERE token_contract = ? AND token_chain_id = ? AND (closed_at IS NULL OR ?) LIMIT 1";
+
+    private final Primary primary;
+
+    StoredTokenUse(Primary primary) {
+        this.primary = primary;
+    }
+
+    @Override
+    public boolean hasSpace(Token token) {
+        return exists(token, true);
+    }
+
+    @Override
+    public boolean hasOpenSpace(Token token) {
+        return exists(token, false);
+    }
+
+    private boolean exists(Token token, boolean evenClosed) {
+        Sql space = Sql.of(SPACE).with(token.contract().hex(), token.chainId(), evenClosed);
+        return primary.call(c -> space.first(c, _ -> true)).isPresent();
+    }
+}

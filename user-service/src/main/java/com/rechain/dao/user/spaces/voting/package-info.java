@@ -1,0 +1,5 @@
+/** Who may vote and publish in a space: electorates, delegations and the holders of its token. */
+@NullMarked
+package com.rechain.dao.user.spaces.voting;
+
+import org.jspecify.annotations.NullMarked;

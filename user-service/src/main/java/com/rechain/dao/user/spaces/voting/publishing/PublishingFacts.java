@@ -1,0 +1,43 @@
+package com.rechain.dao.user.spaces.voting.publishing;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.rechain.dao.platform.domain.space.SpaceRole;
+import com.rechain.dao.user.spaces.core.weight.Weight;
+import com.rechain.dao.user.spaces.governance.settings.SettingsView;
+import com.rechain.dao.user.spaces.governance.settings.content.TokenSettings;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What proposal-service needs to know to decide whether a user may publish a proposal.
+ *
+ * @param role null if the user is not a member
+ * @param weight null if the settings require none of this user
+ * @param refusedChanges the changes of settings that would be refused now
+ * @param closedReason why operators have closed the space; null if it is open
+ * @param mostOpenProposals how many proposals of the space can be undecided at the same time
+ * @param leastTotalWeight what all members weigh at least; null unless the vote is secret
+ * @param token the rule that every vote of a token space gets
+ * @param tokenProblem why the token allows no vote now, for people
+ */
+public record PublishingFacts(
+        @Nullable SpaceRole role,
+        @Nullable Weight weight,
+        SettingsView settings,
+        List<RefusedChange> refusedChanges,
+        @Nullable String closedReason,
+        int mostOpenProposals,
+        int weightDecimals,
+        @Nullable String weightUnit,
+        @Nullable String leastTotalWeight,
+        @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable TokenSettings token,
+        @Nullable String tokenProblem) {
+
+    /**
+     * A change that would be refused.
+     *
+     * @param index the position in {@link PublishingQuestion#changes}, counted from 0
+     * @param why the reason, for people
+     */
+    public record RefusedChange(int index, String why) {}
+}

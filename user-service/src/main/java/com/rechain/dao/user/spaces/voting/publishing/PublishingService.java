@@ -1,0 +1,154 @@
+package com.rechain.dao.user.spaces.voting.publishing;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.rechain.dao.platform.domain.space.SpaceRole;
+import com.rechain.dao.platform.domain.weight.WeightScale;
+import com.rechain.dao.platform.storage.sql.Primary;
+import com.rechain.dao.user.spaces.core.limit.SpaceLimits;
+import com.rechain.dao.user.spaces.core.limit.SpaceTerms;
+import com.rechain.dao.user.spaces.core.weight.Weight;
+import com.rechain.dao.user.spaces.core.weight.WeightScaleRows;
+import com.rechain.dao.user.spaces.governance.settings.ScaledSettings;
+import com.rechain.dao.user.spaces.governance.settings.SettingsOutcome;
+import com.rechain.dao.user.spaces.governance.settings.SettingsService;
+import com.rechain.dao.user.spaces.governance.settings.SettingsView;
+import com.rechain.dao.user.spaces.governance.settings.content.TokenSettings;
+import com.rechain.dao.user.spaces.members.membership.MembershipService;
+import com.rechain.dao.user.spaces.voting.electorate.ElectorateService;
+import com.rechain.dao.user.spaces.voting.publishing.PublishingFacts.RefusedChange;
+import jakarta.enterprise.context.ApplicationScoped;
+import java.math.BigInteger;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+
+/** Collects from the primary database what decides whether a user may publish a proposal. */
+@ApplicationScoped
+public class PublishingService {
+    private static final String NO_THRESHOLD = "0";
+
+    private final SettingsService settings;
+    private final MembershipService memberships;
+    private final ElectorateService electorates;
+    private final SpaceLimits limits;
+    private final Primary primary;
+    private final TokenPublishing tokens;
+
+    PublishingService(
+            SettingsService settings,
+            MembershipService memberships,
+            ElectorateService electorates,
+            SpaceLimits limits,
+            Primary primary,
+            TokenPublishing tokens) {
+        this.settings = settings;
+        this.memberships = memberships;
+        this.electorates = electorates;
+        this.limits = limits;
+        this.primary = primary;
+        this.tokens = tokens;
+    }
+
+    /** The facts for {@code question}; empty if there is no such space. */
+    Optional<PublishingFacts> facts(UUID spaceId, PublishingQuestion question) {
+        SpaceTerms terms = limits.find(spaceId).orElse(null);
+        if (terms == null) {
+            return Optional.empty();
+        }
+        ScaledSettings present = settings.current(spaceId);
+        PublishingFacts facts = facts(present.settings(), terms, present.scale(), question);
+        // Weights are read apart from the settings, and must have the decimals that are sent with
+        // them.
+        boolean hasWeights =
+                facts.weight() != null
+                        || facts.leastTotalWeight() != null
+                        || !question.changes().isEmpty();
+        return !hasWeights || present.scale().equals(scale(spaceId))
+                ? Optional.of(facts)
+                : facts(spaceId, question);
+    }
+
+    private WeightScale scale(UUID spaceId) {
+        return primary.call(c -> WeightScaleRows.current(c, spaceId));
+    }
+
+    private PublishingFacts facts(
+            SettingsView present,
+            SpaceTerms terms,
+            WeightScale scale,
+            PublishingQuestion question) {
+        UUID spaceId = present.spaceId();
+        boolean isSecret = Boolean.TRUE.equals(question.secret());
+        TokenSettings token = present.settings().token();
+        SpaceRole role = memberships.role(spaceId, question.userId()).orElse(null);
+        return new PublishingFacts(
+                role,
+                weight(present, role, question),
+                present,
+                refused(spaceId, question.changes()),
+                terms.closedReason(),
+                terms.limits().openProposals(),
+                scale.decimals(),
+                scale.unit(),
+                isSecret || (token != null && isSecretByDefault(present))
+                        ? leastTotal(spaceId, token).toString()
+                        : null,
+                token,
+                token == null ? null : tokens.problem(token.rule(), question.before(), isSecret));
+    }
+
+    private static boolean isSecretByDefault(SettingsView present) {
+        Map<String, Object> rules = present.settings().defaultRules();
+        return rules != null && rules.get("secret") != null;
+    }
+
+    private BigInteger leastTotal(UUID spaceId, @Nullable TokenSettings token) {
+        return token == null ? electorates.leastTotal(spaceId) : tokens.total(token.rule());
+    }
+
+    private @Nullable Weight weight(
+            SettingsView present, @Nullable SpaceRole role, PublishingQuestion question) {
+        if (present.settings().proposing().threshold().equals(NO_THRESHOLD)) {
+            return null;
+        }
+        TokenSettings token = present.settings().token();
+        if (token == null) {
+            return electorates.weightBefore(
+                    present.spaceId(), question.userId(), question.before());
+        }
+        // Founders and appointed authors need no wallet.
+        return role != null && role != SpaceRole.MEMBER
+                ? null
+                : tokens.weight(
+                        token.rule(),
+                        question.userId(),
+                        new BigInteger(present.settings().proposing().threshold()));
+    }
+
+    private List<RefusedChange> refused(UUID spaceId, List<ObjectNode> changes) {
+        List<RefusedChange> refused = new ArrayList<>();
+        for (int i = 0; i < changes.size(); i++) {
+            String why = refusal(settings.preview(spaceId, changes.get(i)));
+            if (why != null) {
+                refused.add(new RefusedChange(i, why));
+            }
+        }
+        return refused;
+    }
+
+    private static @Nullable String refusal(SettingsOutcome outcome) {
+        return switch (outcome) {
+            case SettingsOutcome.Set _ -> null;
+            case SettingsOutcome.Invalid(String why) -> why;
+            case SettingsOutcome.Refused(var problem) -> problem.detail();
+            case SettingsOutcome.Stale _,
+                    SettingsOutcome.NotAllowed _,
+                    SettingsOutcome.OnlyByProposal _,
+                    SettingsOutcome.UnknownSpace _ ->
+                    throw new IllegalStateException("A preview cannot end with " + outcome);
+        };
+    }
+}

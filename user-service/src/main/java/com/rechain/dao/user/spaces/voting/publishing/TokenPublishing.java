@@ -1,0 +1,121 @@
+package com.rechain.dao.user.spaces.voting.publishing;
+
+import com.rechain.dao.platform.storage.sql.Primary;
+import com.rechain.dao.tally.chain.Address;
+import com.rechain.dao.tally.chain.WalletId;
+import com.rechain.dao.tally.rules.SecretLimits;
+import com.rechain.dao.tally.rules.TokenRule;
+import com.rechain.dao.user.chain.Chains;
+import com.rechain.dao.user.chain.listing.Listing;
+import com.rechain.dao.user.chain.listing.Listings;
+import com.rechain.dao.user.chain.reading.ReadingRows;
+import com.rechain.dao.user.chain.token.Token;
+import com.rechain.dao.user.chain.token.TokenDelegation;
+import com.rechain.dao.user.chain.token.TokenRows;
+import com.rechain.dao.user.chain.tracking.RecentWeights;
+import com.rechain.dao.user.chain.tracking.TokenService;
+import com.rechain.dao.user.identity.account.AccountService;
+import com.rechain.dao.user.identity.account.lookup.AccountView;
+import com.rechain.dao.user.spaces.core.weight.Weight;
+import jakarta.enterprise.context.ApplicationScoped;
+import java.math.BigInteger;
+import java.time.Instant;
+import java.util.Optional;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Tells whether a token space can hold a vote, and what its holders weigh in the newest reading.
+ */
+@ApplicationScoped
+class TokenPublishing {
+    private final Chains chains;
+    private final Listings listings;
+    private final Primary primary;
+    private final AccountService accounts;
+    private final TokenService tokens;
+    private final RecentWeights recent;
+
+    TokenPublishing(
+            Chains chains,
+            Listings listings,
+            Primary primary,
+            AccountService accounts,
+            TokenService tokens,
+            RecentWeights recent) {
+        this.chains = chains;
+        this.listings = listings;
+        this.primary = primary;
+        this.accounts = accounts;
+        this.tokens = tokens;
+        this.recent = recent;
+    }
+
+    /**
+     * The own and the delegated weight of an account. Only a whole reading finds new delegations,
+     * so one is ordered if a wallet has less than {@code needed}.
+     */
+    Weight weight(TokenRule rule, UUID accountId, BigInteger needed) {
+        Listing listing = listings.current(rule).orElse(null);
+        if (listing == null) {
+            return Weight.ZERO;
+        }
+        Optional<Address> wallet =
+                accounts.findActive(accountId)
+                        .map(AccountView::wallet)
+                        .map(found -> Address.of(found.address()))
+                        .filter(address -> WalletId.of(rule.chainId(), address).equals(accountId));
+        BigInteger own =
+                wallet.flatMap(address -> recent.after(listing.block(), rule, address))
+                        .orElseGet(() -> listings.weight(listing, accountId));
+        BigInteger weight =
+                listings.delegate(listing, accountId)
+                        .map(delegate -> delegate.received().add(own))
+                        .orElse(own);
+        if (wallet.isPresent()
+                && rule.delegation() == TokenRule.Delegation.TOKEN
+                && weight.compareTo(needed) < 0) {
+            tokens.readAgain(rule);
+        }
+        return new Weight(weight);
+    }
+
+    BigInteger total(TokenRule rule) {
+        return listings.current(rule).map(listings::totals).orElse(Listing.Totals.NONE).weight();
+    }
+
+    /** The reason against publishing at {@code now}, for people; null if there is none. */
+    @Nullable String problem(TokenRule rule, Instant now, boolean isSecret) {
+        if (chains.find(rule.chainId()).isEmpty()) {
+            return "This platform no longer reads chain %d. Ask its operator."
+                    .formatted(rule.chainId());
+        }
+        Token token = primary.call(c -> TokenRows.find(c, rule)).orElseThrow();
+        if (token.refusal() != null) {
+            return token.refusal().detail();
+        }
+        if (TokenDelegation.isUnreadable(rule, token)) {
+            return TokenDelegation.UNSUPPORTED
+                    + " Turn delegation off in the settings of the space.";
+        }
+        Listing listing =
+                primary.call(c -> ReadingRows.newest(c, token.id()))
+                        .map(reading -> Listing.of(reading, rule))
+                        .orElse(null);
+        if (listing == null || token.deployment() == null) {
+            return "The holders of the token are still being found. The page of the space shows the progress.";
+        }
+        Instant earliest = token.deployment().time().plusSeconds(rule.leadSeconds());
+        if (now.isBefore(earliest)) {
+            return "The token is too new: a vote would count the balances from before its deployment. Publish after %s."
+                    .formatted(earliest);
+        }
+        if (isSecret && listings.totals(listing).holders() > SecretLimits.VOTERS) {
+            return "A secret vote can have at most %d holders. Raise the minimum in the settings of the space, or vote openly."
+                    .formatted(SecretLimits.VOTERS);
+        }
+        return listings.isTooLong(listing)
+                ? "More than a million holders would vote. Raise the minimum in the settings of the space."
+                : null;
+    }
+}

@@ -1,8 +1,0 @@
-/**
- * Imports the weights of many members from a list or JSON. If one line is not valid, nothing is
- * imported.
- */
-@NullMarked
-package com.rechain.dao.user.spaces.weightimport;
-
-import org.jspecify.annotations.NullMarked;
