@@ -1,8 +1,9 @@
 /**
  * Mail. {@code queue} stores the mails that wait, and {@code sending} claims the due ones. {@code
- * check} drops outdated or unwanted news, {@code render} writes the text with {@code phrase} and
- * {@code voteresult}, and {@code smtp} delivers it. {@code unsubscribe} serves the link at the end
- * of a mail. {@code meeting} has the kinds and the facts of the mails about a general meeting.
+ * check} drops outdated or unwanted news, {@code compose} builds the content, {@code render} writes
+ * the text with {@code phrase} and {@code voteresult}, and {@code smtp} delivers it. {@code
+ * unsubscribe} serves the link at the end of a mail. {@code meeting} has the kinds and the facts of
+ * the mails about a general meeting.
  *
  * <p>To add a mail about news, which people can turn off:
  *
@@ -16,7 +17,8 @@
  * </ol>
  *
  * <p>A mail that user-service requests, such as a security notice, needs the texts {@code
- * mail.<KIND>.*}; {@link com.rechain.dao.notification.mail.render.RequestedMailComposer} writes it.
+ * mail.<KIND>.*}; {@link com.rechain.dao.notification.mail.compose.RequestedMailComposer} writes
+ * it.
  */
 @NullMarked
 package com.rechain.dao.notification.mail;

@@ -5,7 +5,7 @@ public enum MeetingMailKind {
     NOTICE,
     /** A postal meeting ends soon. */
     REMINDER,
-    /** A postal meeting ends later. */
+    /** The postal deadline was extended. */
     EXTENDED,
     CANCELED,
     /** The results, and each ballot in the reader's name. */

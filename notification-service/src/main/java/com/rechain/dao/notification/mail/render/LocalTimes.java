@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Writes instants as people read them: in their language and time zone. */
 @ApplicationScoped
-class LocalTimes {
+public class LocalTimes {
     private static final Map<Language, DateTimeFormatter> FORMATS = formats("EEEEMMMMd");
     private static final Map<Language, DateTimeFormatter> WITH_YEAR = formats("yEEEEMMMMd");
     private static final DateTimeFormatter ABBREVIATION =
@@ -32,7 +32,7 @@ class LocalTimes {
 
     private final Phrases phrases;
 
-    LocalTimes(Phrases phrases) {
+    public LocalTimes(Phrases phrases) {
         this.phrases = phrases;
     }
 
@@ -41,12 +41,12 @@ class LocalTimes {
      *
      * @param timeZone a time zone that the reader knows; UTC if it is null or unknown
      */
-    String text(Instant instant, Language language, @Nullable String timeZone) {
+    public String text(Instant instant, Language language, @Nullable String timeZone) {
         return text(FORMATS, instant, language, timeZone);
     }
 
     /** The same with the year, for mails that are kept as records. */
-    String withYear(Instant instant, Language language, @Nullable String timeZone) {
+    public String withYear(Instant instant, Language language, @Nullable String timeZone) {
         return text(WITH_YEAR, instant, language, timeZone);
     }
 
@@ -63,7 +63,7 @@ class LocalTimes {
     }
 
     /** A number of minutes with its unit, in the right plural. */
-    String minutes(long count, Language language) {
+    public String minutes(long count, Language language) {
         return MeasureFormat.getInstance(language.withLatinDigits(), MeasureFormat.FormatWidth.WIDE)
                 .format(new Measure(count, MeasureUnit.MINUTE));
     }

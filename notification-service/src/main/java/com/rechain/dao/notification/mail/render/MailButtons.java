@@ -18,12 +18,12 @@ import org.eclipse.microprofile.config.inject.ConfigProperty;
 
 /** Makes the button of a mail: its text, and the page of the web app that it leads to. */
 @ApplicationScoped
-class MailButtons {
+public class MailButtons {
     private final Phrases phrases;
     private final String publicUrl;
     private final Optional<String> ownProposalPath;
 
-    MailButtons(
+    public MailButtons(
             Phrases phrases,
             MailConfig config,
             @ConfigProperty(name = "dao.public-url") String publicUrl) {
@@ -33,12 +33,12 @@ class MailButtons {
     }
 
     /** The button with the text {@code key}, to a path of the platform. */
-    Link to(String path, Language language, String key) {
+    public Link to(String path, Language language, String key) {
         return new Link(phrases.text(language, key), publicUrl + path);
     }
 
     /** The button to an anchor on a proposal's page. A custom proposal URL has no anchors. */
-    Link toProposal(UUID id, String fragment, Language language, String key) {
+    public Link toProposal(UUID id, String fragment, Language language, String key) {
         String path =
                 ownProposalPath
                         .map(own -> own.replace("{id}", id.toString()))
@@ -47,7 +47,7 @@ class MailButtons {
     }
 
     /** The button of a security notice, to what its reader should do if it was another person. */
-    Link ofNotice(String kind, boolean forWallet, Language language) {
+    public Link ofNotice(String kind, boolean forWallet, Language language) {
         return switch (kind) {
             case "ACCOUNT_SUSPENDED" -> to("/", language, "button.platform");
             case "ACCOUNT_RESTORED" -> to("/spaces", language, "button.spaces");
@@ -79,16 +79,16 @@ class MailButtons {
                 .map(path -> withPath(path, notification.news(), language));
     }
 
-    static boolean hasPersonalLink(NotificationEvent news) {
+    public static boolean hasPersonalLink(NotificationEvent news) {
         return news.kind().asksToVote() || news.kind() == NotificationKind.RESULT;
     }
 
-    boolean offersPersonalLinks() {
+    public boolean offersPersonalLinks() {
         return ownProposalPath.isEmpty();
     }
 
     /** The button of news about a proposal, leading to a personal path. */
-    Link withPath(String path, NotificationEvent news, Language language) {
+    public Link withPath(String path, NotificationEvent news, Language language) {
         Link plain = aboutProposal(news, Objects.requireNonNull(news.proposalId()), language);
         return new Link(plain.text(), publicUrl + path);
     }

@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  * @param items one, or several in a summary
  * @param code what the reader can enter instead of pressing the button
  */
-record MailContent(
+public record MailContent(
         @Nullable String name,
         @Nullable String space,
         String subject,
@@ -22,12 +22,12 @@ record MailContent(
         @Nullable String code) {
 
     /** A mail about one thing, with its title as the subject. */
-    static MailContent of(@Nullable String space, Item item) {
+    public static MailContent of(@Nullable String space, Item item) {
         return new MailContent(null, space, item.title(), List.of(item), null);
     }
 
     /** Names a reader who shares an address, so that both can tell whose mail and link it is. */
-    MailContent to(Contact reader) {
+    public MailContent to(Contact reader) {
         String whose = reader.displayName();
         return reader.sharesAddress()
                 ? new MailContent(whose, space, whose + " · " + subject, items, code)
@@ -43,7 +43,7 @@ record MailContent(
      * @param details below the button, so that no long text pushes it off the screen
      * @param notes the small print at the end of the mail
      */
-    record Item(
+    public record Item(
             String title,
             String heading,
             List<String> lead,
@@ -52,13 +52,13 @@ record MailContent(
             List<ScoreLine> scores,
             List<String> notes) {
         /** A further part of a mail whose first item has the title and the button. */
-        static Item section(
+        public static Item section(
                 String heading, List<String> lead, List<String> details, List<ScoreLine> scores) {
             return new Item("", heading, lead, null, details, scores, List.of());
         }
 
         /** This item with the name of its space, for a summary of several spaces. */
-        Item in(@Nullable String space) {
+        public Item in(@Nullable String space) {
             if (space == null) {
                 return this;
             }
@@ -94,5 +94,5 @@ record MailContent(
     }
 
     /** A link with its text. */
-    record Link(String text, String url) {}
+    public record Link(String text, String url) {}
 }

@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  * @param results looks up the result of a proposal
  * @param ballotPaths looks up the personal links to a proposal, by reader
  */
-record MailFacts(
+public record MailFacts(
         Map<UUID, List<Notification>> notifications,
         Map<UUID, SpaceName> spaces,
         Map<UUID, KnownProposal> proposals,
@@ -33,15 +33,15 @@ record MailFacts(
         Map<UUID, MailLink> links,
         Function<UUID, Optional<ResultResponse>> results,
         Function<UUID, Map<UUID, String>> ballotPaths) {
-    List<Notification> all() {
+    public List<Notification> all() {
         return notifications.values().stream().flatMap(List::stream).toList();
     }
 
-    List<Notification> in(ClaimedMail mail) {
+    public List<Notification> in(ClaimedMail mail) {
         return notifications.getOrDefault(mail.id(), List.of());
     }
 
-    @Nullable SpaceName space(@Nullable UUID id) {
+    public @Nullable SpaceName space(@Nullable UUID id) {
         return id == null ? null : spaces.get(id);
     }
 
@@ -65,7 +65,7 @@ record MailFacts(
         return id == null ? null : links.get(id);
     }
 
-    @Nullable Contact person(@Nullable UUID id) {
+    public @Nullable Contact person(@Nullable UUID id) {
         return id == null ? null : people.get(id);
     }
 }

@@ -25,18 +25,18 @@ import org.jspecify.annotations.Nullable;
 
 /** Writes what a mail says about one notification. */
 @ApplicationScoped
-class MailItems {
+public class MailItems {
     private final Phrases phrases;
     private final MailButtons buttons;
     private final LocalTimes times;
 
-    MailItems(Phrases phrases, MailButtons buttons, LocalTimes times) {
+    public MailItems(Phrases phrases, MailButtons buttons, LocalTimes times) {
         this.phrases = phrases;
         this.buttons = buttons;
         this.times = times;
     }
 
-    Item write(Notification notification, Contact reader, MailFacts facts) {
+    public Item write(Notification notification, Contact reader, MailFacts facts) {
         NotificationEvent news = notification.news();
         Language language = Language.of(reader.locale());
         Optional<Link> personal = buttons.personal(notification, language, facts);
@@ -53,7 +53,7 @@ class MailItems {
     /**
      * @param canVote whether the button lets its holder vote in the reader's name
      */
-    Item write(
+    public Item write(
             Notification notification,
             Contact reader,
             MailFacts facts,

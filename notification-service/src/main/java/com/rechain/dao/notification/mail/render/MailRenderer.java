@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Renders a mail as text and as HTML, with the name and the colour of the web app. */
 @ApplicationScoped
-class MailRenderer {
+public class MailRenderer {
     /** The web app's default brand colour. */
     private static final Rgb DEFAULT_COLOR = Rgb.of("#17594a");
 
@@ -25,7 +25,7 @@ class MailRenderer {
     private final String platform;
     private final ButtonColors button;
 
-    MailRenderer(Phrases phrases, Templates templates, BrandConfig brand) {
+    public MailRenderer(Phrases phrases, Templates templates, BrandConfig brand) {
         this.phrases = phrases;
         this.templates = templates;
         this.platform = brand.name().orElse(BrandName.DEFAULT).text();
@@ -33,7 +33,7 @@ class MailRenderer {
     }
 
     /** One mail at a time, so that a batch leaves the other processors to requests. */
-    synchronized RenderedMail write(
+    public synchronized RenderedMail write(
             String address,
             Language language,
             MailContent content,

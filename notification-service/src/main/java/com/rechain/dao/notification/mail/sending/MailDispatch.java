@@ -1,12 +1,12 @@
 package com.rechain.dao.notification.mail.sending;
 
 import com.rechain.dao.notification.mail.MailConfig;
+import com.rechain.dao.notification.mail.compose.ComposeOutcome;
+import com.rechain.dao.notification.mail.compose.MailComposer;
 import com.rechain.dao.notification.mail.queue.AttemptedMail;
 import com.rechain.dao.notification.mail.queue.ClaimedMail;
 import com.rechain.dao.notification.mail.queue.MailQueue;
 import com.rechain.dao.notification.mail.queue.SendResult;
-import com.rechain.dao.notification.mail.render.ComposeOutcome;
-import com.rechain.dao.notification.mail.render.MailComposer;
 import com.rechain.dao.notification.mail.render.RenderedMail;
 import com.rechain.dao.notification.mail.smtp.MailSender;
 import jakarta.enterprise.context.ApplicationScoped;

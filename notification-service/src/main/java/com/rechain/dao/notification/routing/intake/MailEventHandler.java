@@ -2,9 +2,9 @@ package com.rechain.dao.notification.routing.intake;
 
 import static com.rechain.dao.notification.routing.intake.EventFields.required;
 
+import com.rechain.dao.notification.mail.compose.RequestedMailComposer;
 import com.rechain.dao.notification.mail.queue.MailQueue;
 import com.rechain.dao.notification.mail.queue.MailRequest;
-import com.rechain.dao.notification.mail.render.RequestedMailComposer;
 import com.rechain.dao.platform.background.event.Event;
 import com.rechain.dao.platform.background.event.EventHandler;
 import com.rechain.dao.platform.background.event.EventPayloads;

@@ -36,7 +36,10 @@ class Newcomers {
         this.clock = clock;
     }
 
-    /** Adds them to the unreached. The register is read only until that list is full. */
+    /**
+     * Adds members who joined after the notice to the list of people not notified. The register is
+     * read only until that list is full.
+     */
     NoticeDeliveryView addTo(NoticeDeliveryView delivery, Meeting meeting) {
         int room = NoticeDeliveryView.MAX_UNREACHED - delivery.unreached().size();
         if (!delivery.complete() || room == 0 || !letsNewcomersVote(meeting)) {

@@ -1,4 +1,4 @@
-package com.rechain.dao.notification.mail.render;
+package com.rechain.dao.notification.mail.compose;
 
 import com.rechain.dao.notification.facts.copy.KnownProposal;
 import com.rechain.dao.notification.facts.copy.Proposals;
@@ -10,7 +10,11 @@ import com.rechain.dao.notification.mail.check.BatchLookup;
 import com.rechain.dao.notification.mail.phrase.Language;
 import com.rechain.dao.notification.mail.phrase.Phrases;
 import com.rechain.dao.notification.mail.queue.ClaimedMail;
+import com.rechain.dao.notification.mail.render.LocalTimes;
+import com.rechain.dao.notification.mail.render.MailButtons;
+import com.rechain.dao.notification.mail.render.MailContent;
 import com.rechain.dao.notification.mail.render.MailContent.Item;
+import com.rechain.dao.notification.mail.render.MailRenderer;
 import com.rechain.dao.platform.domain.userservice.Contact;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.time.Instant;

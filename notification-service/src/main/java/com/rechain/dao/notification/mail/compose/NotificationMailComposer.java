@@ -1,11 +1,15 @@
-package com.rechain.dao.notification.mail.render;
+package com.rechain.dao.notification.mail.compose;
 
 import com.rechain.dao.notification.mail.check.NotificationCheck;
 import com.rechain.dao.notification.mail.check.PresentFacts;
 import com.rechain.dao.notification.mail.phrase.Language;
 import com.rechain.dao.notification.mail.phrase.Phrases;
 import com.rechain.dao.notification.mail.queue.ClaimedMail;
+import com.rechain.dao.notification.mail.render.MailContent;
 import com.rechain.dao.notification.mail.render.MailContent.Item;
+import com.rechain.dao.notification.mail.render.MailFacts;
+import com.rechain.dao.notification.mail.render.MailItems;
+import com.rechain.dao.notification.mail.render.MailRenderer;
 import com.rechain.dao.notification.mail.unsubscribe.Subscription;
 import com.rechain.dao.notification.mail.unsubscribe.UnsubscribeLinks;
 import com.rechain.dao.notification.news.feed.Notification;

@@ -1,4 +1,4 @@
-package com.rechain.dao.notification.mail.render;
+package com.rechain.dao.notification.mail.compose;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -9,6 +9,7 @@ import com.rechain.dao.notification.mail.meeting.ItemWording;
 import com.rechain.dao.notification.mail.meeting.MeetingFacts;
 import com.rechain.dao.notification.mail.meeting.MeetingMailKind;
 import com.rechain.dao.notification.mail.phrase.Language;
+import com.rechain.dao.notification.mail.render.RenderedMail;
 import com.rechain.dao.platform.domain.meeting.Meeting;
 import com.rechain.dao.platform.domain.meeting.MeetingAmendment;
 import com.rechain.dao.platform.domain.meeting.MeetingCorrection;

@@ -1,4 +1,4 @@
-package com.rechain.dao.notification.mail.render;
+package com.rechain.dao.notification.mail.compose;
 
 import com.rechain.dao.notification.mail.meeting.ItemWording;
 import com.rechain.dao.notification.mail.phrase.Phrases;

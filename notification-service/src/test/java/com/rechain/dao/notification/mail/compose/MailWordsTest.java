@@ -1,8 +1,9 @@
-package com.rechain.dao.notification.mail.render;
+package com.rechain.dao.notification.mail.compose;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.rechain.dao.notification.mail.phrase.Language;
+import com.rechain.dao.notification.mail.render.RenderedMail;
 import java.io.IOException;
 import java.util.List;
 import java.util.stream.Stream;

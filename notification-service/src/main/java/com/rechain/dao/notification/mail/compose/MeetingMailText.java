@@ -1,4 +1,4 @@
-package com.rechain.dao.notification.mail.render;
+package com.rechain.dao.notification.mail.compose;
 
 import com.rechain.dao.notification.mail.check.MeetingReader;
 import com.rechain.dao.notification.mail.meeting.MeetingFacts;
@@ -6,6 +6,9 @@ import com.rechain.dao.notification.mail.meeting.MeetingMail;
 import com.rechain.dao.notification.mail.meeting.MeetingMailKind;
 import com.rechain.dao.notification.mail.phrase.Language;
 import com.rechain.dao.notification.mail.phrase.Phrases;
+import com.rechain.dao.notification.mail.render.LocalTimes;
+import com.rechain.dao.notification.mail.render.MailButtons;
+import com.rechain.dao.notification.mail.render.MailContent;
 import com.rechain.dao.notification.mail.render.MailContent.Item;
 import com.rechain.dao.platform.domain.meeting.MeetingCorrection;
 import com.rechain.dao.platform.domain.meeting.MeetingCorrection.CorrectedPart;

@@ -1,4 +1,4 @@
-package com.rechain.dao.notification.mail.render;
+package com.rechain.dao.notification.mail.compose;
 
 import com.rechain.dao.notification.facts.client.VoteResults;
 import com.rechain.dao.notification.facts.copy.Proposals;
@@ -7,6 +7,8 @@ import com.rechain.dao.notification.facts.copy.Spaces;
 import com.rechain.dao.notification.facts.recipient.Contacts;
 import com.rechain.dao.notification.mail.check.BatchLookup;
 import com.rechain.dao.notification.mail.queue.ClaimedMail;
+import com.rechain.dao.notification.mail.render.MailButtons;
+import com.rechain.dao.notification.mail.render.MailFacts;
 import com.rechain.dao.notification.news.feed.Notification;
 import com.rechain.dao.notification.news.feed.NotificationEvent;
 import com.rechain.dao.notification.news.feed.Notifications;

@@ -1,4 +1,4 @@
-package com.rechain.dao.notification.mail.render;
+package com.rechain.dao.notification.mail.compose;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.rechain.dao.notification.facts.client.VotingServiceApi.ResultResponse;
@@ -15,6 +15,13 @@ import com.rechain.dao.notification.mail.phrase.Language;
 import com.rechain.dao.notification.mail.phrase.Phrases;
 import com.rechain.dao.notification.mail.phrase.Templates;
 import com.rechain.dao.notification.mail.queue.ClaimedMail;
+import com.rechain.dao.notification.mail.render.LocalTimes;
+import com.rechain.dao.notification.mail.render.MailButtons;
+import com.rechain.dao.notification.mail.render.MailContent;
+import com.rechain.dao.notification.mail.render.MailFacts;
+import com.rechain.dao.notification.mail.render.MailItems;
+import com.rechain.dao.notification.mail.render.MailRenderer;
+import com.rechain.dao.notification.mail.render.RenderedMail;
 import com.rechain.dao.notification.news.feed.Notification;
 import com.rechain.dao.notification.news.feed.NotificationEvent;
 import com.rechain.dao.notification.news.feed.Variant;

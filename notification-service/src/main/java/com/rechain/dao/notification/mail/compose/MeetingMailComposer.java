@@ -1,4 +1,4 @@
-package com.rechain.dao.notification.mail.render;
+package com.rechain.dao.notification.mail.compose;
 
 import com.rechain.dao.notification.facts.recipient.Contacts;
 import com.rechain.dao.notification.facts.recipient.MailLink;
@@ -12,6 +12,11 @@ import com.rechain.dao.notification.mail.meeting.MeetingMailKind;
 import com.rechain.dao.notification.mail.phrase.Language;
 import com.rechain.dao.notification.mail.phrase.Phrases;
 import com.rechain.dao.notification.mail.queue.ClaimedMail;
+import com.rechain.dao.notification.mail.render.LocalTimes;
+import com.rechain.dao.notification.mail.render.MailButtons;
+import com.rechain.dao.notification.mail.render.MailContent;
+import com.rechain.dao.notification.mail.render.MailRenderer;
+import com.rechain.dao.notification.mail.render.RenderedMail;
 import com.rechain.dao.notification.mail.unsubscribe.Subscription;
 import com.rechain.dao.notification.mail.unsubscribe.UnsubscribeLinks;
 import com.rechain.dao.notification.news.preference.NotificationKind;

@@ -1,4 +1,6 @@
-package com.rechain.dao.notification.mail.render;
+package com.rechain.dao.notification.mail.compose;
+
+import com.rechain.dao.notification.mail.render.RenderedMail;
 
 /** The result of composing a mail. */
 public sealed interface ComposeOutcome {

@@ -1,4 +1,4 @@
-package com.rechain.dao.notification.mail.render;
+package com.rechain.dao.notification.mail.compose;
 
 import com.rechain.dao.notification.mail.check.BatchLookup;
 import com.rechain.dao.notification.mail.check.InviteeMailCheck;
@@ -6,8 +6,13 @@ import com.rechain.dao.notification.mail.check.InviteeNews;
 import com.rechain.dao.notification.mail.phrase.Language;
 import com.rechain.dao.notification.mail.queue.ClaimedMail;
 import com.rechain.dao.notification.mail.queue.InviteeMails;
+import com.rechain.dao.notification.mail.render.MailButtons;
+import com.rechain.dao.notification.mail.render.MailContent;
 import com.rechain.dao.notification.mail.render.MailContent.Item;
 import com.rechain.dao.notification.mail.render.MailContent.Link;
+import com.rechain.dao.notification.mail.render.MailFacts;
+import com.rechain.dao.notification.mail.render.MailItems;
+import com.rechain.dao.notification.mail.render.MailRenderer;
 import com.rechain.dao.notification.news.feed.Notification;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.time.Clock;

@@ -1,4 +1,4 @@
-package com.rechain.dao.notification.mail.render;
+package com.rechain.dao.notification.mail.compose;
 
 import com.rechain.dao.notification.mail.check.BatchLookup;
 import com.rechain.dao.notification.mail.check.PresentFacts;
@@ -6,6 +6,7 @@ import com.rechain.dao.notification.mail.check.PresentFactsReader;
 import com.rechain.dao.notification.mail.queue.ClaimedMail;
 import com.rechain.dao.notification.mail.queue.InviteeMails;
 import com.rechain.dao.notification.mail.queue.MeetingMails;
+import com.rechain.dao.notification.mail.render.MailFacts;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.util.List;
 import java.util.function.Function;
