@@ -169,7 +169,7 @@ public class ProposalRepository implements PanacheRepositoryBase<Proposal, UUID>
     /**
      * The next number of the space. The space's counter stays locked until the transaction ends.
      */
-    public long nextNumber(UUID spaceId) {
+    public long allocateNumber(UUID spaceId) {
         return primary.call(connection -> {
             try (PreparedStatement increment =
                     connection.prepareStatement(

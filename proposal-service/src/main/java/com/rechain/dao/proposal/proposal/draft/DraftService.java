@@ -83,7 +83,10 @@ public class DraftService {
             case Verdict.Valid(Wording wording) ->
                     created(
                             new Proposal.Identity(
-                                    Ids.next(), spaceId, proposals.nextNumber(spaceId), authorId),
+                                    Ids.next(),
+                                    spaceId,
+                                    proposals.allocateNumber(spaceId),
+                                    authorId),
                             wording,
                             scale,
                             now);

@@ -2,6 +2,7 @@ package com.rechain.dao.voting.meeting.desk;
 
 import com.rechain.dao.tally.meeting.JournalLine;
 import com.rechain.dao.voting.box.meeting.JournalEntry;
+import com.rechain.dao.voting.meeting.desk.journal.DeskAct;
 import com.rechain.dao.voting.meeting.floor.FloorAttendance;
 import java.time.Instant;
 import java.util.List;
@@ -9,7 +10,7 @@ import java.util.UUID;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.jspecify.annotations.Nullable;
 
-/** The members who are in, and all proxies. */
+/** The checked-in members, and all proxies. */
 @Schema(name = "Desk")
 public record DeskView(
         int journal,

@@ -10,6 +10,8 @@ import com.rechain.dao.voting.box.meeting.FloorState;
 import com.rechain.dao.voting.box.meeting.Floors;
 import com.rechain.dao.voting.box.meeting.JournalEntry;
 import com.rechain.dao.voting.box.meeting.JournalWriter;
+import com.rechain.dao.voting.meeting.desk.journal.JournalChange;
+import com.rechain.dao.voting.meeting.desk.journal.VotePeriod;
 import com.rechain.dao.voting.meeting.floor.FieldProblems;
 import com.rechain.dao.voting.meeting.floor.FloorMetrics;
 import com.rechain.dao.voting.meeting.floor.FloorReads;

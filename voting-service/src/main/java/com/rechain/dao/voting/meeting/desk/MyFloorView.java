@@ -1,5 +1,6 @@
 package com.rechain.dao.voting.meeting.desk;
 
+import com.rechain.dao.voting.meeting.desk.journal.UncountedProxy;
 import java.util.List;
 import java.util.UUID;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;

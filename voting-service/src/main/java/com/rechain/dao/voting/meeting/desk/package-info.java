@@ -1,6 +1,6 @@
 /**
  * Checks members in and out, and keeps their proxies. {@link
- * com.rechain.dao.voting.meeting.desk.JournalChange} has the rules.
+ * com.rechain.dao.voting.meeting.desk.journal.JournalChange} has the rules.
  */
 @NullMarked
 package com.rechain.dao.voting.meeting.desk;

@@ -156,7 +156,7 @@ public class EventDispatcher {
                 handler.handleAlone(event)
                         || QuarkusTransaction.requiringNew()
                                 .call(() -> {
-                                    boolean first = inbox.firstSeen(consumer, event);
+                                    boolean first = inbox.markSeenIfNew(consumer, event);
                                     if (first) {
                                         handler.handle(event);
                                     }

@@ -29,7 +29,7 @@ public class Inbox {
      * provided that the transaction commits.
      */
     @Transactional(Transactional.TxType.MANDATORY)
-    public boolean firstSeen(String consumer, Event event) {
+    public boolean markSeenIfNew(String consumer, Event event) {
         try (Connection connection = primary.getConnection();
                 PreparedStatement insert = connection.prepareStatement(INSERT)) {
             Columns.set(insert, 1, event.aggregateId());

@@ -67,7 +67,7 @@ public class MeetingProposals implements MeetingVotes {
                                 : new Proposal.Identity(
                                         id,
                                         spaceId,
-                                        proposals.nextNumber(spaceId),
+                                        proposals.allocateNumber(spaceId),
                                         meeting.officers().chairId()),
                         wording,
                         part,

@@ -59,7 +59,7 @@ public class RunoffPublisher {
             throw new PoisonEventException("its tied options are not options of the proposal");
         }
         Proposal next =
-                first.runoff(Ids.next(), proposals.nextNumber(first.spaceId()), runoff, now);
+                first.runoff(Ids.next(), proposals.allocateNumber(first.spaceId()), runoff, now);
         proposals.persistAndFlush(next);
         next.publish(
                 runoff.rules(),

@@ -93,14 +93,14 @@ final class ElectorateWriter implements ElectorateSink {
     }
 
     @Override
-    public void flows(List<NumberedFlow> flows) {
+    public void writeFlows(List<NumberedFlow> flows) {
         delegated |= !flows.isEmpty();
         writes.inChunks(
                 flows, (connection, chunk) -> FrozenFlowRows.insert(connection, proposalId, chunk));
     }
 
     @Override
-    public void voters(List<Voter> voters) {
+    public void writeVoters(List<Voter> voters) {
         voters.forEach(totals::add);
         writes.inChunks(
                 voters,
@@ -167,7 +167,8 @@ final class ElectorateWriter implements ElectorateSink {
         VoteRecord record =
                 ready.logRecord(source.invitees().size()).with("proxies", totals.proxies());
         writes.finish(
-                connection -> FrozenEntryRows.ready(connection, lease, totals, source.scale(), now),
+                connection ->
+                        FrozenEntryRows.markReady(connection, lease, totals, source.scale(), now),
                 connection -> {
                     openBox(connection, source, votersListed);
                     context.outbox().append(ElectorateReady.TYPE, proposalId, ready);

@@ -65,7 +65,7 @@ final class FrozenEntryRows {
      *
      * @throws LeaseLostException if it is lost
      */
-    static int ready(
+    static int markReady(
             Connection connection,
             Lease lease,
             ElectorateTotals totals,

@@ -44,27 +44,28 @@ final class OverrideRows {
         if (overrides.flows().isEmpty()) {
             return;
         }
-        flows(connection, overrides.flows());
-        entries(connection, overrides.entries());
+        updateFlows(connection, overrides.flows());
+        updateEntries(connection, overrides.entries());
         if (!overrides.ballots().isEmpty()) {
-            ballots(connection, overrides.ballots());
-            history(connection, overrides.ballots());
+            updateBallots(connection, overrides.ballots());
+            insertHistory(connection, overrides.ballots());
         }
     }
 
     /** Uses one statement for all flows that one ballot ends. */
-    private static void flows(Connection connection, Map<FlowKey, UUID> flows) throws SQLException {
+    private static void updateFlows(Connection connection, Map<FlowKey, UUID> flows)
+            throws SQLException {
         Map<BallotKey, List<Integer>> byVoter = new LinkedHashMap<>();
         flows.forEach((flow, voter) ->
                 byVoter.computeIfAbsent(
                                 new BallotKey(flow.proposalId(), voter), _ -> new ArrayList<>())
                         .add(flow.number()));
         for (Map.Entry<BallotKey, List<Integer>> one : byVoter.entrySet()) {
-            flows(connection, one.getKey(), one.getValue());
+            updateFlows(connection, one.getKey(), one.getValue());
         }
     }
 
-    private static void flows(Connection connection, BallotKey voter, List<Integer> numbers)
+    private static void updateFlows(Connection connection, BallotKey voter, List<Integer> numbers)
             throws SQLException {
         try (PreparedStatement update =
                 connection.prepareStatement(FLOW + Sql.marks(numbers.size()))) {
@@ -77,7 +78,7 @@ final class OverrideRows {
         }
     }
 
-    private static void entries(Connection connection, Map<BallotKey, BigInteger> entries)
+    private static void updateEntries(Connection connection, Map<BallotKey, BigInteger> entries)
             throws SQLException {
         try (PreparedStatement update = connection.prepareStatement(ENTRY)) {
             for (Map.Entry<BallotKey, BigInteger> entry : entries.entrySet()) {
@@ -94,7 +95,7 @@ final class OverrideRows {
     /**
      * Writes the changes in their order: if a ballot changes several times, the last change stays.
      */
-    private static void ballots(Connection connection, Iterable<BallotReweighted> ballots)
+    private static void updateBallots(Connection connection, Iterable<BallotReweighted> ballots)
             throws SQLException {
         try (PreparedStatement update = connection.prepareStatement(BALLOT)) {
             for (BallotReweighted reweighted : ballots) {
@@ -107,7 +108,7 @@ final class OverrideRows {
         }
     }
 
-    private static void history(Connection connection, Iterable<BallotReweighted> ballots)
+    private static void insertHistory(Connection connection, Iterable<BallotReweighted> ballots)
             throws SQLException {
         try (PreparedStatement insert = connection.prepareStatement(HISTORY)) {
             for (BallotReweighted reweighted : ballots) {

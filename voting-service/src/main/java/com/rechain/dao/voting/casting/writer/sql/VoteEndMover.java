@@ -58,7 +58,7 @@ final class VoteEndMover {
      *
      * @return the new ends; the batch must be planned again with them
      */
-    Map<UUID, Instant> by(BatchPlan plan, Instant now) throws SQLException {
+    Map<UUID, Instant> moveEnds(BatchPlan plan, Instant now) throws SQLException {
         Map<UUID, Instant> ends = new HashMap<>();
         Set<Box> boxes = new LinkedHashSet<>();
         plan.recorded().stream()

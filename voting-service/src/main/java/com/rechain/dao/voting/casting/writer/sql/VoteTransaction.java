@@ -60,7 +60,8 @@ public final class VoteTransaction implements BatchStore {
             Instant now = clock.instant();
             BatchFacts facts = BatchLockRows.read(connection, batch);
             BatchPlan plan = BatchPlan.of(batch, facts);
-            Map<UUID, Instant> ends = new VoteEndMover(connection, batch, facts).by(plan, now);
+            Map<UUID, Instant> ends =
+                    new VoteEndMover(connection, batch, facts).moveEnds(plan, now);
             if (!ends.isEmpty()) {
                 // With the new end, other ballots of the batch may be in time or too late.
                 plan = BatchPlan.of(batch, facts.ending(ends));

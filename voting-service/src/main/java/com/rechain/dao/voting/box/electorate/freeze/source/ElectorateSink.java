@@ -9,8 +9,8 @@ public interface ElectorateSink {
     void keepLease();
 
     /** Takes flows in any order. */
-    void flows(List<NumberedFlow> flows);
+    void writeFlows(List<NumberedFlow> flows);
 
     /** Takes the next voters, sorted by id. */
-    void voters(List<Voter> voters);
+    void writeVoters(List<Voter> voters);
 }

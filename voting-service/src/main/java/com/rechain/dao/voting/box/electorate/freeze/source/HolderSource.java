@@ -104,7 +104,7 @@ final class HolderSource implements ElectorateSource {
         if (copiedVoters > limits.voters()) {
             throw new TooManyHoldersException();
         }
-        sink.voters(voters);
+        sink.writeVoters(voters);
         List<NumberedFlow> flows = new ArrayList<>();
         for (Delegated one : delegations(page)) {
             if (range.contains(one.flow().targetId())) {
@@ -112,7 +112,7 @@ final class HolderSource implements ElectorateSource {
             }
         }
         copiedFlows += flows.size();
-        sink.flows(flows);
+        sink.writeFlows(flows);
     }
 
     private List<Delegated> delegations(HolderPage page) {

@@ -87,7 +87,7 @@ final class MemberSource implements ElectorateSource {
     @Override
     public void copyTo(ElectorateSink sink) {
         FrozenFlows flows = flows(sink::keepLease);
-        sink.flows(flows.numbered());
+        sink.writeFlows(flows.numbered());
         UUID after = null;
         do {
             sink.keepLease();
@@ -96,7 +96,7 @@ final class MemberSource implements ElectorateSource {
                 meeting.register().add(page);
                 excludedWeight = excludedWeight.add(meeting.excludedWeight(scale.convert(page)));
             }
-            sink.voters(flows.voters(inVote(page), after));
+            sink.writeVoters(flows.voters(inVote(page), after));
             after = page.next();
         } while (after != null);
     }

@@ -46,12 +46,12 @@ class HolderSourceTest {
         public void keepLease() {}
 
         @Override
-        public void flows(List<NumberedFlow> more) {
+        public void writeFlows(List<NumberedFlow> more) {
             flows.addAll(more);
         }
 
         @Override
-        public void voters(List<Voter> more) {
+        public void writeVoters(List<Voter> more) {
             voters.addAll(more);
         }
     }

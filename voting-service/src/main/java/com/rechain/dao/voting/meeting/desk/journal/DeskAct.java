@@ -1,4 +1,4 @@
-package com.rechain.dao.voting.meeting.desk;
+package com.rechain.dao.voting.meeting.desk.journal;
 
 import com.rechain.dao.tally.meeting.JournalLine;
 import com.rechain.dao.voting.box.meeting.DeskState;
@@ -13,10 +13,10 @@ import org.jspecify.annotations.Nullable;
  * The entries that one request has made about one member, such as an arrival with the end of the
  * member's proxy. They are undone together.
  */
-record DeskAct(List<JournalEntry> entries) {
+public record DeskAct(List<JournalEntry> entries) {
 
     /** The acts that are not undone, in the order of entry. */
-    static List<DeskAct> allOf(DeskState desk) {
+    public static List<DeskAct> allOf(DeskState desk) {
         List<DeskAct> acts = new ArrayList<>();
         for (JournalEntry entry : desk.entries()) {
             if (desk.stands(entry)) {
@@ -29,12 +29,12 @@ record DeskAct(List<JournalEntry> entries) {
         return acts;
     }
 
-    UUID memberId() {
+    public UUID memberId() {
         return entries.getFirst().memberId();
     }
 
     /** The entry that was asked for. The others follow from it. */
-    JournalEntry main() {
+    public JournalEntry main() {
         return entries.stream()
                 .filter(entry -> entry.isProxy() || entry.line().kind() == JournalLine.Kind.IN)
                 .findFirst()
@@ -55,7 +55,7 @@ record DeskAct(List<JournalEntry> entries) {
      * member's own word. The undo of a pending act is not in the archive, so another officer could
      * bring back a withdrawn entry and confirm it without a trace.
      */
-    @Nullable UUID onlyBy() {
+    public @Nullable UUID onlyBy() {
         JournalLine line = entries.getFirst().line();
         boolean isOwn = line.by().equals(line.memberId()) && line.confirmedBy() == null;
         return isOwn || isPending() ? actor(line) : null;

@@ -1,4 +1,4 @@
-package com.rechain.dao.voting.meeting.desk;
+package com.rechain.dao.voting.meeting.desk.journal;
 
 import com.rechain.dao.tally.meeting.Journal;
 import com.rechain.dao.tally.meeting.JournalLine;

@@ -1,4 +1,4 @@
-package com.rechain.dao.voting.meeting.desk;
+package com.rechain.dao.voting.meeting.desk.journal;
 
 import java.time.Instant;
 import java.util.UUID;

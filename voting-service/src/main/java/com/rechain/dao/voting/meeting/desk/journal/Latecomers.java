@@ -1,4 +1,4 @@
-package com.rechain.dao.voting.meeting.desk;
+package com.rechain.dao.voting.meeting.desk.journal;
 
 import com.rechain.dao.platform.domain.meeting.MeetingVote;
 import com.rechain.dao.platform.storage.sql.Columns;
@@ -15,7 +15,7 @@ import java.util.stream.Gatherers;
 
 /** Finds the members whose weight came too late for a vote that has begun. */
 @ApplicationScoped
-class Latecomers {
+public class Latecomers {
     private static final int IDS_AT_ONCE = 1_000;
     private static final String FROZEN =
             "SELECT voter_id, own_weight FROM electorate_entry WHERE proposal_id = ? AND voter_id IN ";
@@ -30,7 +30,7 @@ class Latecomers {
      * Those who have come since its opening and are not in its electorate, and those whose proxy is
      * newer than it. It reads nothing unless someone has come.
      */
-    List<UUID> of(DeskState desk, MeetingVote vote) {
+    public List<UUID> of(DeskState desk, MeetingVote vote) {
         Set<UUID> late = new HashSet<>(desk.present());
         late.removeAll(desk.journal().inAt(vote.openedAt()));
         for (List<UUID> some : late.stream().gather(Gatherers.windowFixed(IDS_AT_ONCE)).toList()) {

@@ -1,4 +1,4 @@
-package com.rechain.dao.voting.meeting.desk;
+package com.rechain.dao.voting.meeting.desk.journal;
 
 import com.rechain.dao.platform.domain.meeting.MeetingVote;
 import com.rechain.dao.voting.box.BoxStatus;
@@ -13,7 +13,7 @@ import java.util.UUID;
 import java.util.stream.Collectors;
 
 /** The time for which a vote takes its attendance from the journal. */
-record VotePeriod(Instant start, Instant end) {
+public record VotePeriod(Instant start, Instant end) {
 
     /**
      * The votes that have begun, except for canceled ones. The journal of a postal meeting is
@@ -32,14 +32,14 @@ record VotePeriod(Instant start, Instant end) {
     }
 
     /** The vote of a live meeting that has been opened last, unless it has its outcome. */
-    static Optional<MeetingVote> undecided(FloorState floor) {
+    public static Optional<MeetingVote> undecided(FloorState floor) {
         return floor.meeting().votes().reversed().stream()
                 .filter(vote -> !floor.isPostal() && vote.heldAt() == null)
                 .findFirst()
                 .filter(vote -> vote.outcome() == null);
     }
 
-    static Map<UUID, Instant> ends(FloorProgress progress) {
+    public static Map<UUID, Instant> ends(FloorProgress progress) {
         return progress.statuses().values().stream()
                 .filter(status -> status.endsAt().isBefore(progress.now()))
                 .collect(Collectors.toMap(BoxStatus::proposalId, BoxStatus::endsAt));

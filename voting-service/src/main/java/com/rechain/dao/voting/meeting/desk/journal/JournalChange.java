@@ -1,4 +1,4 @@
-package com.rechain.dao.voting.meeting.desk;
+package com.rechain.dao.voting.meeting.desk.journal;
 
 import com.rechain.dao.platform.domain.meeting.MeetingState;
 import com.rechain.dao.platform.domain.meeting.MeetingStep;
@@ -31,7 +31,7 @@ import org.jspecify.annotations.Nullable;
  * <p>One officer never changes a vote by dating a line back or undoing one. Such a request is kept
  * as a correction, and is carried out when a second officer confirms it.
  */
-final class JournalChange {
+public final class JournalChange {
     /** Keeps one member from filling the journal. The desk can still enter lines about them. */
     static final int MAX_OWN_ENTRIES = 100;
 
@@ -49,7 +49,7 @@ final class JournalChange {
      * @param heldAt when it happened, if it is entered afterwards
      * @param ends of the votes that have ended; only read with {@code heldAt}, and for an undo
      */
-    JournalChange(
+    public JournalChange(
             FloorState floor,
             UUID by,
             Instant now,
@@ -67,12 +67,12 @@ final class JournalChange {
                         : Collections.max(List.of(now, desk.entries().getLast().line().at()));
     }
 
-    List<JournalEntry> entries() {
+    public List<JournalEntry> entries() {
         return added;
     }
 
     /** For a caller that does not know corrections, and would take the line as entered. */
-    void requireNoCorrection() {
+    public void requireNoCorrection() {
         if (added.stream().anyMatch(JournalEntry::isCorrection)) {
             throw new ProblemException(
                     VotingProblem.SECOND_OFFICER_NEEDED.with(
@@ -80,7 +80,7 @@ final class JournalChange {
         }
     }
 
-    void join() {
+    public void join() {
         if (!floor.canJoin(now)) {
             throw new ProblemException(
                     VotingProblem.JOIN_CLOSED.with(
@@ -89,7 +89,7 @@ final class JournalChange {
         checkIn(by);
     }
 
-    void checkIn(UUID member) {
+    public void checkIn(UUID member) {
         requireHall();
         JournalEntry waiting = desk.waiting().get(member);
         // A proxy that is entered afterwards still counts until the arrival.
@@ -101,13 +101,13 @@ final class JournalChange {
         enter(JournalLine.Kind.IN, member);
     }
 
-    void checkOut(UUID member) {
+    public void checkOut(UUID member) {
         requireHall();
         enter(JournalLine.Kind.OUT, member);
     }
 
     /** A proxy that its giver enters is in force at once. Any other waits for a second officer. */
-    void giveProxy(UUID member, UUID holder) {
+    public void giveProxy(UUID member, UUID holder) {
         requireOpen();
         if (member.equals(holder)) {
             throw FieldProblems.of("holderId", "self", "A member cannot hold their own proxy.");
@@ -136,7 +136,7 @@ final class JournalChange {
         add(true, proxy, null);
     }
 
-    void endProxy(UUID member) {
+    public void endProxy(UUID member) {
         requireOpen();
         if (desk.waiting().containsKey(member)) {
             withdrawWaiting(member);
@@ -145,7 +145,7 @@ final class JournalChange {
     }
 
     /** Confirms the waiting proxy or correction with this number. */
-    void confirm(int number) {
+    public void confirm(int number) {
         requireNotOver();
         if (waiting(number).isEmpty()
                 && number <= desk.size()
@@ -200,7 +200,7 @@ final class JournalChange {
     }
 
     /** Takes back the act that has the entry with this number. */
-    void undo(int number) {
+    public void undo(int number) {
         requireNotOver();
         if (desk.isUndone(number)) {
             return;
@@ -231,7 +231,7 @@ final class JournalChange {
     }
 
     /** Drops the proxy or correction with this number, if it waits. */
-    void discard(int number) {
+    public void discard(int number) {
         requireNotOver();
         waiting(number)
                 .ifPresent(entry -> {

@@ -1,4 +1,4 @@
-package com.rechain.dao.voting.meeting.desk;
+package com.rechain.dao.voting.meeting.desk.journal;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -6,7 +6,7 @@ import com.rechain.dao.platform.domain.meeting.MeetingForm;
 import com.rechain.dao.platform.domain.meeting.MeetingState;
 import com.rechain.dao.platform.problem.ProblemException;
 import com.rechain.dao.voting.box.meeting.DeskState;
-import com.rechain.dao.voting.meeting.desk.UncountedProxy.Cause;
+import com.rechain.dao.voting.meeting.desk.journal.UncountedProxy.Cause;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

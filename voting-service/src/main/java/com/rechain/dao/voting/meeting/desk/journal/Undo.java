@@ -1,4 +1,4 @@
-package com.rechain.dao.voting.meeting.desk;
+package com.rechain.dao.voting.meeting.desk.journal;
 
 import com.rechain.dao.platform.problem.PlatformProblem;
 import com.rechain.dao.platform.problem.ProblemException;

@@ -1,4 +1,4 @@
-package com.rechain.dao.voting.meeting.desk;
+package com.rechain.dao.voting.meeting.desk.journal;
 
 import com.rechain.dao.platform.domain.meeting.MeetingVote;
 import com.rechain.dao.tally.meeting.JournalLine;
@@ -34,7 +34,7 @@ public record UncountedProxy(
      *
      * @param members includes the holder, unless they have left the space
      */
-    static Optional<UncountedProxy> of(FloorState floor, UUID giver, Set<UUID> members) {
+    public static Optional<UncountedProxy> of(FloorState floor, UUID giver, Set<UUID> members) {
         DeskState desk = floor.desk();
         UUID holder = desk.holders().get(giver);
         if (holder == null) {
