@@ -1,75 +1,24 @@
 package com.rechain.dao.edge.local;
 
-import static java.nio.charset.StandardCharsets.US_ASCII;
 import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import com.rechain.dao.edge.local.CountingOrigin.Request;
 import com.rechain.dao.edge.local.CountingOrigin.Response;
 import com.rechain.dao.platform.http.Caching;
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-class LocalEdgeIT {
-    private static final String IMMUTABLE = "public, max-age=31536000, immutable";
-    private static final String PICTURE = "public, max-age=31536000, s-maxage=86400, immutable";
-    private static final HttpClient CLIENT =
-            HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
-
-    @TempDir static Path folder;
-    private static CountingOrigin origin;
-    private static CountingOrigin bucket;
-    private static Nginx edge;
-
-    /** A path that no other test uses. */
-    private final String proposal = "/api/v1/proposals/" + UUID.randomUUID();
-
-    /** Before each test, because the reports do not say why a whole class has given up. */
-    @BeforeEach
-    void startOnce() throws IOException {
-        Optional<Path> program = Nginx.program();
-        assumeTrue(program.isPresent(), "needs nginx: apt-get install nginx-light");
-        if (edge == null) {
-            origin = new CountingOrigin();
-            bucket = new CountingOrigin();
-            edge = Nginx.start(program.orElseThrow(), folder, origin.port(), bucket.port());
-        }
-    }
-
-    @AfterAll
-    static void stop() throws InterruptedException {
-        if (edge != null) {
-            edge.close();
-            origin.close();
-            bucket.close();
-        }
-    }
-
+class LocalEdgeIT extends LocalEdgeFixture {
     @Test
     void anAssetIsFetchedOnce() {
         String path = "/assets/app-" + UUID.randomUUID() + ".js";
@@ -297,70 +246,6 @@ class LocalEdgeIT {
     }
 
     @Test
-    void theLongestCodeOfASignInProviderPassesInBothDirections() {
-        String code = "code=" + "x".repeat(16_384);
-        String path = "/sign-in/callback?" + code;
-        origin.respond(
-                path,
-                Response.of("on", Caching.NO_STORE)
-                        .status(303)
-                        .with("Location", "/signing-in#" + code));
-
-        assertThat(get(path).headers().firstValue("Location")).hasValue("/signing-in#" + code);
-    }
-
-    @Test
-    void aLiveEventIsPassedOnBeforeTheResponseEnds() throws Exception {
-        CountDownLatch end = new CountDownLatch(1);
-        String path = proposal + "/stream";
-        origin.respond(
-                path,
-                Response.of("data: 1\n\n", Caching.NO_STORE)
-                        .with("Content-Type", "text/event-stream")
-                        .after(end));
-
-        try (InputStream events = CLIENT.send(request(path), BodyHandlers.ofInputStream()).body()) {
-            assertThat(new String(events.readNBytes(9), US_ASCII)).isEqualTo("data: 1\n\n");
-            end.countDown();
-            assertThat(events.readAllBytes()).isEmpty();
-        }
-    }
-
-    @ParameterizedTest
-    @CsvSource({"POST,/api/v1/uploads/parts", "PUT,/api/v1/proposals/2", "PATCH,/api/v1/spaces/2"})
-    void everyWriteReachesTheOrigin(String method, String path) throws Exception {
-        origin.respond(path, Response.of("taken", IMMUTABLE));
-        HttpRequest request =
-                HttpRequest.newBuilder(edge.at(path))
-                        .method(method, BodyPublishers.ofString("content"))
-                        .build();
-
-        CLIENT.send(request, BodyHandlers.ofString());
-        CLIENT.send(request, BodyHandlers.ofString());
-
-        assertThat(origin.requestsFor(path))
-                .extracting(Request::method)
-                .containsExactly(method, method);
-    }
-
-    @ParameterizedTest
-    @ValueSource(strings = {"PUT", "DELETE", "POST"})
-    void aWriteWithoutAResponseIsNotRetried(String method) throws Exception {
-        // nginx would retry only on a connection that has been used before.
-        get("/health");
-        String path = proposal + "/ballot";
-        origin.respond(path, Response.of("", "no-store").status(CountingOrigin.CLOSED));
-        HttpRequest request =
-                HttpRequest.newBuilder(edge.at(path))
-                        .method(method, BodyPublishers.ofString("content"))
-                        .build();
-
-        assertThat(CLIENT.send(request, BodyHandlers.ofString()).statusCode()).isEqualTo(502);
-
-        assertThat(origin.requestsFor(path)).hasSize(1);
-    }
-
-    @Test
     void aPictureHasTwoSeparateVariants() {
         String picture = "/images/" + UUID.randomUUID() + "-400";
         for (String format : List.of("webp", "jpeg")) {
@@ -377,62 +262,5 @@ class LocalEdgeIT {
         HttpResponse<String> response = get(picture, "Accept", "image/webp");
         assertThat(response.headers().firstValue("Vary")).contains("Accept");
         assertThat(response.headers().firstValue("Cache-Control")).contains(PICTURE);
-    }
-
-    @Test
-    void aPictureThatThePlatformDoesNotHaveComesFromTheBucket() {
-        String picture = "/images/" + UUID.randomUUID() + "/640";
-        bucket.respond(picture + ".webp", Response.of("of the operator", IMMUTABLE));
-
-        assertThat(imageFor(picture, "image/webp")).isEqualTo("of the operator MISS");
-        assertThat(imageFor(picture, "image/webp")).isEqualTo("of the operator HIT");
-        assertThat(origin.requestsFor(picture + ".webp")).hasSize(1);
-        assertThat(get("/images/none").statusCode()).isEqualTo(404);
-    }
-
-    @Test
-    void aFileOfTenMegabytesReachesTheGateway() throws Exception {
-        String path = "/api/v1/uploads/" + UUID.randomUUID();
-        origin.respond(path, Response.of("stored", "no-store"));
-        HttpRequest upload =
-                HttpRequest.newBuilder(edge.at(path))
-                        .method("PATCH", BodyPublishers.ofByteArray(new byte[10 * 1024 * 1024]))
-                        .build();
-
-        assertThat(CLIENT.send(upload, BodyHandlers.ofString()).body()).isEqualTo("stored");
-    }
-
-    private String imageFor(String path, String accept) {
-        HttpResponse<String> response = get(path, "Accept", accept);
-        return response.body() + " " + cache(response);
-    }
-
-    private static String cache(HttpResponse<String> response) {
-        return response.headers().firstValue("X-Cache").orElse("none");
-    }
-
-    private static int openConnections() {
-        Matcher status =
-                Pattern.compile("Active connections: (\\d+)").matcher(get("/nginx-status").body());
-        assertThat(status.find()).isTrue();
-        return Integer.parseInt(status.group(1));
-    }
-
-    private static HttpResponse<String> get(String path, String... headers) {
-        try {
-            return CLIENT.send(request(path, headers), BodyHandlers.ofString());
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        } catch (InterruptedException e) {
-            throw new IllegalStateException(e);
-        }
-    }
-
-    private static HttpRequest request(String path, String... headers) {
-        HttpRequest.Builder request = HttpRequest.newBuilder(edge.at(path));
-        for (int i = 0; i < headers.length; i += 2) {
-            request.header(headers[i], headers[i + 1]);
-        }
-        return request.build();
     }
 }
