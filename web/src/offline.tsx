@@ -1,7 +1,7 @@
 // The verifier as one page that needs no network: `offline.args` and `offline.html` make it.
 import { render } from "preact";
 import { useState } from "preact/hooks";
-import type { ArchiveSource } from "./audit/verify/archive";
+import type { ArchiveSource } from "./audit/verify/files/archive";
 import { Page } from "./components/page/page";
 import { isLanguage, LANGUAGES, type Language, language, setLanguage, setRegion } from "./i18n/language";
 import { loadMessages, messages } from "./i18n/messages";

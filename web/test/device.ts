@@ -1,7 +1,7 @@
 // Plays a voter or a trustee with the app's own cryptography, for BeleniosPeerIT. It takes one step as JSON from the
 // standard input, and prints the message that a browser would send.
 import { readFileSync } from "node:fs";
-import { Archive } from "../src/audit/verify/archive";
+import { Archive } from "../src/audit/verify/files/archive";
 import type { Choice } from "../src/count/model";
 import { prepareEncryption } from "../src/secret/ballot";
 import { makeDecryption } from "../src/secret/decryption";

@@ -7,7 +7,7 @@ import type { Schemas } from "../api/types";
 import { FileAccessContext } from "../components/file/file-access";
 import type { FileUrl } from "../components/file/file-key";
 import { Store, useStore } from "../store";
-import { signedUrlOf } from "./signed-urls";
+import { signedUrlOf } from "./signed-url-of";
 
 interface Props {
   /** The space that the texts belong to; null until it is known. */

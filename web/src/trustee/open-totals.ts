@@ -1,6 +1,6 @@
 // A trustee's part of opening a result: once, for a vote of the own group that has ended, in the log whose key it knows.
 import { api } from "../api/client";
-import { Archive } from "../audit/verify/archive";
+import { Archive } from "../audit/verify/files/archive";
 import type { ShownVote } from "../audit/verify/records";
 import { verifyVote } from "../audit/verify/verify-vote";
 import { ofBase, write } from "../crypto/curve";

@@ -1,7 +1,7 @@
 // The browser's verifier has the command's verdict. VerifiersAgreeIT of `tally` writes the cases, and runs this.
 import { beforeAll, expect, it } from "vitest";
 import { verifyMeeting, withMeetingLog } from "../../src/audit/meeting/verify-meeting";
-import { Archive } from "../../src/audit/verify/archive";
+import { Archive } from "../../src/audit/verify/files/archive";
 import { readVote, verifyVote } from "../../src/audit/verify/verify-vote";
 import { setLanguage } from "../../src/i18n/language";
 import { loadMessages } from "../../src/i18n/messages";

@@ -19,7 +19,8 @@ const importsBy = (pattern: RegExp) =>
 const topOf = (name: string) => (name.startsWith("api/contracts/") ? "api/contracts" : name.replace(/\/.*/, ""));
 
 const staticImports = importsBy(/^(?:import|export) (?:[^;"]* from )?"(\.[^"]+)";/gm);
-const folderImports = [...staticImports, ...importsBy(/\bimport\("(\.[^"]+)"\)/g)]
+const allImports = [...staticImports, ...importsBy(/\bimport\("(\.[^"]+)"\)/g)];
+const folderImports = allImports
   .map(([from, to]): Import => [topOf(from), topOf(to)])
   .filter(([from, to]) => from !== to);
 
@@ -38,8 +39,10 @@ function cyclesIn(imports: readonly Import[]): string[] {
   return [...new Set(imports.flatMap(([from]) => visit(from, [])))];
 }
 
-it("has no cycle between files, not even of types", () => {
+it("has no cycle between files, not even of types or lazy imports", () => {
   expect(cyclesIn(staticImports)).toEqual([]);
+  // A file in pages/chunks has no code. It only tells the bundler which modules belong together.
+  expect(cyclesIn(allImports.filter(([from]) => !from.startsWith("pages/chunks/")))).toEqual([]);
 });
 
 it("has no cycle between folders, not even of lazy imports", () => {

@@ -1,5 +1,5 @@
 // Checks a vote of a meeting that was canceled. Its archive has only the files of the log.
-import type { Archive } from "../verify/archive";
+import type { Archive } from "../verify/files/archive";
 import type { Findings } from "../verify/findings";
 import type { LoggedRecord } from "../verify/records";
 

@@ -1,7 +1,7 @@
 // Weighs the lines of the journal that officers have entered for other members, in one vote.
 import { weigh, withGivers, without } from "../statement/officer-shares";
 import type { DeskMembers, DeskShares } from "../statement/statement";
-import type { MeetingVote } from "../verify/attendance";
+import type { MeetingVote } from "../verify/meeting/attendance";
 import { microsOf, textsOf } from "../verify/records";
 import { holding, inOrder, type Journal, type JournalLine, periodOf, replay } from "./journal";
 

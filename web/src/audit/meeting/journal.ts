@@ -1,6 +1,7 @@
 // Replays a journal, and checks that each vote has its attendance and proxies.
-import { type MeetingVote, namesExactly } from "../verify/attendance";
+
 import type { Findings } from "../verify/findings";
+import { type MeetingVote, namesExactly } from "../verify/meeting/attendance";
 import { microsOf, textsOf } from "../verify/records";
 
 /** Instances differ in their clocks, and a line is stored a moment after its time. In microseconds. */

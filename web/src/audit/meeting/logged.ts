@@ -1,7 +1,7 @@
 // The records of a meeting or of a canceled vote.
 import { sha256Hex } from "../../crypto/sha256";
-import type { Archive } from "../verify/archive";
 import type { Entries } from "../verify/entries";
+import type { Archive } from "../verify/files/archive";
 import type { Findings } from "../verify/findings";
 import { readRecord } from "../verify/forms";
 import type { LoggedRecord } from "../verify/records";

@@ -1,6 +1,6 @@
 // Marks a vote whose voters or weights are not those of the meeting's earlier votes.
 import { weigh } from "../statement/officer-shares";
-import type { MeetingVote } from "../verify/attendance";
+import type { MeetingVote } from "../verify/meeting/attendance";
 
 export function markOtherRegisters(votes: readonly MeetingVote[]): void {
   const hashOf = (vote?: MeetingVote) => vote?.records.first("ELECTORATE").registerHash;

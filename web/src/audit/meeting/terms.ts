@@ -1,7 +1,7 @@
 // Checks that a vote keeps to the meeting's notice and officers. This also binds amendments and added items.
 import { haveAllVoted } from "../statement/statement";
-import type { MeetingVote } from "../verify/attendance";
 import type { Findings } from "../verify/findings";
+import type { MeetingVote } from "../verify/meeting/attendance";
 import { microsOf, textsOf } from "../verify/records";
 import { CLOCK_ERROR, periodOf } from "./journal";
 import type { Fields } from "./logged";

@@ -2,13 +2,13 @@
 import { sha256Hex } from "../../crypto/sha256";
 import { statementInMeeting } from "../statement/officer-shares";
 import { decidesNothing, type Statement } from "../statement/statement";
-import { Archive } from "../verify/archive";
-import { pageOfMeeting } from "../verify/archive-page";
-import type { MeetingVote } from "../verify/attendance";
 import { checkEntries, type Entries } from "../verify/entries";
+import { Archive } from "../verify/files/archive";
+import { pageOfMeeting } from "../verify/files/archive-page";
 import { Findings } from "../verify/findings";
 import { readForm } from "../verify/forms";
 import { searchLog } from "../verify/log-search";
+import type { MeetingVote } from "../verify/meeting/attendance";
 import { checkSigned, readVote, type Signed, type Verification, verifyArchive } from "../verify/verify-vote";
 import { type CanceledVote, checkCanceled } from "./canceled";
 import { checkOrder, type Span, spanOf } from "./check-order";

@@ -1,5 +1,5 @@
 // Lists who could vote and who has voted, from an archive that has passed its checks.
-import { Archive, type ArchiveSource } from "../verify/archive";
+import { Archive, type ArchiveSource } from "../verify/files/archive";
 import { amountOf, writeAmount } from "./amounts";
 import { csvLine } from "./csv";
 import type { Names } from "./people-file";

@@ -1,5 +1,5 @@
 // Says how much of a meeting's vote rests on the platform, on the tellers and on the desk.
-import type { MeetingVote } from "../verify/attendance";
+import type { MeetingVote } from "../verify/meeting/attendance";
 import { textsOf } from "../verify/records";
 import type { Share } from "./margin";
 import { type DeskMembers, haveAllVoted, type Statement, statementOf } from "./statement";

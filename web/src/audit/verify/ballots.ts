@@ -6,14 +6,14 @@ import { isEncrypted } from "../../count/model";
 import { canonicalJson } from "../../crypto/canonical-json";
 import { sha256Hex } from "../../crypto/sha256";
 import { hasValidHash } from "../receipt";
-import type { Archive } from "./archive";
 import { delegatedAfter, type Electorate } from "./electorate";
+import type { Archive } from "./files/archive";
 import type { Findings } from "./findings";
 import { readForm } from "./forms";
-import { Holders } from "./holders";
+import type { Sheet } from "./meeting/sheet";
 import { microsOf, type Records, type ShownVote } from "./records";
 import { checkReplaced, checkRevisions } from "./revisions";
-import type { Sheet } from "./sheet";
+import { Holders } from "./token/holders";
 import { isValidChoice } from "./valid-choice";
 
 interface StoredBallot {

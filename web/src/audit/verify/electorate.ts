@@ -2,7 +2,7 @@
 
 import type { Hash } from "../../crypto/sha256";
 import { leafHash, merkleRoot } from "../merkle";
-import type { Archive } from "./archive";
+import type { Archive } from "./files/archive";
 import type { Findings } from "./findings";
 import { readForm } from "./forms";
 import type { Records, ShownVote } from "./records";

@@ -1,7 +1,7 @@
 // Checks that the entries of a vote are in the log.
 import { type Checkpoint, fromBase64, toBase64 } from "../log/note";
 import { entryHash, rootOf } from "../log/tree";
-import type { Archive } from "./archive";
+import type { Archive } from "./files/archive";
 import type { Findings } from "./findings";
 
 export interface Entries {

@@ -1,7 +1,7 @@
 // Checks that a JSON object of an archive has only known fields and values. `Forms` in `tally` reads the same list.
 import { canonicalJson } from "../../crypto/canonical-json";
-import { parseJson } from "./archive";
 import list from "./archive-forms.json";
+import { parseJson } from "./files/archive";
 import type { Findings } from "./findings";
 
 type Form = string | readonly Form[] | { readonly [field: string]: Form };

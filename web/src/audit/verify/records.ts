@@ -3,7 +3,7 @@ import { fillsSeats, type ResultDocument, type Rules } from "../../count/model";
 import { canonicalJson } from "../../crypto/canonical-json";
 import { sha256Hex } from "../../crypto/sha256";
 import type { WeightScale } from "../../i18n/weights";
-import type { Archive } from "./archive";
+import type { Archive } from "./files/archive";
 import type { Findings, Kind } from "./findings";
 import { readRecord } from "./forms";
 

@@ -2,7 +2,7 @@
 // ballot, so the log itself fixes which entries may stay unopened.
 import type { Schemas } from "../../api/types";
 import { hasValidHash } from "../receipt";
-import type { Archive } from "./archive";
+import type { Archive } from "./files/archive";
 import type { Findings } from "./findings";
 import { readForm } from "./forms";
 import type { Records } from "./records";

@@ -3,8 +3,8 @@ import type { Sums } from "../../count/model";
 import { sha256Hex } from "../../crypto/sha256";
 import { sumsOf } from "../../secret/election";
 import { checkPublicData, type PublicData } from "../../secret/public-data";
-import type { Archive } from "./archive";
 import type { SecretBallot } from "./ballots";
+import type { Archive } from "./files/archive";
 import type { Findings } from "./findings";
 import type { Records, ShownVote } from "./records";
 

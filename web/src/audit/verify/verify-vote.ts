@@ -8,18 +8,18 @@ import { type Checkpoint, parseCheckpoint, signerOf } from "../log/note";
 import { recount } from "../recount";
 import { statementInMeeting } from "../statement/officer-shares";
 import { type Statement, statementOf } from "../statement/statement";
-import { Archive, type ArchiveSource, parseJson } from "./archive";
-import { isPageOf } from "./archive-page";
-import { checkAttendance, type MeetingVote } from "./attendance";
 import { type Ballots, checkBallots } from "./ballots";
 import { checkElectorate, type Electorate } from "./electorate";
 import { checkEntries, type Entries } from "./entries";
+import { Archive, type ArchiveSource, parseJson } from "./files/archive";
+import { isPageOf } from "./files/archive-page";
 import { Findings } from "./findings";
 import { readForm } from "./forms";
 import { searchLog } from "./log-search";
+import { checkAttendance, type MeetingVote } from "./meeting/attendance";
+import { Sheet } from "./meeting/sheet";
 import { checkRecords, type Records, type ShownVote } from "./records";
-import { Sheet } from "./sheet";
-import type { Signing } from "./token-signatures";
+import type { Signing } from "./token/token-signatures";
 import { checkWithdrawals } from "./withdrawals";
 import { checkWording } from "./wording";
 
@@ -141,7 +141,7 @@ async function state(
     statement.remarks.add("readdressed");
   }
   if (signings) {
-    await (await import("./token")).addSignings(statement, archive, signings);
+    await (await import("./token/token")).addSignings(statement, archive, signings);
   }
   return statement;
 }
@@ -175,7 +175,7 @@ async function check(
   const electorate = await checkElectorate(archive, vote, records, findings);
   const signings =
     rules.token &&
-    (await (await import("./token")).checkToken(archive, rules.token, { vote, records, electorate }, findings));
+    (await (await import("./token/token")).checkToken(archive, rules.token, { vote, records, electorate }, findings));
   const sheet = new Sheet(vote, records, entries.numbers, findings);
   const context = { vote, numbers: entries.numbers, records, electorate, sheet };
   const {

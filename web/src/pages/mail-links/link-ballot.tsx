@@ -9,7 +9,7 @@ import { Skeleton } from "../../components/loading/skeleton";
 
 import { Page } from "../../components/page/page";
 
-import { signedUrlOf } from "../../files/signed-urls";
+import { signedUrlOf } from "../../files/signed-url-of";
 import { formatTime } from "../../i18n/dates";
 import { messages } from "../../i18n/messages";
 import { ProposalText } from "../proposal/proposal-text";

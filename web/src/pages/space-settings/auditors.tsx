@@ -6,7 +6,7 @@ import { Skeleton } from "../../components/loading/skeleton";
 import { localZone } from "../../i18n/dates";
 import { messages } from "../../i18n/messages";
 import type { PageProps } from "../../shell/router";
-import { AuditorLinks } from "../proposal/audit/auditor-links";
+import { AuditorLinks } from "../proposal/audit/links/auditor-links";
 import { fromZonedInput, toInstant, toZonedInput } from "../write/time/time-zone";
 import { SpaceSettingsLayout } from "./layout";
 

@@ -1,4 +1,4 @@
-import type { ArchiveSource } from "../../audit/verify/archive";
+import type { ArchiveSource } from "../../audit/verify/files/archive";
 import { useId } from "../../components/form/use-id";
 import { messages } from "../../i18n/messages";
 

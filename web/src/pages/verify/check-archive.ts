@@ -1,6 +1,6 @@
 // Checks the archive of a vote or of a meeting, whichever it is.
 import type { VerifiedMeeting } from "../../audit/meeting/verify-meeting";
-import type { ArchiveSource } from "../../audit/verify/archive";
+import type { ArchiveSource } from "../../audit/verify/files/archive";
 import type { ShownVote } from "../../audit/verify/records";
 import type { Signed, Verification } from "../../audit/verify/verify-vote";
 
@@ -15,7 +15,7 @@ export async function checkArchive(
   isOfLog: IsOfLog | undefined,
   onProgress: (part: number) => void,
 ): Promise<CheckedArchive | "no-archive" | "no-result"> {
-  const archive = await (await import("../../audit/verify/archive")).Archive.open(source).catch(() => null);
+  const archive = await (await import("../../audit/verify/files/archive")).Archive.open(source).catch(() => null);
   if (archive?.isOfMeeting) {
     const { verifyMeeting, withMeetingLog } = await import("../../audit/meeting/verify-meeting");
     const verified = await verifyMeeting(archive, onProgress);

@@ -1,7 +1,7 @@
 import { useState } from "preact/hooks";
 import { api } from "../../api/client";
 import { fetchKeys } from "../../audit/log/public-log";
-import type { ArchiveSource } from "../../audit/verify/archive";
+import type { ArchiveSource } from "../../audit/verify/files/archive";
 import type { Signed, Verification } from "../../audit/verify/verify-vote";
 import { Notice } from "../../components/page/notice";
 import { canHash } from "../../crypto/sha256";

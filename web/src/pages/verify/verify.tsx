@@ -12,7 +12,7 @@ import { PickedArchive, spaceNameOf } from "./picked-archive";
 
 const text = messages<typeof import("../../i18n/check.en.json")>("check");
 
-const AuditorLink = lazy(() => import("../proposal/audit/auditor-link"), ["auditor"], null, "at-once");
+const AuditorLink = lazy(() => import("../proposal/audit/links/auditor-link"), ["auditor"], null, "at-once");
 
 /** The page that checks an archive from the disk, without an account, or that of the meeting in its address. */
 export default function VerifyPage({ query }: PageProps) {

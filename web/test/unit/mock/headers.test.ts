@@ -6,9 +6,9 @@ import { startMock } from "../../mock/server.mjs";
 
 const pathOf = (path) => fileURLToPath(new URL(`../../../${path}`, import.meta.url));
 const java = (module, file) => readFileSync(pathOf(`../${module}/src/main/java/com/rechain/dao/${file}.java`), "utf8");
-const FIXED = java("gateway", "gateway/http/ResponseHeaders");
-const APP = java("gateway", "gateway/site/WebFile");
-const UPLOADS = java("media-service", "media/serving/ServedFiles");
+const FIXED = java("gateway", "gateway/request/http/ResponseHeaders");
+const APP = java("gateway", "gateway/content/site/WebFile");
+const UPLOADS = java("media-service", "media/delivery/serving/ServedFiles");
 
 /** The text of a constant. */
 function constant(source, name) {

@@ -1,7 +1,7 @@
 // Encrypts ballots and holds a ceremony, for an election that voting-service has made.
 import { readFileSync } from "node:fs";
 import { beforeAll, expect, it, onTestFinished, vi } from "vitest";
-import { Archive } from "../../../src/audit/verify/archive";
+import { Archive } from "../../../src/audit/verify/files/archive";
 import * as curve from "../../../src/crypto/curve";
 import { checkBallot, encrypt, prepareEncryption } from "../../../src/secret/ballot";
 import { makeDecryption } from "../../../src/secret/decryption";

@@ -1,7 +1,7 @@
 import { expect, it } from "vitest";
 import { leafHash, merkleRoot } from "../../../src/audit/merkle";
-import { Archive } from "../../../src/audit/verify/archive";
 import { checkElectorate } from "../../../src/audit/verify/electorate";
+import { Archive } from "../../../src/audit/verify/files/archive";
 import { Findings } from "../../../src/audit/verify/findings";
 import { Records } from "../../../src/audit/verify/records";
 

@@ -1,7 +1,7 @@
 // Verifies the archives that TamperingIT and SecretTamperingIT have recorded after changing a real database.
 import { readdirSync, readFileSync } from "node:fs";
 import { expect, it } from "vitest";
-import { Archive } from "../../../src/audit/verify/archive";
+import { Archive } from "../../../src/audit/verify/files/archive";
 import { verifyArchive } from "../../../src/audit/verify/verify-vote";
 
 const FOLDER = new URL("../../../../contracts/archives/", import.meta.url);

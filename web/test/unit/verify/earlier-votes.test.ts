@@ -3,10 +3,10 @@
 import { readFileSync } from "node:fs";
 import { expect, it } from "vitest";
 import { hasValidHash, readReceipt } from "../../../src/audit/receipt";
-import { Archive } from "../../../src/audit/verify/archive";
+import { Archive } from "../../../src/audit/verify/files/archive";
+import { listZip } from "../../../src/audit/verify/files/zip";
 import { placeInResult } from "../../../src/audit/verify/verify-receipt";
 import { verifyArchive } from "../../../src/audit/verify/verify-vote";
-import { listZip } from "../../../src/audit/verify/zip";
 import { checkPublicData } from "../../../src/secret/public-data";
 
 const contract = (path) => readFileSync(new URL(`../../../../contracts/${path}`, import.meta.url));

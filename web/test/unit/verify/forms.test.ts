@@ -2,9 +2,9 @@
 import { readFileSync } from "node:fs";
 import { expect, it } from "vitest";
 import { leafHash, merkleRoot, nodeHash } from "../../../src/audit/merkle";
-import { Archive, parseJson } from "../../../src/audit/verify/archive";
 import list from "../../../src/audit/verify/archive-forms.json";
 import { checkElectorate } from "../../../src/audit/verify/electorate";
+import { Archive, parseJson } from "../../../src/audit/verify/files/archive";
 import { Findings } from "../../../src/audit/verify/findings";
 import { checkRecords, Records } from "../../../src/audit/verify/records";
 import { canonicalJson } from "../../../src/crypto/canonical-json";

@@ -3,8 +3,8 @@ import { createHash } from "node:crypto";
 import { readFileSync } from "node:fs";
 import { constants, deflateRawSync } from "node:zlib";
 import { expect, it, onTestFinished, vi } from "vitest";
-import { Archive } from "../../../src/audit/verify/archive";
-import { inflate } from "../../../src/audit/verify/inflate";
+import { Archive } from "../../../src/audit/verify/files/archive";
+import { inflate } from "../../../src/audit/verify/files/inflate";
 
 const hash = (n: number) => createHash("sha256").update(String(n)).digest("hex");
 const lines = Array.from({ length: 3000 }, (_, n) => `${hash(n)} ${"é".repeat(n % 200)}\n`).join("");

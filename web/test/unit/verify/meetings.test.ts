@@ -1,7 +1,7 @@
 // The browser's code judges the archive of a meeting as the command does (HostileServerTest, MeetingArchiveTest).
 import { expect, it } from "vitest";
 import { verifyMeeting, withMeetingLog } from "../../../src/audit/meeting/verify-meeting";
-import { Archive } from "../../../src/audit/verify/archive";
+import { Archive } from "../../../src/audit/verify/files/archive";
 import { cacheCurveResults } from "./curve-cache";
 import { casesOf, MEETING_ARCHIVE, readCase, serve, unzip } from "./stand-in";
 

@@ -3,10 +3,10 @@ import { readFileSync } from "node:fs";
 import { expect, it } from "vitest";
 import { verifyMeeting } from "../../../src/audit/meeting/verify-meeting";
 import { hasValidHash, readReceipt } from "../../../src/audit/receipt";
-import { Archive } from "../../../src/audit/verify/archive";
+import { Archive } from "../../../src/audit/verify/files/archive";
+import { listZip } from "../../../src/audit/verify/files/zip";
 import { placeInResult } from "../../../src/audit/verify/verify-receipt";
 import { readVote, verifyArchive } from "../../../src/audit/verify/verify-vote";
-import { listZip } from "../../../src/audit/verify/zip";
 
 const contract = (path) => readFileSync(new URL(`../../../../contracts/${path}`, import.meta.url));
 const release = await listZip(new Blob([contract("released/84c56053.zip")]));

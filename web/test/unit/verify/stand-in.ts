@@ -2,7 +2,7 @@
 import { readdirSync, readFileSync } from "node:fs";
 import { pathToFileURL } from "node:url";
 import { vi } from "vitest";
-import { listZip } from "../../../src/audit/verify/zip";
+import { listZip } from "../../../src/audit/verify/files/zip";
 
 const FOLDER = process.env.DAO_MUTANTS
   ? pathToFileURL(`${process.env.DAO_MUTANTS}/`)

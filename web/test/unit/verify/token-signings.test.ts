@@ -1,6 +1,6 @@
 // The browser tells for each ballot of a token vote who has signed which type.
 import { expect, it, vi } from "vitest";
-import * as token from "../../../src/audit/verify/token";
+import * as token from "../../../src/audit/verify/token/token";
 import { readVote, verifyArchive } from "../../../src/audit/verify/verify-vote";
 import { PROPOSAL, readCase } from "./stand-in";
 

@@ -6,7 +6,7 @@ import { FileAccessContext } from "../../../components/file/file-access";
 import { lazy } from "../../../components/loading/lazy";
 import { Skeleton } from "../../../components/loading/skeleton";
 import { SignInLink } from "../../../components/page/sign-in-link";
-import { signedUrlOf } from "../../../files/signed-urls";
+import { signedUrlOf } from "../../../files/signed-url-of";
 import { messages } from "../../../i18n/messages";
 import { VoterContext } from "../../proposal/vote/voter-context";
 import { OutboxNotice } from "../ballot/outbox-notice";

@@ -63,7 +63,7 @@ export async function saveMeetingMinutes(
 /** The verifier's statement of each vote; none if the archive fails its check. */
 async function loadStatements(id: string): Promise<Map<string, Statement | null>> {
   const [{ Archive }, { verifyMeeting }, zip] = await Promise.all([
-    import("../../../audit/verify/archive"),
+    import("../../../audit/verify/files/archive"),
     import("../../../audit/meeting/verify-meeting"),
     api.file("/api/v1/meetings/{id}/floor/archive", { path: { id } }),
   ]);

@@ -15,12 +15,12 @@ import { canManage } from "../../../rules/roles";
 import type { PageProps } from "../../../shell/router";
 import { isVotingOver } from "../timeline";
 import { Downloads } from "./downloads";
-import { ReportButton, reportFacts } from "./report-button";
+import { ReportButton, reportFacts } from "./report/report-button";
 import { ResultCheck } from "./result-check";
 import { RulesCheck } from "./rules-check";
 import { useVerifier } from "./use-verifier";
 
-const AuditorLink = lazy(() => import("./auditor-link"), ["auditor"], null, "at-once");
+const AuditorLink = lazy(() => import("./links/auditor-link"), ["auditor"], null, "at-once");
 const ReceiptCheck = lazy(() => import("./receipt-check"), ["ballot"], <Skeleton rows={1} lines={3} />, "at-once");
 const NoAccess = lazy(() => import("../../verify/no-access"), [], null, "at-once");
 

@@ -4,7 +4,7 @@ import type { Schemas } from "../../../api/types";
 import { isSealed } from "../vote/ballot-spec";
 import type { CastBallot } from "../vote/cast/send-ballot";
 
-/** Whether another device has replaced the ballot that this one kept. The next revision tells, unless ballots are hidden. */
+/** Detects by revision numbers that another device has replaced this ballot. Hidden ballots cannot be checked. */
 export function useIsReplaced(proposal: Schemas["Proposal"], voter: string | null, kept: CastBallot | null): boolean {
   const [replaced, setReplaced] = useState<CastBallot>();
   const id = isSealed(proposal) ? null : proposal.id;

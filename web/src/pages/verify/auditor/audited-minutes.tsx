@@ -6,7 +6,7 @@ import { Skeleton } from "../../../components/loading/skeleton";
 import { Icon } from "../../../components/picture/icon";
 import { messages } from "../../../i18n/messages";
 import type { Block } from "../../minutes/blocks";
-import { copyOf, savePage } from "../../proposal/audit/save-page";
+import { copyOf, savePage } from "../../proposal/audit/report/save-page";
 import { useLoaded } from "../use-loaded";
 import type { Audit, Subject } from "./audit-api";
 import { loadMinutes } from "./load-minutes";

@@ -2,7 +2,7 @@
 import { api } from "../../../api/client";
 import type { Schemas } from "../../../api/types";
 import { fetchCheckpoint, fetchLogKey } from "../../../audit/log/public-log";
-import { Archive } from "../../../audit/verify/archive";
+import { Archive } from "../../../audit/verify/files/archive";
 import { localZone } from "../../../i18n/dates";
 import { messages } from "../../../i18n/messages";
 import type { Meeting } from "../../meeting/core/types";

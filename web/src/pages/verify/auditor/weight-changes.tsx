@@ -5,7 +5,7 @@ import { Section } from "../../../components/page/page";
 import { formatTime } from "../../../i18n/dates";
 import { messages } from "../../../i18n/messages";
 import { formatWeight } from "../../../i18n/weights";
-import { daysOf } from "../../proposal/audit/audit-period";
+import { daysOf } from "../../proposal/audit/links/audit-period";
 import type { Audit } from "./audit-api";
 
 const text = messages<typeof import("../../../i18n/auditor.en.json")>("auditor");

@@ -1,7 +1,7 @@
 import { useState } from "preact/hooks";
 import { type Names, readNames } from "../../../audit/register/people-file";
 import { readRolls, voterLines } from "../../../audit/register/roll";
-import type { ArchiveSource } from "../../../audit/verify/archive";
+import type { ArchiveSource } from "../../../audit/verify/files/archive";
 import { saveFile } from "../../../components/file/save-file";
 import { Await } from "../../../components/loading/await";
 import { lazy } from "../../../components/loading/lazy";

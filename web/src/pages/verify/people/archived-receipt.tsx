@@ -4,7 +4,7 @@ import { useState } from "preact/hooks";
 import type { Schemas } from "../../../api/types";
 import { readReceipt } from "../../../audit/receipt";
 import type { Names } from "../../../audit/register/people-file";
-import type { ArchiveSource } from "../../../audit/verify/archive";
+import type { ArchiveSource } from "../../../audit/verify/files/archive";
 import { ChoiceSummary } from "../../../ballots/choice-summary";
 import { Notice } from "../../../components/page/notice";
 import { Section } from "../../../components/page/page";

@@ -2,7 +2,7 @@
 import { isReceiptSigned } from "../../../audit/log/note";
 import { hasValidHash, type KeptReceipt } from "../../../audit/receipt";
 import { nestedArchive } from "../../../audit/register/roll";
-import { Archive, type ArchiveSource } from "../../../audit/verify/archive";
+import { Archive, type ArchiveSource } from "../../../audit/verify/files/archive";
 import { Findings } from "../../../audit/verify/findings";
 import type { ShownVote } from "../../../audit/verify/records";
 import { placeInResult } from "../../../audit/verify/verify-receipt";

@@ -1,8 +1,8 @@
 // Checks the exclusions, the proxies and the attendance of a meeting's vote against its own archive.
-import type { Remark } from "../statement/statement";
-import { type Electorate, sums } from "./electorate";
-import type { Findings } from "./findings";
-import { microsOf, needsMeeting, type Records, type ShownVote, textsOf } from "./records";
+import type { Remark } from "../../statement/statement";
+import { type Electorate, sums } from "../electorate";
+import type { Findings } from "../findings";
+import { microsOf, needsMeeting, type Records, type ShownVote, textsOf } from "../records";
 import type { Sheet } from "./sheet";
 
 /** The facts that only a vote of a meeting has. */

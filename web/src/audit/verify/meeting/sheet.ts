@@ -1,10 +1,10 @@
 // Checks the tellers' sheet, and that exactly its rows are the ballots after the end.
-import type { Schemas } from "../../api/types";
-import type { Sums } from "../../count/model";
-import { addCast, urnFits } from "../../count/urn";
-import { canonicalJson } from "../../crypto/canonical-json";
-import type { Findings } from "./findings";
-import { type LoggedRecord, microsOf, type Records, type ShownVote, textsOf } from "./records";
+import type { Schemas } from "../../../api/types";
+import type { Sums } from "../../../count/model";
+import { addCast, urnFits } from "../../../count/urn";
+import { canonicalJson } from "../../../crypto/canonical-json";
+import type { Findings } from "../findings";
+import { type LoggedRecord, microsOf, type Records, type ShownVote, textsOf } from "../records";
 
 /** The sheet of a vote. Without the record `PAPER` it has no rows. */
 export class Sheet {

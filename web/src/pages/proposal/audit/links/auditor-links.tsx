@@ -1,18 +1,18 @@
 import { useState } from "preact/hooks";
-import { api } from "../../../api/client";
-import type { Schemas } from "../../../api/types";
-import { ActionButton } from "../../../components/form/action-button";
-import { ListItem } from "../../../components/list/list-item";
-import { Await } from "../../../components/loading/await";
-import { Skeleton } from "../../../components/loading/skeleton";
-import { CopyButton } from "../../../components/text/copy-button";
-import { formatDate } from "../../../i18n/dates";
-import { messages } from "../../../i18n/messages";
-import { useLoaded } from "../../verify/use-loaded";
+import { api } from "../../../../api/client";
+import type { Schemas } from "../../../../api/types";
+import { ActionButton } from "../../../../components/form/action-button";
+import { ListItem } from "../../../../components/list/list-item";
+import { Await } from "../../../../components/loading/await";
+import { Skeleton } from "../../../../components/loading/skeleton";
+import { CopyButton } from "../../../../components/text/copy-button";
+import { formatDate } from "../../../../i18n/dates";
+import { messages } from "../../../../i18n/messages";
+import { useLoaded } from "../../../verify/use-loaded";
 import { daysOf } from "./audit-period";
 import { LinkPreview } from "./link-preview";
 
-const text = messages<typeof import("../../../i18n/auditor.en.json")>("auditor");
+const text = messages<typeof import("../../../../i18n/auditor.en.json")>("auditor");
 
 const ROUTE = "/api/v1/spaces/{spaceId}/auditor-links";
 

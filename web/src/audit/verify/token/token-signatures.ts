@@ -1,8 +1,14 @@
 // Checks that a holder's key has signed each ballot, as `SignatureCheck` does in Java. A contract's needs a node.
-import { fromHex, sha256Hex } from "../../crypto/sha256";
-import { type BallotContent, type SignedVote, typedBallot, withoutToken, withShares } from "../../wallet/typed-ballot";
-import type { Archive } from "./archive";
-import type { Findings } from "./findings";
+import { fromHex, sha256Hex } from "../../../crypto/sha256";
+import {
+  type BallotContent,
+  type SignedVote,
+  typedBallot,
+  withoutToken,
+  withShares,
+} from "../../../wallet/typed-ballot";
+import type { Archive } from "../files/archive";
+import type { Findings } from "../findings";
 import { hashOf, recoverAddress } from "./token-keys";
 
 type KeySigning = "KEY" | "KEY_WITHOUT_TIME";

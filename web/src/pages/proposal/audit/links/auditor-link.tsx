@@ -1,11 +1,11 @@
-import { useRecentSpaceOverview } from "../../../api/space-overview";
-import type { Schemas } from "../../../api/types";
-import { Section } from "../../../components/page/page";
-import { messages } from "../../../i18n/messages";
-import { canManage } from "../../../rules/roles";
+import { useRecentSpaceOverview } from "../../../../api/space-overview";
+import type { Schemas } from "../../../../api/types";
+import { Section } from "../../../../components/page/page";
+import { messages } from "../../../../i18n/messages";
+import { canManage } from "../../../../rules/roles";
 import { AuditorLinks } from "./auditor-links";
 
-const text = messages<typeof import("../../../i18n/auditor.en.json")>("auditor");
+const text = messages<typeof import("../../../../i18n/auditor.en.json")>("auditor");
 
 /** Lets an admin make and end the link by which an auditor reads a vote or a meeting. Others see nothing. */
 export default function AuditorLink({ spaceId, scope }: { spaceId: string; scope: Schemas["AuditScope"] }) {

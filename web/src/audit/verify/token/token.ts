@@ -1,12 +1,12 @@
 // The checks of a token's vote that need no node. `./dao verify --rpc` does the rest.
-import type { Rules } from "../../count/model";
-import { contentHashOf } from "../../wallet/typed-ballot";
-import { walletId } from "../../wallet/wallet-id";
-import type { Statement } from "../statement/statement";
-import type { Archive } from "./archive";
-import type { Electorate } from "./electorate";
-import type { Findings } from "./findings";
-import { microsOf, type Records, type ShownVote } from "./records";
+import type { Rules } from "../../../count/model";
+import { contentHashOf } from "../../../wallet/typed-ballot";
+import { walletId } from "../../../wallet/wallet-id";
+import type { Statement } from "../../statement/statement";
+import type { Electorate } from "../electorate";
+import type { Archive } from "../files/archive";
+import type { Findings } from "../findings";
+import { microsOf, type Records, type ShownVote } from "../records";
 import { checkSignatures, isBlockNumber, type Signing } from "./token-signatures";
 
 type Token = NonNullable<Rules["token"]>;

@@ -1,9 +1,9 @@
 // Makes the report of a check from what the page shows, so that no verdict is worded twice.
-import { intlFormatter } from "../../../i18n/intl-cache";
-import { messages } from "../../../i18n/messages";
+import { intlFormatter } from "../../../../i18n/intl-cache";
+import { messages } from "../../../../i18n/messages";
 import { copyOf, element, savePage } from "./save-page";
 
-const text = messages<typeof import("../../../i18n/check.en.json")>("check");
+const text = messages<typeof import("../../../../i18n/check.en.json")>("check");
 
 /** `space` is a name or an id. Each verdict is followed by the facts in its `data-facts`. */
 export function saveReport(shown: Element, title: string, space: string | null): void {

@@ -1,13 +1,13 @@
 import type { RefObject } from "preact";
-import { formatFingerprint } from "../../../audit/log/note";
-import type { ArchiveSource } from "../../../audit/verify/archive";
-import type { Signed, Verification } from "../../../audit/verify/verify-vote";
-import { ActionButton } from "../../../components/form/action-button";
-import { Icon } from "../../../components/picture/icon";
-import { messages } from "../../../i18n/messages";
+import { formatFingerprint } from "../../../../audit/log/note";
+import type { ArchiveSource } from "../../../../audit/verify/files/archive";
+import type { Signed, Verification } from "../../../../audit/verify/verify-vote";
+import { ActionButton } from "../../../../components/form/action-button";
+import { Icon } from "../../../../components/picture/icon";
+import { messages } from "../../../../i18n/messages";
 import { saveReport } from "./save-report";
 
-const text = messages<typeof import("../../../i18n/check.en.json")>("check");
+const text = messages<typeof import("../../../../i18n/check.en.json")>("check");
 
 interface Props {
   /** The part of the page that the report has, except for what is marked `data-no-report`. */

@@ -1,9 +1,9 @@
 // Checks the ballots that proxy holders have cast for givers: each follows a whole flow, and stands before every
 // ballot of the giver's own.
-import type { Schemas } from "../../api/types";
-import type { Rules } from "../../count/model";
-import type { Electorate } from "./electorate";
-import type { Findings } from "./findings";
+import type { Schemas } from "../../../api/types";
+import type { Rules } from "../../../count/model";
+import type { Electorate } from "../electorate";
+import type { Findings } from "../findings";
 
 interface Label {
   voterId: string;

@@ -2,8 +2,8 @@
 import { secp256k1 } from "@noble/curves/secp256k1.js";
 import { keccak_256 } from "@noble/hashes/sha3.js";
 import { concatBytes, utf8ToBytes } from "@noble/hashes/utils.js";
-import { fromHex, toHex } from "../../crypto/sha256";
-import type { TypedBallot } from "../../wallet/typed-ballot";
+import { fromHex, toHex } from "../../../crypto/sha256";
+import type { TypedBallot } from "../../../wallet/typed-ballot";
 
 /** The hash that a wallet signs. */
 export function hashOf({ types, domain, message }: TypedBallot): Uint8Array {

@@ -1,5 +1,5 @@
 // Saves a part of the page as one HTML file that needs no network and runs no script.
-import { saveFile } from "../../../components/file/save-file";
+import { saveFile } from "../../../../components/file/save-file";
 
 const LEFT_OUT = "[data-no-report], form, button, progress";
 const POLICY = "default-src 'none'; style-src 'unsafe-inline'";

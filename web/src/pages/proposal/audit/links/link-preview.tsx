@@ -1,17 +1,17 @@
-import { api } from "../../../api/client";
-import type { Problem } from "../../../api/problem";
-import type { Schemas } from "../../../api/types";
-import { ActionButton } from "../../../components/form/action-button";
-import { Await } from "../../../components/loading/await";
-import { Skeleton } from "../../../components/loading/skeleton";
-import { Disclosure } from "../../../components/page/disclosure";
-import { Notice } from "../../../components/page/notice";
-import { formatDate } from "../../../i18n/dates";
-import { messages } from "../../../i18n/messages";
-import { useLoaded } from "../../verify/use-loaded";
+import { api } from "../../../../api/client";
+import type { Problem } from "../../../../api/problem";
+import type { Schemas } from "../../../../api/types";
+import { ActionButton } from "../../../../components/form/action-button";
+import { Await } from "../../../../components/loading/await";
+import { Skeleton } from "../../../../components/loading/skeleton";
+import { Disclosure } from "../../../../components/page/disclosure";
+import { Notice } from "../../../../components/page/notice";
+import { formatDate } from "../../../../i18n/dates";
+import { messages } from "../../../../i18n/messages";
+import { useLoaded } from "../../../verify/use-loaded";
 import { daysOf, itemsOf } from "./audit-period";
 
-const text = messages<typeof import("../../../i18n/auditor.en.json")>("auditor");
+const text = messages<typeof import("../../../../i18n/auditor.en.json")>("auditor");
 
 interface Props {
   spaceId: string;

@@ -1,6 +1,6 @@
 // Orders and dates the contents of an auditor's link, for the auditor and for the admin's preview.
-import type { Schemas } from "../../../api/types";
-import { formatDate } from "../../../i18n/dates";
+import type { Schemas } from "../../../../api/types";
+import { formatDate } from "../../../../i18n/dates";
 
 /** The first and the last day of a period, whose end is not included. */
 export function daysOf({ from, until }: Schemas["AuditPeriod"], zone: string | null | undefined) {
