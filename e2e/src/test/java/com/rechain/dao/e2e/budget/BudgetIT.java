@@ -1,5 +1,10 @@
 package com.rechain.dao.e2e.budget;
 
+import static com.rechain.dao.e2e.budget.VisitRoutes.MEETINGS;
+import static com.rechain.dao.e2e.budget.VisitRoutes.OTHERS;
+import static com.rechain.dao.e2e.budget.VisitRoutes.PERSONAL;
+import static com.rechain.dao.e2e.budget.VisitRoutes.SHARED;
+import static com.rechain.dao.e2e.budget.VisitRoutes.STREAM;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
@@ -23,7 +28,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -33,8 +37,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
-import java.util.function.Predicate;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -56,43 +58,6 @@ class BudgetIT {
     private static final Path REPORT = Path.of("target", "budgets.txt");
     private static final Duration UNSEEN = Duration.ofSeconds(31);
     private static final Duration IDLE = Duration.ofSeconds(20);
-    private static final String STREAM =
-            "GET /api/v1/proposals/{proposal}/stream?status=true&pending=true";
-
-    private static final String MEETINGS = "GET /api/v1/meetings?mine=true";
-
-    private static final List<String> SHARED =
-            List.of(
-                    "GET /api/v1/spaces/{slug}/overview",
-                    "GET /api/v1/spaces/{space}/overview",
-                    "GET /api/v1/proposals?spaceId={space}&sort=current",
-                    "GET /api/v1/proposals/{proposal}",
-                    "GET /api/v1/proposals/{proposal}/comments?limit=50",
-                    "GET /api/v1/proposals/{proposal}/result",
-                    "GET /api/v1/vote-summaries?{votes}",
-                    "GET /api/v1/users?{people}");
-
-    /** With their statements. */
-    private static final Map<String, Integer> PERSONAL =
-            Map.of(
-                    "GET /api/v1/proposals/{proposal}/ballot/status",
-                    1,
-                    "GET /api/v1/users/me/pending-votes?limit=100",
-                    1,
-                    "GET /api/v1/notifications?limit=1&unread=true",
-                    1,
-                    "GET /api/v1/users/me/spaces",
-                    1,
-                    "GET /api/v1/users/me/vote-overview",
-                    1);
-
-    private static final List<String> OTHERS =
-            List.of(
-                    STREAM,
-                    MEETINGS,
-                    "PUT /api/v1/proposals/{proposal}/ballot",
-                    "POST /api/v1/proposals/{proposal}/comments",
-                    "POST /api/v1/auth/refresh");
 
     private final Map<String, String> paths = new HashMap<>();
     private Club club;
@@ -237,7 +202,7 @@ class BudgetIT {
         Work work =
                 count(
                                 () -> {
-                                    once(club.member(1))
+                                    Club.withIdempotencyKey(club.member(1))
                                             .post(
                                                     club.open().path() + "/comments",
                                                     Map.of("body", "I agree."))
@@ -286,11 +251,13 @@ class BudgetIT {
     void writingAndPublishingUntilAllAreToldTakesEightyStatementsAndEightCommits()
             throws IOException {
         Work least =
-                Stream.generate(() -> count(this::publish))
+                Stream.generate(() -> count(() -> Publishing.run(club, counter)))
                         .limit(3)
-                        .min(Comparator.comparing(work -> withoutMail(work).statements().size()))
+                        .min(
+                                Comparator.comparing(
+                                        work -> Publishing.withoutMail(work).statements().size()))
                         .orElseThrow();
-        Work work = withoutMail(least);
+        Work work = Publishing.withoutMail(least);
 
         report("writing and publishing", work);
         report("the same with 41 mails", least);
@@ -343,62 +310,6 @@ class BudgetIT {
                 .containsAll(routes);
     }
 
-    private void publish() {
-        SignedIn owner = club.community().owner();
-        String id =
-                once(owner)
-                        .post(
-                                "/api/v1/proposals",
-                                Map.of(
-                                        "spaceId",
-                                        club.community().spaceId(),
-                                        "title",
-                                        "Shall we buy a new boat?",
-                                        "body",
-                                        "The old one leaks, and the yard has made us a good offer.",
-                                        "system",
-                                        "basic",
-                                        "endsAt",
-                                        Instant.now().plus(Duration.ofDays(3)).toString()))
-                        .orFail()
-                        .text("id");
-        once(owner).post("/api/v1/proposals/" + id + "/publish", Map.of()).orFail();
-        counter.await("electorate.ready.v1", "DELETE FROM log_queue");
-        counter.await("INTO notification", "UPDATE mail SET state");
-    }
-
-    /**
-     * People are told when their notifications are stored. Mails follow in transactions of their
-     * own.
-     */
-    private static Work withoutMail(Work work) {
-        int told =
-                work.units()
-                        .indexOf(
-                                work.only(statement ->
-                                                statement.text().contains("INTO notification"))
-                                        .units()
-                                        .getFirst());
-        Predicate<Statement> isLog =
-                statement ->
-                        statement.text().matches("(?s).*\\blog_(head|queue|entry|node|key)\\b.*");
-        // Every instance also looks at the log by the clock.
-        Set<String> looks = new HashSet<>();
-        List<List<Statement>> units =
-                IntStream.range(0, work.units().size())
-                        .filter(i ->
-                                i <= told
-                                        || !work.units().get(i).getFirst().onPrimary()
-                                        || work.units().get(i).stream().anyMatch(isLog))
-                        .mapToObj(work.units()::get)
-                        .filter(unit ->
-                                !isLog.test(unit.getFirst())
-                                        || !unit.getFirst().begins("SELECT")
-                                        || looks.add(unit.getFirst().shape()))
-                        .toList();
-        return new Work(units, work.redis(), work.calls(), work.threads());
-    }
-
     /**
      * Three members ask every instance of every service, of which all but one service answer 404.
      */
@@ -412,10 +323,6 @@ class BudgetIT {
                 }
             }
         }
-    }
-
-    private static ApiClient once(SignedIn caller) {
-        return caller.api().with("Idempotency-Key", UUID.randomUUID().toString());
     }
 
     private Work count(WorkCounter.Action action) {

@@ -1,5 +1,6 @@
 package com.rechain.dao.e2e.budget;
 
+import com.rechain.dao.devstack.client.ApiClient;
 import com.rechain.dao.devstack.client.SignedIn;
 import com.rechain.dao.e2e.support.Community;
 import com.rechain.dao.e2e.support.Platform;
@@ -77,5 +78,9 @@ record Club(Community community, Vote open, Vote decided) {
                 .get("/api/v1/spaces/" + community.spaceId())
                 .orFail()
                 .text("slug");
+    }
+
+    static ApiClient withIdempotencyKey(SignedIn caller) {
+        return caller.api().with("Idempotency-Key", UUID.randomUUID().toString());
     }
 }

@@ -17,14 +17,10 @@ import org.assertj.core.api.SoftAssertions;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Isolated;
 
-/**
- * Holds the requests of meetings to the table in {@code docs/budgets.md}. The counts go to {@code
- * target/meeting-budgets.txt}.
- */
+/** Checks the requests of meetings against {@code budgets/meetings.txt}. */
 @Isolated
 class MeetingBudgetIT {
-    private static final Pattern ROW =
-            Pattern.compile("(?m)^\\| `([A-Z]+ /[^`]+)`([^|]*) \\| (\\d+) \\|");
+    private static final Pattern ROW = Pattern.compile("(?m)^ *(\\d+) (.+)$");
 
     private final SoftAssertions checks = new SoftAssertions();
 
@@ -77,11 +73,13 @@ class MeetingBudgetIT {
     }
 
     private static Map<String, Integer> budgets() throws IOException {
-        return ROW.matcher(Files.readString(DaoRoot.path().resolve("docs/budgets.md")))
+        return ROW.matcher(
+                        Files.readString(
+                                DaoRoot.path()
+                                        .resolve("e2e/src/test/resources/budgets/meetings.txt")))
                 .results()
                 .collect(
                         Collectors.toMap(
-                                row -> row.group(1) + row.group(2),
-                                row -> Integer.valueOf(row.group(3))));
+                                row -> row.group(2), row -> Integer.valueOf(row.group(1))));
     }
 }

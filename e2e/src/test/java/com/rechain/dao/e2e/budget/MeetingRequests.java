@@ -20,8 +20,8 @@ import org.assertj.core.api.SoftAssertions;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Sends requests by their names in {@code docs/budgets.md}, and finds their statements afterwards.
- * A name is a route of the contracts, and may go on after a comma.
+ * Sends requests by their names in {@code budgets/meetings.txt}, and finds their statements
+ * afterwards. A name is a route of the contracts, and may go on after a comma.
  */
 final class MeetingRequests {
     private static final Pattern PARAMETER = Pattern.compile("\\{(\\w+)}");

@@ -17,15 +17,14 @@ import java.util.stream.IntStream;
 import org.assertj.core.api.SoftAssertions;
 
 /**
- * Holds the requests of token communities to their table in {@code docs/budgets.md}. The counts go
- * to {@code target/token-budgets.txt}. The test that uses it must run alone.
+ * Checks the requests of token communities against {@code budgets/tokens.txt}. The test that uses
+ * it must run alone.
  */
 public final class TokenBudgets implements AutoCloseable {
     /** Often enough to meet filled caches, and a moment without background work. */
     public static final int REPEATS = 6;
 
-    private static final Pattern ROW =
-            Pattern.compile("(?m)^\\| (`[A-Z]+ /[^|]+) \\| (users|voting) \\| (\\d+) \\|");
+    private static final Pattern ROW = Pattern.compile("(?m)^ *(\\d+) (users|voting) +(.+)$");
 
     private final Map<String, Budget> open = new HashMap<>();
     private final List<String> report = new ArrayList<>();
@@ -39,12 +38,15 @@ public final class TokenBudgets implements AutoCloseable {
      */
     public TokenBudgets(SoftAssertions checks) throws IOException, SQLException {
         this.checks = checks;
-        ROW.matcher(Files.readString(DaoRoot.path().resolve("docs/budgets.md")))
+        ROW.matcher(
+                        Files.readString(
+                                DaoRoot.path()
+                                        .resolve("e2e/src/test/resources/budgets/tokens.txt")))
                 .results()
                 .forEach(row ->
                         open.put(
-                                row.group(1).replace("`", ""),
-                                new Budget(row.group(2), Integer.parseInt(row.group(3)))));
+                                row.group(3),
+                                new Budget(row.group(2), Integer.parseInt(row.group(1)))));
         counter = new WorkCounter();
     }
 
