@@ -93,18 +93,6 @@ public final class LocalChain {
         return finalized();
     }
 
-    /**
-     * Makes all blocks so far final, and a new one that is later than a time. A time in the future
-     * moves the chain's clock for good.
-     */
-    public synchronized Block finalizePast(Instant time) {
-        mine(1);
-        if (!latest().time().isAfter(time)) {
-            rpc("evm_mine", time.getEpochSecond() + 1);
-        }
-        return finalizeAll();
-    }
-
     /** Replaces the last blocks by empty ones, so their transactions never happened. */
     public synchronized void reorganize(int depth) {
         rpc("anvil_reorg", depth, List.of());

@@ -5,7 +5,6 @@ import static com.rechain.dao.devstack.chain.Encoding.number;
 import static com.rechain.dao.devstack.chain.Encoding.utf8;
 
 import com.rechain.dao.devstack.chain.LocalChain;
-import com.rechain.dao.devstack.chain.Signer;
 import java.math.BigInteger;
 import java.util.List;
 import java.util.Map;
@@ -31,13 +30,6 @@ public record DemoToken(LocalChain chain, String address) {
     /** A token without {@code delegates}. */
     public static DemoToken deployPlain(LocalChain chain) {
         return new DemoToken(chain, Bytecode.deploy(chain, "PlainToken"));
-    }
-
-    /** A token whose supply is one token more than the holders in its logs have. */
-    public static DemoToken deployUnbalanced(LocalChain chain) {
-        DemoToken token = deployPlain(chain);
-        token.mintSilently(Signer.random().address(), whole(1));
-        return token;
     }
 
     /** Whole tokens of 18 decimals. */
