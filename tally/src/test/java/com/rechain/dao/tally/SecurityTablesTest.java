@@ -12,7 +12,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** The tests that SECURITY.md names for its promises exist. */
+/** The tests that docs/formats/trust.md names for the security promises exist. */
 class SecurityTablesTest {
     private static final Path ROOT = Path.of("..");
     private static final Pattern LAST_CELL = Pattern.compile("(?m)^[|].*[|] (`[^|]*`) [|]$");
@@ -21,7 +21,7 @@ class SecurityTablesTest {
     void everyNamedTestExists() throws IOException {
         List<String> names =
                 LAST_CELL
-                        .matcher(Files.readString(ROOT.resolve("SECURITY.md")))
+                        .matcher(Files.readString(ROOT.resolve("docs/formats/trust.md")))
                         .results()
                         .flatMap(cell -> Stream.of(cell.group(1).replace("`", "").split(", ")))
                         .toList();
