@@ -8,6 +8,8 @@ import type { Message } from "../../src/i18n/messages";
 const root = new URL("../../../", import.meta.url);
 const read = (file: string) => readFileSync(new URL(file, root), "utf8");
 const TERMS = read("docs/terms.md");
+/** The synonyms that are not allowed, by language. "…" stands for any letters. */
+const REPLACED_WORDS: Record<string, string[]> = JSON.parse(read("web/test/unit/manual/replaced-words.json"));
 const OF_TOKENS = /token|wallet|holder|delegates/i;
 const DELEGATING = /d[eé]l[eéè]g|تفويض/giu;
 
@@ -28,7 +30,7 @@ function phrasesOf(language: string): [string, string][] {
 }
 
 it.each(Object.keys(LANGUAGES))("%s has no word that a term replaces", (language) => {
-  const words = new RegExp(`^\\| \`${language}\` \\| (.+) \\|$`, "m").exec(TERMS)[1].split(", ");
+  const words = REPLACED_WORDS[language];
   const replaced = new RegExp(`(?<!\\p{L})(${words.join("|").replaceAll("…", "\\p{L}*")})(?!\\p{L})`, "iu");
   const wording = (text: Message) => JSON.stringify(text).replaceAll(/\{\w+\}/g, "");
 

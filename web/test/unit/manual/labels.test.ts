@@ -6,8 +6,8 @@ const [table = ""] = captures(read("docs/README.md"), /\| members and admins \|(
 const pages = captures(table, /\(([\w-]+\.md)\)/g)
   .map((file) => `docs/${file}`)
   .filter((file) => file !== "docs/terms.md");
-const [replaced = ""] = captures(read("docs/terms.md"), /^\| `en` \| (.+) \|$/gm);
-const replacedWords = new RegExp(`\\b(${replaced.replaceAll(", ", "|").replaceAll("…", "\\w*")})\\b`, "gi");
+const replaced: string[] = JSON.parse(read("web/test/unit/manual/replaced-words.json")).en;
+const replacedWords = new RegExp(`\\b(${replaced.join("|").replaceAll("…", "\\w*")})\\b`, "gi");
 
 const labels = new Set([
   ...repositoryFiles()

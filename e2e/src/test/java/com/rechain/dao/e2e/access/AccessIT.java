@@ -13,7 +13,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledIfSystemProperty;
 
-/** Everyone may use the routes that {@code docs/access.md} allows them, and no others. */
+/** Everyone may use the routes that {@code access/routes.txt} allows them, and no others. */
 @DisabledIfSystemProperty(
         named = "dao.platform",
         matches = "compose|cluster",

@@ -13,8 +13,9 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** Reads {@code docs/access.md}, which says who may use which route. */
+/** Reads {@code access/routes.txt}, which says who may use which route. */
 final class AccessTable {
+    private static final String FILE = "e2e/src/test/resources/access/routes.txt";
     private static final String EVERY_ROUTE = "Every route";
     private static final String PRIVATE_SPACES = "Private spaces";
     private static final String FIRST_COLUMN = "route";
@@ -45,7 +46,7 @@ final class AccessTable {
     private AccessTable() {}
 
     /**
-     * One table of the page.
+     * One table of the file.
      *
      * @param part the heading of the second level above it
      * @param title the nearest heading above it
@@ -86,22 +87,22 @@ final class AccessTable {
         }
     }
 
-    /** All tables, in the order of the page. */
+    /** All tables, in the order of the file. */
     static List<Area> read() {
         try {
-            return read(Files.readAllLines(DaoRoot.path().resolve("docs/access.md")));
+            return read(Files.readAllLines(DaoRoot.path().resolve(FILE)));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
     }
 
-    static List<Area> read(List<String> page) {
+    static List<Area> read(List<String> lines) {
         List<Area> areas = new ArrayList<>();
         List<Row> rows = new ArrayList<>();
         List<String> columns = COLUMNS;
         String part = "";
         String title = "";
-        for (String line : page) {
+        for (String line : lines) {
             if (line.startsWith("## ")) {
                 part = line.substring(3).strip();
                 title = part;

@@ -13,8 +13,8 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /**
- * {@code docs/access.md} is complete. If this test fails, a route was added or removed: the end of
- * that page says what to do.
+ * {@code access/routes.txt} is complete. If this test fails, a route was added or removed: {@code
+ * docs/contributing/route.md} says what to do.
  */
 class AccessTableTest {
     private static final String HEADER =
