@@ -10,6 +10,7 @@
  *   <li>{@code casting}: the way of a ballot from the request to the receipt.
  *   <li>{@code overview}: lists of votes and voters, and live streams.
  *   <li>{@code meeting}: the desk, the chair, the tellers and the stream of a general meeting.
+ *   <li>{@code token}: votes of token holders, with balances and signed ballots.
  * </ol>
  *
  * <p>A published proposal gets a box from {@link
@@ -18,6 +19,8 @@
  * box. {@link com.rechain.dao.voting.casting.BallotService} checks ballots and has them written in
  * batches. After the end, {@link com.rechain.dao.voting.counting.closing.VoteCloser} recounts them
  * and certifies the result.
+ *
+ * <p>Meetings and token votes plug into these steps through {@code box.kind}.
  *
  * <p>Rules and voting systems are in the module {@code tally}. The reasons for this design are in
  * docs/adr/0012-vote-path.md.

@@ -22,6 +22,7 @@ import com.rechain.dao.tally.rules.Visibility;
 import com.rechain.dao.tally.secret.SecretVote;
 import com.rechain.dao.tally.system.SecretSystem;
 import com.rechain.dao.tally.system.VotingSystem;
+import com.rechain.dao.voting.box.kind.VoteKind;
 import java.math.BigInteger;
 import java.time.Instant;
 import java.util.Collections;
@@ -33,7 +34,7 @@ import org.jspecify.annotations.Nullable;
  * The ballot box of a vote: its choices, rules and times as they were published. They never change.
  *
  * @param scheduledEnd the end as it was published; {@link BoxStatus#endsAt} has the current one
- * @param meeting its place in a meeting; null for a vote by itself
+ * @param meeting its place in a meeting; null outside meetings. Ordinary code uses {@link #kind}
  */
 public record Box(
         UUID proposalId,
@@ -184,8 +185,7 @@ public record Box(
         return rules.visibility() == Visibility.HIDDEN_UNTIL_CLOSE;
     }
 
-    /** Whether it is a vote of a rehearsal, which decides nothing. */
-    public boolean isRehearsed() {
-        return meeting != null && meeting.rehearsal();
+    public VoteKind kind() {
+        return VoteKinds.of(this);
     }
 }

@@ -1,13 +1,12 @@
 package com.rechain.dao.voting.box;
 
-import com.rechain.dao.platform.domain.meeting.MeetingPart;
 import com.rechain.dao.platform.domain.proposalservice.ProposalPublished;
 import com.rechain.dao.platform.storage.sql.Sql;
 import com.rechain.dao.tally.json.Parsed;
-import com.rechain.dao.tally.record.MeetingRecords;
 import com.rechain.dao.tally.record.VoteRecord;
 import com.rechain.dao.tally.rules.Rules;
 import com.rechain.dao.tally.system.VotingSystem;
+import com.rechain.dao.voting.box.kind.FreezeLane;
 import com.rechain.dao.voting.log.store.LogRecordRows;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -79,7 +78,7 @@ public final class BoxCreation {
                                         box.startsAt(),
                                         box.startsAt(),
                                         published.weightDecimals(),
-                                        box.rules().token() != null)
+                                        box.kind().freezeLane() == FreezeLane.HOLDERS)
                                 .update(connection)
                         == 1;
         String title = published.title();
@@ -90,8 +89,7 @@ public final class BoxCreation {
                 BoxRows.setRunoffOf(connection, box.proposalId(), firstId);
             }
             LogRecordRows.append(connection, logRecord(box, published));
-            MeetingPart part = box.meeting();
-            for (int choice : part == null ? List.<Integer>of() : part.withdrawn()) {
+            for (int choice : box.kind().withdrawnCandidates()) {
                 WithdrawalRows.add(connection, box, choice, null, box.startsAt());
             }
         } else if (title != null) {
@@ -101,7 +99,7 @@ public final class BoxCreation {
     }
 
     private static VoteRecord logRecord(Box box, ProposalPublished published) {
-        MeetingPart part = box.meeting();
+
         VoteRecord record =
                 new VoteRecord(VoteRecord.Kind.PUBLISHED, box.proposalId())
                         .with(VoteRecord.LOG_FORMAT, 2)
@@ -113,12 +111,6 @@ public final class BoxCreation {
                         .with("rulesHash", box.rulesHash())
                         .with("startsAt", box.startsAt())
                         .with("endsAt", box.scheduledEnd());
-        if (box.isRehearsed()) {
-            // No verifier knows this field, so no archive of this vote can pass for a real one.
-            record.with("rehearsal", true);
-        }
-        return part == null
-                ? record
-                : MeetingRecords.published(record, part.meetingId(), part.heldAt());
+        return box.kind().describePublication(record);
     }
 }

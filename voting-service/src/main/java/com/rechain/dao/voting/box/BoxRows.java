@@ -2,6 +2,7 @@ package com.rechain.dao.voting.box;
 
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
+import com.rechain.dao.platform.domain.meeting.MeetingPart;
 import com.rechain.dao.platform.storage.sql.Columns;
 import com.rechain.dao.platform.storage.sql.Sql;
 import com.rechain.dao.tally.rules.Rules;
@@ -73,14 +74,15 @@ public final class BoxRows {
     /** Stores a new box; an existing one does not change. */
     public static void insert(Connection connection, Box box, @Nullable String title)
             throws SQLException {
+        MeetingPart meeting = box.meeting();
         Sql.of(INSERT)
                 .with(box.proposalId(), box.spaceId(), TextListJson.json(box.choices()))
                 .with(box.rules().canonical(), box.rulesHash(), box.startsAt())
                 .with(box.scheduledEnd(), box.scheduledEnd(), box.publishedAt())
                 .with(TextListJson.json(box.labels()), title)
                 .with(
-                        box.meeting() == null ? null : MeetingPartJson.json(box.meeting()),
-                        box.isRehearsed())
+                        meeting == null ? null : MeetingPartJson.json(meeting),
+                        meeting != null && meeting.rehearsal())
                 .update(connection);
     }
 

@@ -11,6 +11,7 @@ import com.rechain.dao.platform.storage.replica.ReplicaReads;
 import com.rechain.dao.platform.storage.replica.Versioned;
 import com.rechain.dao.platform.storage.sql.Primary;
 import com.rechain.dao.tally.json.Parsed;
+import com.rechain.dao.voting.box.kind.PublicationOrder;
 import com.rechain.dao.voting.box.proposal.ProposalServiceClient;
 import io.quarkus.runtime.Startup;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -38,7 +39,7 @@ public class Boxes {
     private final Primary primary;
     private final PrimaryFirstReads primaryFirst;
     private final ProposalServiceClient proposals;
-    private final MeetingLogOrder order;
+    private final PublicationOrder order;
 
     Boxes(
             CacheRegistry caches,
@@ -46,7 +47,7 @@ public class Boxes {
             Primary primary,
             PrimaryFirstReads primaryFirst,
             ProposalServiceClient proposals,
-            MeetingLogOrder order) {
+            PublicationOrder order) {
         this.replica = replica;
         this.primary = primary;
         this.primaryFirst = primaryFirst;

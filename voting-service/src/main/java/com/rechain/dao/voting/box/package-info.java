@@ -6,8 +6,9 @@
  *
  * <p>{@code intake} applies the events of other services; {@code proposal} and {@code space} hold
  * their data. {@code electorate} knows who may vote, {@code access} who may look, and {@code
- * candidate} who has withdrawn. {@code ballot} has the contents of a box. {@code meeting}, {@code
- * attendance} and {@code paper} add the journal and the sheet for a vote of a meeting.
+ * candidate} who has withdrawn. {@code ballot} has the contents of a box. {@code kind} describes
+ * how kinds of votes differ; {@code meeting} and {@code token} implement it. {@code attendance} and
+ * {@code paper} add the attendance and the paper ballots of a meeting.
  */
 @NullMarked
 package com.rechain.dao.voting.box;

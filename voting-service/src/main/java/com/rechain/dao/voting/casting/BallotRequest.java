@@ -13,7 +13,6 @@ import com.rechain.dao.tally.json.StrictJson;
 import com.rechain.dao.tally.rules.Rules;
 import com.rechain.dao.voting.box.Box;
 import com.rechain.dao.voting.box.ballot.WalletSignature;
-import com.rechain.dao.voting.casting.signed.WalletFields;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -130,21 +129,15 @@ public record BallotRequest(
     }
 
     /** The signature, not yet checked; empty if there is none. */
-    Optional<WalletSignature> claimedSignature() {
+    public Optional<WalletSignature> claimedSignature() {
         return voter == null || revision == null || signature == null
                 ? Optional.empty()
                 : Optional.of(new WalletSignature(voter, revision, signature, null));
     }
 
-    /** The fault if this is not the kind of ballot that a vote takes. */
+    /** The fault if an open ballot is sent to a secret vote, or the other way round. */
     Optional<Fault> unfitFor(Rules rules) {
-        if (voter != null && rules.token() == null) {
-            return Optional.of(
-                    new Fault(
-                            "voter",
-                            "token-vote",
-                            "Only token votes take signed ballots. Send no voter, revision or signature."));
-        }
+
         if (!rules.isSecret()) {
             return encrypted == null
                     ? Optional.empty()
@@ -170,25 +163,31 @@ public record BallotRequest(
                                 "A secret ballot has no reason, because that would tell the choice."));
     }
 
-    /** The fault if the vote takes no separate ballot for the giver of a proxy. */
-    Optional<Fault> unfitForGiver(Box box) {
-        if (onBehalfOf == null) {
-            return Optional.empty();
-        }
-        if (box.meeting() == null || box.rules().token() != null) {
+    /** The fault if the ballot names its voter in a way that the vote does not accept. */
+    Optional<Fault> checkVoterFields(Box box) {
+        Set<String> accepted = box.kind().voterFields();
+        if (onBehalfOf != null && !accepted.contains("onBehalfOf")) {
             return Optional.of(
                     new Fault(
                             "onBehalfOf",
                             "meeting-vote",
                             "Only in a meeting can a proxy holder cast a separate ballot. Here your own ballot carries the weight of your proxies."));
         }
-        return box.rules().isSecret()
-                ? Optional.of(
-                        new Fault(
-                                "onBehalfOf",
-                                "secret-vote",
-                                "In a secret vote your one ballot carries all your proxies. Several ballots of one person would count as several voters, and weaken the secrecy of the others."))
-                : Optional.empty();
+        if (onBehalfOf != null && box.rules().isSecret()) {
+            return Optional.of(
+                    new Fault(
+                            "onBehalfOf",
+                            "secret-vote",
+                            "In a secret vote your one ballot carries all your proxies. Several ballots of one person would count as several voters, and weaken the secrecy of the others."));
+        }
+        if (voter != null && !accepted.contains("voter")) {
+            return Optional.of(
+                    new Fault(
+                            "voter",
+                            "token-vote",
+                            "Only token votes take signed ballots. Send no voter, revision or signature."));
+        }
+        return Optional.empty();
     }
 
     private static @Nullable UUID giver(JsonNode id, List<FieldError> errors) {

@@ -22,8 +22,6 @@ import com.rechain.dao.voting.box.ballot.CastOutcome.Replayed;
 import com.rechain.dao.voting.box.ballot.CastOutcome.Unavailable;
 import com.rechain.dao.voting.box.ballot.CastOutcome.Unresolved;
 import com.rechain.dao.voting.box.ballot.CastResponse;
-import com.rechain.dao.voting.box.electorate.holder.HolderView;
-import com.rechain.dao.voting.casting.signed.SignatureProblems;
 import com.rechain.dao.voting.log.LogSigner;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.ws.rs.core.MediaType;
@@ -58,21 +56,9 @@ public class BallotResponses {
         return switch (outcome) {
             case SubmitOutcome.Invalid(Fault broken) -> invalid(broken);
             case SubmitOutcome.Busy _ -> busy();
-            case SubmitOutcome.NotPresent _ -> notPresent();
-            case SubmitOutcome.Excluded _ ->
-                    problem(
-                            notEligible(
-                                    "You are excluded from this vote, and the proxies that you hold do not count in it."));
-            case SubmitOutcome.NoProxy _ ->
-                    problem(
-                            VotingProblem.NOT_ELIGIBLE.with(
-                                    "You can cast a separate ballot only for a member whose whole weight you held by proxy when this vote opened, and who holds no proxy."));
+            case SubmitOutcome.Refused(Problem problem) -> problem(problem);
             case SubmitOutcome.NotSignedIn _ -> signInRequired();
-            case SubmitOutcome.Unsigned _ -> problem(SignatureProblems.required());
-            case SubmitOutcome.FalseSignature _ -> refusedSignature(SignatureProblems.invalid());
-            case SubmitOutcome.Unchecked _ -> refusedSignature(SignatureProblems.unchecked());
-            case SubmitOutcome.NotListed(HolderView holder) ->
-                    refusedSignature(SignatureProblems.notListed(holder));
+            case SubmitOutcome.RefusedSignature(Problem problem) -> refusedSignature(problem);
             case SubmitOutcome.Decided(CastResponse response) -> of(response);
         };
     }
@@ -116,8 +102,7 @@ public class BallotResponses {
                     problem(
                             VotingProblem.ALREADY_VOTED.with(
                                     "This member has voted in person, and a proxy holder cannot replace that ballot."));
-            case CastOutcome.WrongRevision(int expected) ->
-                    problem(SignatureProblems.wrongRevision(expected));
+            case CastOutcome.WrongRevision(int expected) -> problem(wrongRevision(expected));
             case NotOpen(String state, Instant startsAt, Instant endsAt) ->
                     problem(
                             PlatformProblem.STATE_CONFLICT
@@ -143,7 +128,7 @@ public class BallotResponses {
         };
     }
 
-    Response invalid(Fault broken) {
+    public Response invalid(Fault broken) {
         return problem(
                 VotingProblem.INVALID_BALLOT
                         .with("The ballot does not fit the proposal's voting system.")
@@ -156,12 +141,6 @@ public class BallotResponses {
                         .with(
                                 "Too many ballots are being checked. Yours was not stored. Send it again.")
                         .retryAfter(RETRY_AFTER));
-    }
-
-    private Response notPresent() {
-        return problem(
-                VotingProblem.NOT_PRESENT.with(
-                        "Only members who attend the meeting can vote. Ask the desk to check you in; an online or hybrid meeting you can also join yourself."));
     }
 
     Response signInRequired() {
@@ -178,7 +157,16 @@ public class BallotResponses {
                         "Ballots cannot be withdrawn. While the vote is open and its rules allow changes, send another ballot to replace yours."));
     }
 
-    private static Problem notEligible(String detail) {
+    private static Problem wrongRevision(int expected) {
+        return VotingProblem.WRONG_REVISION
+                .with(
+                        "Nothing was changed. To cast this ballot, sign it with the revision %d."
+                                .formatted(expected))
+                .and("revision", expected);
+    }
+
+    /** The problem for a voter without weight in the vote. */
+    public static Problem notEligible(String detail) {
         return VotingProblem.NOT_ELIGIBLE
                 .with(detail)
                 .and("sources", List.of(Map.of("kind", "own", "weight", "0")));

@@ -2,6 +2,7 @@ package com.rechain.dao.voting.casting;
 
 import com.rechain.dao.platform.background.event.outbox.Outbox;
 import com.rechain.dao.platform.http.CurrentTrace;
+import com.rechain.dao.platform.http.auth.Caller;
 import com.rechain.dao.platform.request.TraceContext;
 import com.rechain.dao.platform.storage.idempotency.IdempotentRequest;
 import com.rechain.dao.platform.storage.replica.freshness.OwnWrites;
@@ -27,6 +28,7 @@ import com.rechain.dao.voting.box.electorate.ElectorateReads;
 import com.rechain.dao.voting.box.electorate.invitee.InviteeOutcome;
 import com.rechain.dao.voting.box.electorate.invitee.InviteeService;
 import com.rechain.dao.voting.box.electorate.store.Voter;
+import com.rechain.dao.voting.box.kind.PerKind;
 import com.rechain.dao.voting.casting.SubmitOutcome.Decided;
 import com.rechain.dao.voting.casting.SubmitOutcome.Invalid;
 import com.rechain.dao.voting.casting.stored.BallotReads;
@@ -37,6 +39,7 @@ import com.rechain.dao.voting.counting.tally.TallyAnnouncer;
 import com.rechain.dao.voting.secret.ballot.CheckOutcome;
 import com.rechain.dao.voting.secret.ballot.SecretBallotCheck;
 import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.enterprise.inject.Instance;
 import java.time.Clock;
 import java.util.Arrays;
 import java.util.HexFormat;
@@ -45,6 +48,7 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** Casts ballots: first checks them by the frozen rules, then passes them to the writer. */
@@ -54,8 +58,7 @@ public class BallotService {
 
     private final InviteeBallotWriter writer;
     private final SecretBallotCheck secrets;
-    private final PresenceCheck presence;
-    private final ProxyCheck proxies;
+    private final PerKind<BallotAuthorization> authorizations;
     private final TallyAnnouncer announcer;
     private final VoteChanges changes;
     private final BallotReads ballots;
@@ -69,8 +72,7 @@ public class BallotService {
     BallotService(
             InviteeBallotWriter writer,
             SecretBallotCheck secrets,
-            PresenceCheck presence,
-            ProxyCheck proxies,
+            Instance<BallotAuthorization> authorizations,
             TallyAnnouncer announcer,
             VoteChanges changes,
             BallotReads ballots,
@@ -84,8 +86,7 @@ public class BallotService {
         this.writes = writes;
         this.writer = writer;
         this.secrets = secrets;
-        this.presence = presence;
-        this.proxies = proxies;
+        this.authorizations = new PerKind<>(authorizations, this::submitOrdinary);
         this.announcer = announcer;
         this.changes = changes;
         this.ballots = ballots;
@@ -95,28 +96,40 @@ public class BallotService {
         this.clock = clock;
     }
 
-    /**
-     * Casts a ballot. If the outcome has a receipt, the ballot is stored durably. Never blocks.
-     *
-     * @param key the request's idempotency key, if it has one
-     * @param byLink whether the caller has only the personal link of a mail
-     */
-    public CompletionStage<SubmitOutcome> submit(
-            Box box, UUID voterId, BallotRequest request, @Nullable String key, boolean byLink) {
-        return switch (read(box, voterId, request, key)) {
+    /** Casts a ballot. If the outcome has a receipt, the ballot is stored durably. Never blocks. */
+    CompletionStage<SubmitOutcome> submit(
+            Box box, @Nullable Caller sender, BallotRequest request, @Nullable String key) {
+        return authorizations.of(box.kind()).submit(box, sender, request, key);
+    }
+
+    private CompletionStage<SubmitOutcome> submitOrdinary(
+            Box box, @Nullable Caller sender, BallotRequest request, @Nullable String key) {
+        return submitSignedIn(box, sender, request, key, this::store);
+    }
+
+    /** Reads the ballot of a signed-in caller, and passes it to {@code next} if it is valid. */
+    public CompletionStage<SubmitOutcome> submitSignedIn(
+            Box box,
+            @Nullable Caller sender,
+            BallotRequest request,
+            @Nullable String key,
+            Function<SubmittedBallot, CompletionStage<SubmitOutcome>> next) {
+        if (sender == null) {
+            return CompletableFuture.completedStage(new SubmitOutcome.NotSignedIn());
+        }
+        return switch (read(box, sender.userId(), request, key)) {
             case Parsed.Refused<SubmittedBallot>(List<Fault> faults) ->
                     CompletableFuture.completedStage(new Invalid(faults.getFirst()));
             case Parsed.Accepted<SubmittedBallot>(SubmittedBallot cast) ->
-                    proxies.ifEntitled(
-                            byLink ? cast.withLink() : cast,
-                            entitled -> presence.ifPresent(entitled, this::store));
+                    next.apply(sender.hasBallotLink() ? cast.withLink() : cast);
         };
     }
 
     /** The ballot of a request, if it fits the frozen rules. It is received now. */
-    Parsed<SubmittedBallot> read(
+    public Parsed<SubmittedBallot> read(
             Box box, UUID voterId, BallotRequest request, @Nullable String key) {
-        Optional<Fault> unfit = request.unfitForGiver(box).or(() -> request.unfitFor(box.rules()));
+        Optional<Fault> unfit =
+                request.checkVoterFields(box).or(() -> request.unfitFor(box.rules()));
         if (unfit.isPresent()) {
             return new Parsed.Refused<>(List.of(unfit.get()));
         }
@@ -143,7 +156,7 @@ public class BallotService {
     }
 
     /** Passes a ballot to the writer, a secret one after the check of its proofs. Never blocks. */
-    CompletionStage<SubmitOutcome> store(SubmittedBallot cast) {
+    public CompletionStage<SubmitOutcome> store(SubmittedBallot cast) {
         String encrypted = cast.encrypted();
         return encrypted == null ? write(cast) : submitSecret(cast, encrypted);
     }
@@ -207,7 +220,7 @@ public class BallotService {
             case BallotCheck.Valid(Choice choice) -> {
                 SubmittedBallot cast = cast(box, voterId, choice, request.reason(), null);
                 yield new PreviewOutcome.Previewed(
-                        presence.refuses(cast)
+                        authorizations.of(box.kind()).isAbsent(cast)
                                 ? BallotPreview.notPresent(choice)
                                 : BallotPreview.of(choice, forecast(cast)));
             }
@@ -215,7 +228,7 @@ public class BallotService {
     }
 
     /** The decision that the writer would take now. */
-    BallotDecision forecast(SubmittedBallot cast) {
+    public BallotDecision forecast(SubmittedBallot cast) {
         BoxStatus row =
                 primary.call(connection ->
                         BoxRows.status(connection, cast.box().proposalId()).orElseThrow());
@@ -250,8 +263,8 @@ public class BallotService {
     }
 
     /**
-     * The key is stored under the giver, and its hash names the holder, so neither can replay the
-     * other's.
+     * The idempotency key is stored under the proxy giver, and its hash names the proxy holder, so
+     * neither can replay the other's request.
      */
     private static SubmittedBallot castFor(UUID giverId, SubmittedBallot own) {
         KeyedRequest keyed = own.request();

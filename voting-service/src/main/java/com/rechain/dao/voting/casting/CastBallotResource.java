@@ -4,12 +4,10 @@ import com.rechain.dao.platform.http.auth.Caller;
 import com.rechain.dao.platform.http.auth.CurrentCaller;
 import com.rechain.dao.platform.openapi.Problems;
 import com.rechain.dao.platform.storage.idempotency.IdempotentRequest;
-import com.rechain.dao.tally.rules.TokenRule;
 import com.rechain.dao.voting.box.Box;
 import com.rechain.dao.voting.box.access.BoxAccess;
 import com.rechain.dao.voting.box.access.CacheableResponses;
 import com.rechain.dao.voting.box.ballot.Receipt;
-import com.rechain.dao.voting.casting.signed.OptionalSignIn;
 import io.quarkus.security.UnauthorizedException;
 import io.quarkus.virtual.threads.VirtualThreads;
 import io.smallrye.common.annotation.NonBlocking;
@@ -49,7 +47,7 @@ public class CastBallotResource {
 
     private final BoxAccess boxes;
     private final BallotService ballots;
-    private final SignedBallotService signed;
+
     private final BallotResponses responses;
     private final CurrentCaller caller;
     private final ExecutorService virtualThreads;
@@ -57,13 +55,12 @@ public class CastBallotResource {
     CastBallotResource(
             BoxAccess boxes,
             BallotService ballots,
-            SignedBallotService signed,
             BallotResponses responses,
             CurrentCaller caller,
             @VirtualThreads ExecutorService virtualThreads) {
         this.boxes = boxes;
         this.ballots = ballots;
-        this.signed = signed;
+
         this.responses = responses;
         this.caller = caller;
         this.virtualThreads = virtualThreads;
@@ -150,22 +147,11 @@ public class CastBallotResource {
         return box(proposalId, sender == null ? null : sender.userId())
                 .thenCompose(box ->
                         box.isPresent()
-                                ? submit(box.get(), sender, request, key)
+                                ? ballots.submit(box.get(), sender, request, key)
                                         .thenApplyAsync(responses::of, eventLoop)
                                 : CompletableFuture.completedStage(noBox(sender, request)))
                 // A copy, which is canceled if the client disconnects; the ballot is still written.
                 .toCompletableFuture();
-    }
-
-    private CompletionStage<SubmitOutcome> submit(
-            Box box, @Nullable Caller sender, BallotRequest request, @Nullable String key) {
-        TokenRule token = box.rules().token();
-        if (token != null) {
-            return signed.submit(box, token, request);
-        }
-        return sender == null
-                ? CompletableFuture.completedStage(new SubmitOutcome.NotSignedIn())
-                : ballots.submit(box, sender.userId(), request, key, sender.hasBallotLink());
     }
 
     private Response noBox(@Nullable Caller sender, BallotRequest request) {

@@ -3,8 +3,8 @@
  * by the frozen rules and passes it to {@code writer}, which stores many in one transaction. A new
  * rule on accepting ballots goes into {@link
  * com.rechain.dao.voting.casting.writer.decision.BallotRules}. {@code stored} and {@code export}
- * read ballots back. In a token vote, {@link com.rechain.dao.voting.casting.SignedBallotService}
- * first has {@code signed} check the signature.
+ * read ballots back. The {@link com.rechain.dao.voting.casting.BallotAuthorization} of the vote's
+ * kind decides who may cast a ballot.
  */
 @NullMarked
 package com.rechain.dao.voting.casting;

@@ -4,7 +4,8 @@
  *
  * <p>{@code access} checks a caller's office. {@code desk} writes the journal, and {@code chair}
  * opens and closes votes. {@code floor} reads the state that all pages show, and {@code stream}
- * sends it. The other packages take paper ballots and write the minutes' record and archive.
+ * sends it. {@code vote} adapts the steps of an ordinary vote. The other packages take paper
+ * ballots and write the minutes' record and archive.
  */
 @NullMarked
 package com.rechain.dao.voting.meeting;

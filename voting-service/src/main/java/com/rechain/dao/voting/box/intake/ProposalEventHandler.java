@@ -12,8 +12,8 @@ import com.rechain.dao.voting.box.Box;
 import com.rechain.dao.voting.box.BoxCancellation;
 import com.rechain.dao.voting.box.BoxCreation;
 import com.rechain.dao.voting.box.BoxPublished;
-import com.rechain.dao.voting.box.MeetingLogOrder;
 import com.rechain.dao.voting.box.VoteChanges;
+import com.rechain.dao.voting.box.kind.PublicationOrder;
 import com.rechain.dao.voting.box.proposal.ProposalCanceled;
 import com.rechain.dao.voting.box.proposal.ProposalVetoed;
 import io.micrometer.core.instrument.Counter;
@@ -35,7 +35,7 @@ public class ProposalEventHandler implements EventHandler {
     private static final String VETOED = "proposal.vetoed.v1";
 
     private final Primary primary;
-    private final MeetingLogOrder order;
+    private final PublicationOrder order;
     private final Invalidations invalidations;
     private final EventPayloads payloads;
     private final Counter refused;
@@ -43,7 +43,7 @@ public class ProposalEventHandler implements EventHandler {
 
     ProposalEventHandler(
             Primary primary,
-            MeetingLogOrder order,
+            PublicationOrder order,
             Invalidations invalidations,
             EventPayloads payloads,
             MeterRegistry metrics,

@@ -14,10 +14,11 @@ import com.rechain.dao.tally.rules.Rules;
 import com.rechain.dao.voting.box.Box;
 import com.rechain.dao.voting.box.BoxRows;
 import com.rechain.dao.voting.box.BoxStatus;
-import com.rechain.dao.voting.box.ChoiceText;
+import com.rechain.dao.voting.box.ballot.ChoiceText;
 import com.rechain.dao.voting.box.electorate.store.AddressColumn;
 import com.rechain.dao.voting.box.electorate.store.ElectorateRows;
 import com.rechain.dao.voting.box.electorate.store.RepresentedRows;
+import com.rechain.dao.voting.box.kind.VoteKind;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.ws.rs.ProcessingException;
 import jakarta.ws.rs.WebApplicationException;
@@ -71,6 +72,8 @@ public class BallotTables {
         this.reads = reads;
     }
 
+    private record VoteFacts(WeightScale scale, Map<UUID, UUID> proxyBallots) {}
+
     private record Ballot(
             UUID voterId,
             String choice,
@@ -98,8 +101,13 @@ public class BallotTables {
                         ? reads.read(connection ->
                                 RepresentedRows.byDelegate(connection, box.proposalId()))
                         : null;
-        WeightScale scale =
-                reads.read(connection -> ElectorateRows.scale(connection, box.proposalId()));
+        VoteKind kind = box.kind();
+        VoteFacts facts =
+                reads.read(connection ->
+                        new VoteFacts(
+                                ElectorateRows.scale(connection, box.proposalId()),
+                                kind.proxyBallots(connection, box.proposalId())));
+        WeightScale scale = facts.scale();
         boolean withScale = !scale.equals(WeightScale.PLAIN);
         Instant paperFrom =
                 box.rules().allowsPaper()
@@ -107,11 +115,8 @@ public class BallotTables {
                                 .map(BoxStatus::endsAt)
                                 .orElse(Instant.MAX)
                         : null;
-        Map<UUID, UUID> castBy =
-                box.meeting() == null
-                        ? Map.of()
-                        : reads.read(connection -> RepresentedRows.castByHolders(connection, box));
-        table.row(columns(box.rules(), !castBy.isEmpty(), withScale, withNames).toArray());
+        Map<UUID, UUID> castBy = facts.proxyBallots();
+        table.row(columns(box, !castBy.isEmpty(), withScale, withNames).toArray());
         UUID last = Ids.BEFORE_ALL;
         List<Ballot> page;
         do {
@@ -125,9 +130,7 @@ public class BallotTables {
                                 words.computeIfAbsent(
                                         ballot.choice(), choice -> ChoiceText.of(box, choice)),
                                 scale);
-                if (box.rules().token() != null) {
-                    cells.add(ballot.address());
-                }
+                kind.addWalletCell(cells, ballot.address());
                 if (represented != null) {
                     cells.add(represented.getOrDefault(ballot.voterId(), 0L));
                 }
@@ -149,19 +152,18 @@ public class BallotTables {
         } while (page.size() == PAGE);
     }
 
-    private static List<String> columns(
-            Rules rules, boolean withHolders, boolean withScale, boolean withNames) {
-        List<String> columns = new ArrayList<>(COLUMNS);
-        if (rules.token() != null) {
-            columns.add("address");
-        }
+    private static List<@Nullable Object> columns(
+            Box box, boolean withProxyHolders, boolean withScale, boolean withNames) {
+        Rules rules = box.rules();
+        List<@Nullable Object> columns = new ArrayList<>(COLUMNS);
+        box.kind().addWalletCell(columns, "address");
         if (rules.countsRepresented()) {
             columns.add("represented");
         }
         if (rules.allowsPaper()) {
             columns.add("onPaper");
         }
-        if (withHolders) {
+        if (withProxyHolders) {
             columns.add("castBy");
         }
         if (withScale) {

@@ -6,9 +6,9 @@ import com.rechain.dao.platform.http.paging.PageLimit;
 import com.rechain.dao.platform.http.problem.ProblemResponses;
 import com.rechain.dao.platform.openapi.Problems;
 import com.rechain.dao.voting.box.Box;
-import com.rechain.dao.voting.box.HiddenTallyCheck;
 import com.rechain.dao.voting.box.access.BoxAccess;
 import com.rechain.dao.voting.box.access.CacheableResponses;
+import com.rechain.dao.voting.box.access.HiddenTallyCheck;
 import io.quarkus.security.Authenticated;
 import io.smallrye.common.annotation.RunOnVirtualThread;
 import jakarta.ws.rs.DefaultValue;
@@ -93,7 +93,7 @@ public class BallotListResource {
 
     private Response page(Box box, boolean largestFirst, int size, @Nullable String cursor) {
         return Response.ok(
-                        largestFirst && box.rules().token() != null
+                        largestFirst && box.kind().sortsBallotsByWeight()
                                 ? ballots.byWeight(box, size, cursor)
                                 : ballots.ofProposal(box, size, cursor))
                 .header(HttpHeaders.CACHE_CONTROL, access.cacheControl(box))

@@ -74,17 +74,13 @@ public class BallotStatusReads {
     public BallotStatus find(Box box, UUID voterId) {
         BallotStatus own = own(box, voterId);
         VoterView voter = own.voter();
-        if (box.meeting() == null
-                || box.rules().isSecret()
-                || voter == null
-                || voter.received().isEmpty()) {
+        if (voter == null || voter.received().isEmpty()) {
             return own;
         }
+        List<UUID> givers =
+                box.kind().proxyGivers(voter.received().stream().map(VoterView.FlowView::ownerId));
         List<MyBallot> forGivers =
-                ballots.byHolder(
-                        box,
-                        voterId,
-                        voter.received().stream().map(VoterView.FlowView::ownerId).toList());
+                givers.isEmpty() ? List.of() : ballots.byHolder(box, voterId, givers);
         return forGivers.isEmpty() ? own : new BallotStatus(voter, own.ballot(), forGivers);
     }
 

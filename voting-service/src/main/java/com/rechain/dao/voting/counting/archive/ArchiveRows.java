@@ -23,9 +23,6 @@ import org.jspecify.annotations.Nullable;
 final class ArchiveRows {
     static final int PAGE = 5_000;
 
-    /** The signature of a contract makes a line up to 16 KB longer. */
-    static final int SIGNED_PAGE = 200;
-
     private static final String ENTRIES =
             """
             SELECT position, record_hash FROM log_entry FORCE INDEX (ix_log_entry_proposal_position)

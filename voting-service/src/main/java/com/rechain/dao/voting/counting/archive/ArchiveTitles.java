@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Puts the space into the name of an archive's file, since the files within have only its id. */
 @ApplicationScoped
-class ArchiveTitles {
+public class ArchiveTitles {
     /** Leaves room for the title in the 55 characters of a download's name. */
     private static final int MAX_SPACE = 25;
 
@@ -20,7 +20,7 @@ class ArchiveTitles {
     }
 
     /** Only the title while user-service is away. */
-    @Nullable String of(UUID spaceId, @Nullable String title) {
+    public @Nullable String of(UUID spaceId, @Nullable String title) {
         if (!(users.space(spaceId) instanceof SpaceLookup.Known space)) {
             return title;
         }

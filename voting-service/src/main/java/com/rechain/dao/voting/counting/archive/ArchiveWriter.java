@@ -11,9 +11,9 @@ import java.io.IOException;
 import java.util.List;
 
 /** Writes the archive of one vote. It checks nothing: that is the verifier's work. */
-record ArchiveWriter(VoteArchives.Content content, ArchiveZip zip) {
+public record ArchiveWriter(VoteArchives.Content content, ArchiveZip zip) {
 
-    void write() throws IOException {
+    public void write() throws IOException {
         zip.file(ArchiveFile.VOTE, content.vote());
         zip.file(ArchiveFile.RESULT, content.result());
 
@@ -25,8 +25,7 @@ record ArchiveWriter(VoteArchives.Content content, ArchiveZip zip) {
         zip.begin(ArchiveFile.FLOWS);
         zip.lines(-1, ArchiveRows::flows);
         zip.begin(ArchiveFile.BALLOTS);
-        int page =
-                content.box().rules().token() == null ? ArchiveRows.PAGE : ArchiveRows.SIGNED_PAGE;
+        int page = content.box().kind().archivePageSize();
         zip.lines(
                 Ids.BEFORE_ALL,
                 page,

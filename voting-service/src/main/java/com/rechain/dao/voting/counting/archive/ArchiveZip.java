@@ -40,7 +40,7 @@ import java.util.zip.ZipOutputStream;
  * The ZIP of a vote or a meeting, with its proofs from the log. It reads with a query for each
  * page, so that a slow client does not keep a connection to the database.
  */
-final class ArchiveZip {
+public final class ArchiveZip {
 
     private final UUID id;
     private final VoteArchives.Anchor anchor;
@@ -68,7 +68,7 @@ final class ArchiveZip {
     }
 
     /** Begins the archive of a vote within this one. It must be finished before the next file. */
-    ArchiveZip nested(UUID proposalId) throws IOException {
+    public ArchiveZip nested(UUID proposalId) throws IOException {
         begin(ArchiveFile.ofVote(proposalId));
         return new ArchiveZip(
                 proposalId,
@@ -86,7 +86,7 @@ final class ArchiveZip {
     /**
      * Writes the directory. After a failure the archive has none, so no program takes it for whole.
      */
-    void finish() throws IOException {
+    public void finish() throws IOException {
         out.close();
     }
 
@@ -104,7 +104,7 @@ final class ArchiveZip {
     }
 
     /** Returns the records other than labels. */
-    List<String> writeLog() throws IOException {
+    public List<String> writeLog() throws IOException {
         file(
                 ArchiveFile.KEYS,
                 log.keys().stream().map(key -> key.key() + "\n").collect(Collectors.joining()));
@@ -167,7 +167,7 @@ final class ArchiveZip {
         } while (page.size() == pageSize);
     }
 
-    void file(ArchiveFile file, String text) throws IOException {
+    public void file(ArchiveFile file, String text) throws IOException {
         begin(file);
         out.write(text);
     }

@@ -3,7 +3,6 @@ package com.rechain.dao.voting.counting.archive;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.rechain.dao.platform.domain.proposalservice.ProposalServiceApi;
-import com.rechain.dao.platform.problem.ProblemException;
 import com.rechain.dao.platform.storage.clock.PrimaryTime;
 import com.rechain.dao.platform.storage.replica.PrimaryFirstReads;
 import com.rechain.dao.platform.storage.replica.ReplicaReads;
@@ -11,7 +10,6 @@ import com.rechain.dao.tally.json.StrictJson;
 import com.rechain.dao.tally.log.LogEntry;
 import com.rechain.dao.tally.record.ArchiveFile;
 import com.rechain.dao.tally.record.VoteRecord;
-import com.rechain.dao.voting.VotingProblem;
 import com.rechain.dao.voting.box.Box;
 import com.rechain.dao.voting.box.WithdrawalRows;
 import com.rechain.dao.voting.box.electorate.store.Electorate;
@@ -75,17 +73,14 @@ public class VoteArchives {
      * @param last the record that the checkpoint must cover
      */
     public record Subject(Box box, String outcome, String document, VoteRecord.Kind last) {
-        UUID proposalId() {
+        public UUID proposalId() {
             return box.proposalId();
         }
     }
 
     /** Waits a moment for a new result to get its position in the log; empty if it does not. */
     public Optional<Content> prepare(Subject result, long since) {
-        if (result.box().isRehearsed()) {
-            throw new ProblemException(
-                    VotingProblem.NO_RESULT.with("A vote of a rehearsal has no archive."));
-        }
+        result.box().kind().requireArchivable();
         return anchor(Map.of(result.proposalId(), result.last()), since)
                 .map(anchor -> content(result, anchor));
     }
@@ -95,18 +90,18 @@ public class VoteArchives {
                 .write();
     }
 
-    Content content(Subject result, Anchor anchor) {
+    public Content content(Subject result, Anchor anchor) {
         return new Content(result.box(), vote(result), result.document(), anchor);
     }
 
-    ArchiveZip zip(UUID id, Anchor anchor, OutputStream output) {
+    public ArchiveZip zip(UUID id, Anchor anchor, OutputStream output) {
         return new ArchiveZip(id, anchor, reads, log, output);
     }
 
     /**
      * Waits a moment for a checkpoint that covers one record of each of these votes or meetings.
      */
-    Optional<Anchor> anchor(Map<UUID, VoteRecord.Kind> last, long since) {
+    public Optional<Anchor> anchor(Map<UUID, VoteRecord.Kind> last, long since) {
         Optional<Anchor> anchor = anchorNow(last, since);
         for (int attempt = 1; attempt < ATTEMPTS && anchor.isEmpty(); attempt++) {
             LockSupport.parkNanos(PAUSE.toNanos());
@@ -161,11 +156,11 @@ public class VoteArchives {
 
     /** The oldest format whose verifiers come to the same result. */
     private int format(Subject result) {
-        if (result.box().rules().token() != null) {
-            return ArchiveFile.TOKEN_FORMAT;
-        }
-        if (result.box().meeting() != null || result.box().rules().chairEnds()) {
-            return ArchiveFile.MEETING_FORMAT;
+        int ofRules =
+                result.box().rules().chairEnds() ? ArchiveFile.MEETING_FORMAT : ArchiveFile.FORMAT;
+        int minFormat = Math.max(ofRules, result.box().kind().minArchiveFormat());
+        if (minFormat >= ArchiveFile.INELIGIBLE_FORMAT) {
+            return minFormat;
         }
         if (newest.read(0, connection -> hasIneligible(connection, result.box())).value()) {
             return ArchiveFile.INELIGIBLE_FORMAT;
@@ -175,7 +170,7 @@ public class VoteArchives {
                 document.has("sealed")
                         || (result.box().rules().isSecret()
                                 && document.at("/cast/ballots").asText().equals("0"));
-        return isSealed ? ArchiveFile.SEALED_FORMAT : ArchiveFile.FORMAT;
+        return isSealed ? ArchiveFile.SEALED_FORMAT : minFormat;
     }
 
     private static boolean hasIneligible(Connection connection, Box box) throws SQLException {

@@ -1,7 +1,4 @@
-/**
- * Writes the archive of a vote or a meeting, which {@code ./dao verify} checks:
- * docs/formats/archive.md.
- */
+/** Writes the archive of a vote, which {@code ./dao verify} checks: docs/formats/archive.md. */
 @NullMarked
 package com.rechain.dao.voting.counting.archive;
 

@@ -2,23 +2,22 @@ package com.rechain.dao.voting.counting.closing;
 
 import com.rechain.dao.platform.storage.sql.Primary;
 import com.rechain.dao.tally.ballot.Tally;
-import com.rechain.dao.tally.meeting.JournalFile;
 import com.rechain.dao.tally.outcome.Ruling;
 import com.rechain.dao.voting.box.Box;
 import com.rechain.dao.voting.box.BoxRows;
 import com.rechain.dao.voting.box.BoxState;
 import com.rechain.dao.voting.box.BoxStatus;
 import com.rechain.dao.voting.box.Boxes;
-import com.rechain.dao.voting.box.ballot.SignatureConfig;
 import com.rechain.dao.voting.box.ballot.TallyRows;
 import com.rechain.dao.voting.box.electorate.invitee.InviteeService;
-import com.rechain.dao.voting.box.paper.SheetRows;
+import com.rechain.dao.voting.box.kind.PerKind;
 import com.rechain.dao.voting.box.paper.UrnCount;
 import com.rechain.dao.voting.counting.result.ResultRows;
 import com.rechain.dao.voting.secret.election.SecretElectionRows;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.MeterRegistry;
 import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.enterprise.inject.Instance;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Clock;
@@ -45,10 +44,10 @@ public class VoteCloser {
 
     private final Primary primary;
     private final Boxes boxes;
-    private final MeetingClosing meetings;
+    private final PerKind<VoteEnding> endings;
     private final ResultPublisher results;
     private final ClosingConfig config;
-    private final SignatureConfig signatures;
+
     private final Clock clock;
 
     private final Counter mismatches;
@@ -57,20 +56,19 @@ public class VoteCloser {
     VoteCloser(
             Primary primary,
             Boxes boxes,
-            MeetingClosing meetings,
+            Instance<VoteEnding> endings,
             ResultPublisher results,
             ClosingConfig config,
-            SignatureConfig signatures,
             Clock clock,
             MeterRegistry metrics,
             InviteeService invitees) {
         this.invitees = invitees;
         this.primary = primary;
         this.boxes = boxes;
-        this.meetings = meetings;
+        this.endings = new PerKind<>(endings, new VoteEnding() {});
         this.results = results;
         this.config = config;
-        this.signatures = signatures;
+
         this.clock = clock;
 
         mismatches = metrics.counter("dao.tally.counter.mismatches");
@@ -81,10 +79,10 @@ public class VoteCloser {
      */
     public void closeDue() {
         Instant endedBy = clock.instant().minus(config.grace());
-        each(
+        forEachVote(
                 due(BoxState.OPEN, endedBy),
                 proposalId -> end(boxes.find(proposalId).orElseThrow(), endedBy));
-        each(due(BoxState.TALLYING, endedBy), this::certify);
+        forEachVote(due(BoxState.TALLYING, endedBy), this::certify);
     }
 
     /**
@@ -93,7 +91,7 @@ public class VoteCloser {
      * failure the scheduler tries again.
      */
     public void closeNow(UUID proposalId) {
-        each(
+        forEachVote(
                 List.of(proposalId),
                 id -> {
                     Box box = boxes.find(id).orElseThrow();
@@ -110,18 +108,16 @@ public class VoteCloser {
 
     /** Counts a vote whose ballots are final. After a failure the scheduler tries again. */
     public void countNow(UUID proposalId) {
-        each(List.of(proposalId), this::certify);
+        forEachVote(List.of(proposalId), this::certify);
     }
 
     /** Cancels the votes that have waited too long for their sheets. */
     public void cancelOverdue() {
-        each(
-                primary.call(SheetRows.overdue(clock.instant())::ids),
-                proposalId ->
-                        primary.transact(connection -> meetings.giveUp(connection, proposalId)));
+        endings.forEach(VoteEnding::cancelOverdue);
     }
 
-    private static void each(List<UUID> proposalIds, Consumer<UUID> step) {
+    /** Runs a step for each vote. A failure is logged, and does not hold up the other votes. */
+    public static void forEachVote(List<UUID> proposalIds, Consumer<UUID> step) {
         for (UUID proposalId : proposalIds) {
             try {
                 step.accept(proposalId);
@@ -138,18 +134,12 @@ public class VoteCloser {
 
     private void end(Box box, Instant endedBy) {
         invitees.admitBeforeClose(box);
-        Optional<JournalFile> journal = meetings.journal(box);
-        // A signed ballot of the last second may still wait for a node.
-        Instant settledBy =
-                box.rules().token() == null ? endedBy : endedBy.minus(signatures.deadline());
+        VoteEnding ending = endings.of(box.kind());
+        VoteEnding.LockedStep step = ending.prepare(box);
+        Instant settledBy = endedBy.minus(ending.extraGrace());
         primary.transact(connection -> {
             Optional<BoxStatus> ended = lock(connection, box.proposalId(), settledBy);
-            if (ended.isEmpty()) {
-                return false;
-            }
-            return journal.isPresent()
-                    ? meetings.end(connection, box, ended.get(), journal.get())
-                    : BoxRows.move(connection, box.proposalId(), BoxState.OPEN, BoxState.TALLYING);
+            return ended.isPresent() && step.end(connection, ended.get());
         });
     }
 
@@ -187,7 +177,7 @@ public class VoteCloser {
             return hold(connection, proposalId);
         }
         return box.rules().isSecret()
-                ? passOn(connection, box)
+                ? startDecryption(connection, box)
                 : results.publish(
                         connection,
                         box,
@@ -195,7 +185,7 @@ public class VoteCloser {
                         eligible -> Ruling.counted(count.decide(recount, eligible)));
     }
 
-    private boolean passOn(Connection connection, Box box) throws SQLException {
+    private boolean startDecryption(Connection connection, Box box) throws SQLException {
         boolean moved =
                 BoxRows.move(connection, box.proposalId(), BoxState.TALLYING, BoxState.DECRYPTING);
         if (box.rules().chairEnds()) {

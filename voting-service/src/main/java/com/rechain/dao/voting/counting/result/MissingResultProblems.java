@@ -7,7 +7,7 @@ import com.rechain.dao.voting.box.Box;
 import com.rechain.dao.voting.box.BoxRows;
 import com.rechain.dao.voting.box.BoxState;
 import com.rechain.dao.voting.box.BoxStatus;
-import com.rechain.dao.voting.box.HiddenTallyCheck;
+import com.rechain.dao.voting.box.access.HiddenTallyCheck;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.time.Clock;
 import java.time.Instant;

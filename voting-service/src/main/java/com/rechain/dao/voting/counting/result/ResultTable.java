@@ -30,10 +30,10 @@ record ResultTable(StoredResult result, Box box, @Nullable String title, WeightS
         Set<Integer> winners = new HashSet<>();
         document.path("winners").forEach(winner -> winners.add(winner.intValue()));
         JsonNode present = document.at("/eligible/present");
-        boolean inMeeting = present.isObject();
+        boolean hasAttendance = present.isObject();
         row(
                 table,
-                inMeeting ? List.of("presentVoters", "presentWeight") : List.of(),
+                hasAttendance ? List.of("presentVoters", "presentWeight") : List.of(),
                 "option",
                 "label",
                 "score",
@@ -55,7 +55,7 @@ record ResultTable(StoredResult result, Box box, @Nullable String title, WeightS
             int option = score.path("choice").intValue();
             row(
                     table,
-                    inMeeting
+                    hasAttendance
                             ? List.of(
                                     whole(present, "/voters"),
                                     scale.amount(whole(present, "/weight")))
@@ -81,7 +81,10 @@ record ResultTable(StoredResult result, Box box, @Nullable String title, WeightS
         }
     }
 
-    /** Only votes of meetings end with the attendance, so that the checksums of all others stay. */
+    /**
+     * The attendance columns exist only if the result records an attendance, so that the checksums
+     * of other tables do not change.
+     */
     private static void row(TableWriter table, List<Object> attendance, @Nullable Object... cells)
             throws IOException {
         table.row(Stream.concat(Arrays.stream(cells), attendance.stream()).toArray());

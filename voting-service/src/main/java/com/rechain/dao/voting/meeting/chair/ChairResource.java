@@ -5,7 +5,7 @@ import com.rechain.dao.voting.meeting.access.FloorAccess;
 import com.rechain.dao.voting.meeting.floor.FloorReads;
 import com.rechain.dao.voting.meeting.floor.FloorResponses;
 import com.rechain.dao.voting.meeting.floor.FloorView;
-import com.rechain.dao.voting.meeting.floor.OfficerText;
+import com.rechain.dao.voting.meeting.request.OfficerText;
 import io.quarkus.security.Authenticated;
 import io.smallrye.common.annotation.RunOnVirtualThread;
 import jakarta.validation.Valid;

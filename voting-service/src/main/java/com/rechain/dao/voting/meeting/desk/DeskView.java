@@ -3,14 +3,18 @@ package com.rechain.dao.voting.meeting.desk;
 import com.rechain.dao.tally.meeting.JournalLine;
 import com.rechain.dao.voting.box.meeting.JournalEntry;
 import com.rechain.dao.voting.meeting.desk.journal.DeskAct;
-import com.rechain.dao.voting.meeting.floor.FloorAttendance;
+import com.rechain.dao.voting.meeting.register.FloorAttendance;
 import java.time.Instant;
 import java.util.List;
 import java.util.UUID;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.jspecify.annotations.Nullable;
 
-/** The checked-in members, and all proxies. */
+/**
+ * The state of a meeting's check-in desk: the checked-in members, and all proxies.
+ *
+ * @param journal the number of entries in the journal
+ */
 @Schema(name = "Desk")
 public record DeskView(
         int journal,
@@ -25,10 +29,12 @@ public record DeskView(
         @Schema(description = "Null unless a vote of a live meeting waits for its outcome")
                 @Nullable DeskLatecomers latecomers) {
 
-    /** The members who have come or given a proxy during a vote, and do not count in it. */
+    /**
+     * The members who checked in or gave a proxy after a vote opened, and so do not count in it.
+     */
     public record DeskLatecomers(UUID proposalId, List<UUID> memberIds) {}
 
-    /** The entries that one request has made about a member. */
+    /** The latest change to a member's attendance or proxy, which an officer can undo. */
     public record DeskLastAct(
             @Schema(description = "Names it in an undo") int number,
             JournalKind kind,
@@ -49,8 +55,8 @@ public record DeskView(
     }
 
     /**
-     * A line for an earlier time, or an undo, that would change a vote, and so waits for a second
-     * officer.
+     * A backdated entry or an undo that would change a vote, and so needs the confirmation of a
+     * second officer.
      */
     public record DeskCorrection(
             @Schema(description = "Names it in a confirmation") int number,

@@ -8,7 +8,7 @@ import com.rechain.dao.voting.meeting.desk.journal.DeskAct;
 import com.rechain.dao.voting.meeting.desk.journal.Latecomers;
 import com.rechain.dao.voting.meeting.desk.journal.UncountedProxy;
 import com.rechain.dao.voting.meeting.desk.journal.VotePeriod;
-import com.rechain.dao.voting.meeting.floor.Registers;
+import com.rechain.dao.voting.meeting.register.Registers;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.util.ArrayList;
 import java.util.HashSet;

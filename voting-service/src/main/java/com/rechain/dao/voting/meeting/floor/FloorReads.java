@@ -21,6 +21,7 @@ import com.rechain.dao.voting.box.meeting.PlacedVote;
 import com.rechain.dao.voting.box.paper.SheetRows;
 import com.rechain.dao.voting.box.paper.UrnCount;
 import com.rechain.dao.voting.log.store.LogRecordRows;
+import com.rechain.dao.voting.meeting.register.Registers;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.time.Clock;
 import java.time.Duration;

@@ -1,5 +1,6 @@
 package com.rechain.dao.voting.meeting.floor;
 
+import com.rechain.dao.voting.meeting.register.FloorAttendance;
 import java.time.Instant;
 import java.util.List;
 import java.util.UUID;

@@ -5,7 +5,6 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.rechain.dao.platform.openapi.Problems;
 import com.rechain.dao.voting.box.meeting.FloorState;
 import com.rechain.dao.voting.counting.archive.ArchiveResponses;
-import com.rechain.dao.voting.counting.archive.MeetingArchives;
 import com.rechain.dao.voting.counting.archive.auditor.AuditAccess;
 import com.rechain.dao.voting.counting.archive.auditor.AuditPeople;
 import com.rechain.dao.voting.counting.archive.auditor.AuditedName;

@@ -3,7 +3,7 @@ package com.rechain.dao.voting.meeting.record;
 import com.rechain.dao.platform.storage.sql.Columns;
 import com.rechain.dao.platform.storage.sql.Sql;
 import com.rechain.dao.voting.box.Box;
-import com.rechain.dao.voting.box.ChoiceText;
+import com.rechain.dao.voting.box.ballot.ChoiceText;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;

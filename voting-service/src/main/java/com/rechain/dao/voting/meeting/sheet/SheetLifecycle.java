@@ -23,10 +23,10 @@ import com.rechain.dao.voting.box.paper.SheetRows;
 import com.rechain.dao.voting.box.paper.UncountedPaper;
 import com.rechain.dao.voting.box.paper.UrnCount;
 import com.rechain.dao.voting.casting.writer.sql.PaperBallotRows;
-import com.rechain.dao.voting.counting.closing.MeetingClosing;
 import com.rechain.dao.voting.counting.closing.VoteCloser;
 import com.rechain.dao.voting.log.store.LogRecordRows;
 import com.rechain.dao.voting.meeting.floor.OutcomeReports;
+import com.rechain.dao.voting.meeting.vote.MeetingEnding;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -57,7 +57,7 @@ class SheetLifecycle {
     private static final Logger LOG = Logger.getLogger(SheetLifecycle.class);
 
     private final Primary primary;
-    private final MeetingClosing closing;
+    private final MeetingEnding closing;
     private final VoteCloser closer;
     private final OutcomeReports outcomes;
     private final Outbox outbox;
@@ -67,7 +67,7 @@ class SheetLifecycle {
 
     SheetLifecycle(
             Primary primary,
-            MeetingClosing closing,
+            MeetingEnding closing,
             VoteCloser closer,
             OutcomeReports outcomes,
             Outbox outbox,

@@ -4,7 +4,7 @@ import com.rechain.dao.platform.cache.response.ResponseCacheFactory;
 import com.rechain.dao.voting.meeting.floor.FloorProgress;
 import com.rechain.dao.voting.meeting.floor.FloorReads;
 import com.rechain.dao.voting.meeting.floor.FloorView;
-import com.rechain.dao.voting.overview.stream.StreamEvent;
+import com.rechain.dao.voting.overview.stream.connection.StreamEvent;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.time.Clock;
 import java.time.Duration;

@@ -1,6 +1,9 @@
 package com.rechain.dao.voting.overview.stream;
 
 import com.rechain.dao.platform.http.RequestEnd;
+import com.rechain.dao.voting.overview.stream.connection.StreamEvent;
+import com.rechain.dao.voting.overview.stream.connection.StreamSubscriber;
+import com.rechain.dao.voting.overview.stream.connection.StreamTopic;
 import io.vertx.core.http.HttpServerResponse;
 import io.vertx.ext.web.RoutingContext;
 import java.util.concurrent.atomic.AtomicBoolean;

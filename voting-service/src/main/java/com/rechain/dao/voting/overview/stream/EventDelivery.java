@@ -4,6 +4,8 @@ import com.rechain.dao.platform.domain.member.Memberships;
 import com.rechain.dao.platform.http.auth.Caller;
 import com.rechain.dao.platform.http.auth.CallerCheck;
 import com.rechain.dao.voting.box.access.BoxAccess;
+import com.rechain.dao.voting.overview.stream.connection.StreamEvent;
+import com.rechain.dao.voting.overview.stream.connection.StreamSubscriber;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -9,6 +9,7 @@ import com.rechain.dao.voting.casting.stored.BallotStatusReads;
 import com.rechain.dao.voting.casting.stored.BallotStatusResource.BallotStatus;
 import com.rechain.dao.voting.overview.myvotes.PendingVote;
 import com.rechain.dao.voting.overview.myvotes.PendingVotes;
+import com.rechain.dao.voting.overview.stream.connection.StreamEvent;
 import io.vertx.core.buffer.Buffer;
 import jakarta.enterprise.context.ApplicationScoped;
 import org.jspecify.annotations.Nullable;

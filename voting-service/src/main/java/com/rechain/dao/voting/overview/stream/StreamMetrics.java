@@ -2,6 +2,7 @@ package com.rechain.dao.voting.overview.stream;
 
 import com.rechain.dao.platform.time.Micros;
 import com.rechain.dao.voting.overview.stream.StreamLimits.Admission;
+import com.rechain.dao.voting.overview.stream.connection.OpenStreams;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Timer;

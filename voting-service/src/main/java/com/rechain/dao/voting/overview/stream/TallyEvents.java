@@ -10,6 +10,7 @@ import com.rechain.dao.voting.box.Phase;
 import com.rechain.dao.voting.box.VoteChanges;
 import com.rechain.dao.voting.counting.tally.TallyReading;
 import com.rechain.dao.voting.counting.tally.TallyService;
+import com.rechain.dao.voting.overview.stream.connection.StreamEvent;
 import com.rechain.dao.voting.overview.summary.SharedSummaries;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.time.Clock;

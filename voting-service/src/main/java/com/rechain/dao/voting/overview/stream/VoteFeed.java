@@ -1,6 +1,8 @@
 package com.rechain.dao.voting.overview.stream;
 
 import com.rechain.dao.voting.box.Box;
+import com.rechain.dao.voting.overview.stream.connection.StreamEvent;
+import com.rechain.dao.voting.overview.stream.connection.StreamSubscriber;
 import java.util.Collection;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;

@@ -4,7 +4,7 @@
  * <ol>
  *   <li>{@link com.rechain.dao.voting.overview.stream.StreamResource} checks who may see the vote,
  *       by the rules of {@code /tally}, and opens a {@link
- *       com.rechain.dao.voting.overview.stream.StreamSubscriber}.
+ *       com.rechain.dao.voting.overview.stream.connection.StreamSubscriber}.
  *   <li>{@link com.rechain.dao.voting.overview.stream.LiveVotes} has a {@link
  *       com.rechain.dao.voting.overview.stream.VoteFeed} for each vote that is watched on this
  *       instance. It hears of changes from {@link com.rechain.dao.voting.box.VoteChanges}, and

@@ -1,8 +1,6 @@
 package com.rechain.dao.voting.secret.ballot;
 
 import com.github.benmanes.caffeine.cache.Ticker;
-import com.rechain.dao.platform.domain.meeting.MeetingForm;
-import com.rechain.dao.platform.domain.meeting.MeetingPart;
 import com.rechain.dao.platform.storage.replica.PrimaryFirstReads;
 import com.rechain.dao.tally.json.Fault;
 import com.rechain.dao.tally.rules.SecretLimits;
@@ -83,13 +81,9 @@ public class SecretBallotCheck {
     }
 
     private CompletableFuture<CheckOutcome> begin(SubmittedBallot cast, String text) {
-        MeetingPart part = cast.box().meeting();
-        // In a hall, all vote at once, and the chair may close at any moment.
+        Instant earliestEnd = cast.box().kind().earliestEnd(cast.box().scheduledEnd());
         boolean isLastChance =
-                (part != null && part.form() != MeetingForm.POSTAL)
-                        || !cast.receivedAt()
-                                .plus(CheckerPace.LAST_MINUTE)
-                                .isBefore(cast.box().scheduledEnd());
+                !cast.receivedAt().plus(CheckerPace.LAST_MINUTE).isBefore(earliestEnd);
         int answers = (int) SecretLimits.answers(cast.box().rules(), cast.box().choices().size());
         CompletableFuture<CheckOutcome> outcome =
                 falseProofs.admits(cast.voterId())

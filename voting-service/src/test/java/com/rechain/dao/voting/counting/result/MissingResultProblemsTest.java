@@ -8,7 +8,7 @@ import com.rechain.dao.tally.rules.SystemName;
 import com.rechain.dao.voting.box.Box;
 import com.rechain.dao.voting.box.BoxState;
 import com.rechain.dao.voting.box.BoxStatus;
-import com.rechain.dao.voting.box.HiddenTallyCheck;
+import com.rechain.dao.voting.box.access.HiddenTallyCheck;
 import com.rechain.dao.voting.box.ballot.Ballots;
 import java.time.Instant;
 import java.util.EnumSet;

@@ -1,11 +1,14 @@
 package com.rechain.dao.voting.overview.stream;
 
-import static com.rechain.dao.voting.overview.stream.Events.event;
+import static com.rechain.dao.voting.overview.stream.connection.Events.event;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.rechain.dao.voting.box.ballot.Ballots;
+import com.rechain.dao.voting.overview.stream.connection.SlowOutput;
+import com.rechain.dao.voting.overview.stream.connection.StreamEvent;
+import com.rechain.dao.voting.overview.stream.connection.StreamSubscriber;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

@@ -2,9 +2,6 @@ package com.rechain.dao.voting.box.electorate.freeze;
 
 import com.rechain.dao.platform.background.event.outbox.Outbox;
 import com.rechain.dao.platform.cache.Invalidations;
-import com.rechain.dao.platform.domain.token.ReadingIncompleteException;
-import com.rechain.dao.platform.domain.token.SupplyMismatchException;
-import com.rechain.dao.platform.domain.token.TooManyHoldersException;
 import com.rechain.dao.platform.domain.token.WaitingFor;
 import com.rechain.dao.platform.id.Ids;
 import com.rechain.dao.platform.storage.sql.Primary;
@@ -14,13 +11,17 @@ import com.rechain.dao.voting.box.BoxCancellation.Failure;
 import com.rechain.dao.voting.box.BoxPublished;
 import com.rechain.dao.voting.box.Boxes;
 import com.rechain.dao.voting.box.VoteChanges;
-import com.rechain.dao.voting.box.electorate.freeze.lease.FreezeLane;
 import com.rechain.dao.voting.box.electorate.freeze.lease.Lease;
 import com.rechain.dao.voting.box.electorate.freeze.lease.LeaseLostException;
 import com.rechain.dao.voting.box.electorate.freeze.lease.LeaseRows;
-import com.rechain.dao.voting.box.electorate.freeze.source.ElectorateSources;
+import com.rechain.dao.voting.box.electorate.freeze.source.MemberWeights;
+import com.rechain.dao.voting.box.electorate.freeze.source.WeightSource;
+import com.rechain.dao.voting.box.electorate.freeze.source.WeightSource.Recovery;
+import com.rechain.dao.voting.box.kind.FreezeLane;
+import com.rechain.dao.voting.box.kind.PerKind;
 import io.micrometer.core.instrument.MeterRegistry;
 import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.enterprise.inject.Instance;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -37,7 +38,7 @@ public class ElectorateFreezer {
     private static final Logger LOG = Logger.getLogger(ElectorateFreezer.class);
 
     private final Primary primary;
-    private final ElectorateSources sources;
+    private final PerKind<WeightSource> sources;
     private final Boxes boxes;
     private final ElectorateWriter.Context writing;
     private final ElectorateConfig config;
@@ -48,7 +49,8 @@ public class ElectorateFreezer {
 
     ElectorateFreezer(
             Primary primary,
-            ElectorateSources sources,
+            Instance<WeightSource> sources,
+            MemberWeights members,
             Boxes boxes,
             Outbox outbox,
             SecretVoteSetup elections,
@@ -58,7 +60,7 @@ public class ElectorateFreezer {
             Invalidations invalidations) {
         this.invalidations = invalidations;
         this.primary = primary;
-        this.sources = sources;
+        this.sources = new PerKind<>(sources, members);
         this.boxes = boxes;
         this.writing = new ElectorateWriter.Context(primary, outbox, elections, config, clock);
         this.config = config;
@@ -109,49 +111,42 @@ public class ElectorateFreezer {
     private void attempt(Lease lease) {
         try {
             Box box = box(lease);
-            if (box.rules().token() == null) {
-                freeze(lease, box);
-            } else if (ReadingWait.of(box, config).isOver(clock.instant())) {
-                cancel(lease, box, Failure.NODES_FAILED);
-            } else {
-                freezeHolders(lease, box);
-            }
+            WeightSource weights = sources.of(box.kind());
+            weights.missedDeadline(box, clock.instant())
+                    .ifPresentOrElse(
+                            failure -> cancel(lease, box, failure),
+                            () -> freeze(lease, box, weights));
         } catch (LeaseLostException e) {
             LOG.warn(e.getMessage());
             count("lost");
         } catch (RuntimeException e) {
-            failed(lease, e);
+            logFailure(lease, e);
             giveBack(lease, pause.after(lease.attempts()), null);
         }
     }
 
-    private void freeze(Lease lease, Box box) {
-        new ElectorateWriter(lease, box, writing)
-                .freeze(sources.open(lease, box, config.pageSize()))
-                .ifPresentOrElse(
-                        failure -> cancel(lease, box, failure), () -> changed(box, "frozen"));
-    }
-
-    private void freezeHolders(Lease lease, Box box) {
+    private void freeze(Lease lease, Box box, WeightSource weights) {
         try {
-            freeze(lease, box);
-        } catch (TooManyHoldersException _) {
-            cancel(lease, box, Failure.TOO_MANY_HOLDERS);
-        } catch (SupplyMismatchException _) {
-            cancel(lease, box, Failure.SUPPLY_MISMATCH);
-        } catch (ReadingIncompleteException e) {
-            count("waiting");
-            waitFor(lease, box, e.waitingFor());
+            new ElectorateWriter(lease, box, writing)
+                    .freeze(weights)
+                    .ifPresentOrElse(
+                            failure -> cancel(lease, box, failure),
+                            () -> announceChange(box, "frozen"));
         } catch (LeaseLostException e) {
             throw e;
         } catch (RuntimeException e) {
-            failed(lease, e);
-            waitFor(lease, box, WaitingFor.HOLDERS);
+            switch (weights.recover(box, e, clock.instant())) {
+                case Recovery.Cancel(Failure failure) -> cancel(lease, box, failure);
+                case Recovery.Wait(Duration delay, WaitingFor reason) -> {
+                    count("waiting");
+                    giveBack(lease, delay, reason);
+                }
+                case Recovery.Retry(Duration delay, WaitingFor reason) -> {
+                    logFailure(lease, e);
+                    giveBack(lease, delay, reason);
+                }
+            }
         }
-    }
-
-    private void waitFor(Lease lease, Box box, WaitingFor reason) {
-        giveBack(lease, ReadingWait.of(box, config).pauseAt(clock.instant()), reason);
     }
 
     private void cancel(Lease lease, Box box, Failure failure) {
@@ -159,7 +154,7 @@ public class ElectorateFreezer {
         LOG.warnf(
                 "The vote on proposal %s is canceled before it opens: %s",
                 box.proposalId(), failure);
-        changed(box, "canceled");
+        announceChange(box, "canceled");
     }
 
     private void giveBack(Lease lease, Duration wait, @Nullable WaitingFor reason) {
@@ -173,12 +168,12 @@ public class ElectorateFreezer {
                         new IllegalStateException("the proposal has an electorate but no box"));
     }
 
-    private void changed(Box box, String outcome) {
+    private void announceChange(Box box, String outcome) {
         invalidations.now(List.of(VoteChanges.tag(box.proposalId())));
         count(outcome);
     }
 
-    private void failed(Lease lease, RuntimeException cause) {
+    private void logFailure(Lease lease, RuntimeException cause) {
         LOG.warnf(
                 "Failed to freeze the electorate of proposal %s; will retry: %s",
                 lease.proposalId(), cause.toString());

@@ -3,8 +3,8 @@ package com.rechain.dao.voting.box.electorate.freeze;
 import com.rechain.dao.platform.background.schedule.DueWork;
 import com.rechain.dao.platform.runtime.failure.RetryLog;
 import com.rechain.dao.voting.box.BoxPublished;
-import com.rechain.dao.voting.box.electorate.freeze.lease.FreezeLane;
 import com.rechain.dao.voting.box.electorate.freeze.lease.LeaseRows;
+import com.rechain.dao.voting.box.kind.FreezeLane;
 import io.quarkus.scheduler.Scheduled;
 import io.quarkus.scheduler.Scheduled.ConcurrentExecution;
 import io.smallrye.common.annotation.RunOnVirtualThread;
@@ -28,7 +28,7 @@ public class ElectorateScheduler {
 
     private final ElectorateFreezer freezer;
     private final Worker members;
-    private final Worker holders;
+    private final Worker tokenHolders;
 
     private final Clock clock;
 
@@ -38,7 +38,7 @@ public class ElectorateScheduler {
 
         this.clock = clock;
         members = new Worker(FreezeLane.MEMBERS);
-        holders = new Worker(FreezeLane.HOLDERS);
+        tokenHolders = new Worker(FreezeLane.HOLDERS);
     }
 
     @Scheduled(
@@ -47,8 +47,8 @@ public class ElectorateScheduler {
             concurrentExecution = ConcurrentExecution.SKIP)
     @RunOnVirtualThread
     void tick() {
-        if (holders.hasWork()) {
-            Thread.startVirtualThread(holders::drain);
+        if (tokenHolders.hasWork()) {
+            Thread.startVirtualThread(tokenHolders::drain);
         }
         if (members.hasWork()) {
             members.drain();
@@ -58,8 +58,12 @@ public class ElectorateScheduler {
     /** A vote that starts when it is published does not wait for the next tick. */
     void published(@Observes(during = TransactionPhase.AFTER_SUCCESS) BoxPublished published) {
         if (published.box().startsAt().isBefore(clock.instant())) {
-            Worker worker = published.box().rules().token() == null ? members : holders;
-            Thread.startVirtualThread(() -> worker.alone(() -> freezer.freezeNew(published)));
+            Worker worker =
+                    switch (published.box().kind().freezeLane()) {
+                        case MEMBERS -> members;
+                        case HOLDERS -> tokenHolders;
+                    };
+            Thread.startVirtualThread(() -> worker.runIfIdle(() -> freezer.freezeNew(published)));
         }
     }
 
@@ -78,13 +82,13 @@ public class ElectorateScheduler {
         }
 
         void drain() {
-            alone(() -> work.drain(() -> freezer.freezeSome(lane)));
+            runIfIdle(() -> work.drain(() -> freezer.freezeSome(lane)));
         }
 
         /**
          * Does nothing while this worker freezes another electorate. A later tick finds the work.
          */
-        void alone(Runnable freeze) {
+        void runIfIdle(Runnable freeze) {
             if (running.compareAndSet(false, true)) {
                 try {
                     freeze.run();

@@ -15,6 +15,7 @@ import com.rechain.dao.voting.box.electorate.freeze.lease.LeasedWrites;
 import com.rechain.dao.voting.box.electorate.freeze.source.ElectorateSink;
 import com.rechain.dao.voting.box.electorate.freeze.source.ElectorateSource;
 import com.rechain.dao.voting.box.electorate.freeze.source.NumberedFlow;
+import com.rechain.dao.voting.box.electorate.freeze.source.WeightSource;
 import com.rechain.dao.voting.box.electorate.store.ElectorateBlock;
 import com.rechain.dao.voting.box.electorate.store.Voter;
 import com.rechain.dao.voting.box.electorate.store.VoterSpaceRows;
@@ -65,7 +66,8 @@ final class ElectorateWriter implements ElectorateSink {
     }
 
     /** Opens the vote, or returns why it can never open. */
-    Optional<Failure> freeze(ElectorateSource source) {
+    Optional<Failure> freeze(WeightSource weights) {
+        ElectorateSource source = weights.open(lease, box, context.config().pageSize());
         if (lease.attempts() > 1) {
             clear();
         }
@@ -77,7 +79,7 @@ final class ElectorateWriter implements ElectorateSink {
                 (connection, chunk) -> FrozenInviteeRows.insert(connection, proposalId, chunk));
         boolean secret = box.rules().isSecret();
         Optional<Failure> failure = secret ? whyNotSecret() : Optional.empty();
-        return failure.or(() -> finish(source, listed, secret ? election() : _ -> 0));
+        return failure.or(() -> finish(weights, source, listed, secret ? election() : _ -> 0));
     }
 
     /** Deletes the rows of all attempts, and cancels the vote. */
@@ -158,10 +160,14 @@ final class ElectorateWriter implements ElectorateSink {
     }
 
     private Optional<Failure> finish(
-            ElectorateSource source, boolean votersListed, SqlFunction<Connection, ?> election) {
+            WeightSource weights,
+            ElectorateSource source,
+            boolean votersListed,
+            SqlFunction<Connection, ?> election) {
         Instant now = context.clock().instant();
-        if (box.rules().token() != null && ReadingWait.of(box, context.config()).isOver(now)) {
-            return Optional.of(Failure.NODES_FAILED);
+        Optional<Failure> tooLate = weights.missedDeadline(box, now);
+        if (tooLate.isPresent()) {
+            return tooLate;
         }
         ElectorateReady ready = ElectorateReady.of(lease, totals, source.scale(), now);
         VoteRecord record =

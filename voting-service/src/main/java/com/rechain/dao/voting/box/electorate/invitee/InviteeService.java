@@ -153,8 +153,7 @@ public class InviteeService {
     private void claim(Invitee invitee, UUID userId) {
         // An excluded member has no entry whose key would refuse the claim.
         if (boxes.find(invitee.proposalId())
-                .map(Box::meeting)
-                .filter(part -> part.excluded().contains(userId))
+                .filter(box -> box.kind().excludedMembers().contains(userId))
                 .isPresent()) {
             return;
         }

@@ -2,17 +2,14 @@ package com.rechain.dao.voting.box.electorate.store;
 
 import com.rechain.dao.tally.outcome.Eligibility;
 import com.rechain.dao.tally.outcome.Eligible;
-import com.rechain.dao.tally.record.MeetingRecords;
-import com.rechain.dao.tally.record.VoteRecord;
 import com.rechain.dao.voting.box.Box;
 import com.rechain.dao.voting.box.WithdrawalRows;
-import com.rechain.dao.voting.log.store.LogRecordRows;
 import java.math.BigInteger;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.Optional;
 
-/** Reads what a decision needs to know of voters and candidates. */
+/** Reads the facts about voters and candidates that are needed to decide a vote. */
 public final class EligibleRows {
 
     private EligibleRows() {}
@@ -28,13 +25,8 @@ public final class EligibleRows {
     public static Eligibility find(Connection connection, Box box, Electorate frozen)
             throws SQLException {
         Eligibility eligible =
-                RepresentedRows.added(connection, box, frozen)
+                RepresentedRows.eligibility(connection, box, frozen)
                         .withWithdrawn(WithdrawalRows.find(connection, box));
-        return box.meeting() == null
-                ? eligible
-                : LogRecordRows.document(connection, box.proposalId(), VoteRecord.Kind.ATTENDED)
-                        .map(MeetingRecords::present)
-                        .map(eligible::withAttendance)
-                        .orElse(eligible);
+        return box.kind().withAttendance(connection, box.proposalId(), eligible);
     }
 }

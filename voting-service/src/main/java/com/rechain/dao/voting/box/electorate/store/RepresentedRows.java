@@ -1,6 +1,5 @@
 package com.rechain.dao.voting.box.electorate.store;
 
-import com.rechain.dao.platform.storage.sql.Columns;
 import com.rechain.dao.platform.storage.sql.Sql;
 import com.rechain.dao.tally.outcome.Eligibility;
 import com.rechain.dao.voting.box.Box;
@@ -12,9 +11,11 @@ import java.util.UUID;
 import java.util.stream.Collectors;
 
 /**
- * The SQL that counts represented voters: owners of a flow that is not taken back and whose target
- * has a ballot. A voter's own ballot takes back all of the voter's flows, so no voter counts twice.
- * It also counts the targets of these flows that have no own weight.
+ * The SQL that counts represented voters. A voter is represented if their delegate has voted and
+ * they have not. Voting in person takes back all delegated weight, so no voter counts twice.
+ *
+ * <p>A flow is weight that a delegator (its owner) has passed to a delegate (its target). Delegates
+ * who have voted without any weight of their own are counted separately.
  */
 public final class RepresentedRows {
     private static final String CAST_FLOWS =
@@ -23,16 +24,16 @@ public final class RepresentedRows {
             JOIN ballot ON ballot.proposal_id = flow.proposal_id AND ballot.voter_id = flow.target_id
             WHERE flow.proposal_id = ? AND flow.overridden_by IS NULL\
             """;
-    private static final String OWNERS = "SELECT COUNT(DISTINCT flow.owner_id) ";
-    private static final String TARGETS = "SELECT COUNT(DISTINCT flow.target_id) ";
+    private static final String COUNT_DELEGATORS = "SELECT COUNT(DISTINCT flow.owner_id) ";
+    private static final String COUNT_DELEGATES = "SELECT COUNT(DISTINCT flow.target_id) ";
     private static final String WITHOUT_OWN_WEIGHT =
             """
             AND EXISTS (SELECT 1 FROM electorate_entry entry
                 WHERE entry.proposal_id = flow.proposal_id AND entry.voter_id = flow.target_id AND entry.own_weight = 0)\
             """;
-    private static final String DELEGATES =
+    private static final String DELEGATE_OF_EACH_DELEGATOR =
             "SELECT MIN(flow.target_id) " + CAST_FLOWS + " GROUP BY flow.owner_id";
-    private static final String CAST_FLOWS_AFTER =
+    private static final String CAST_FLOWS_WITH_NEW_BALLOTS =
             """
             FROM electorate_flow flow
             LEFT JOIN ballot ON ballot.proposal_id = flow.proposal_id AND ballot.voter_id = flow.target_id
@@ -42,23 +43,19 @@ public final class RepresentedRows {
                 AND (ballot.voter_id IS NOT NULL OR flow.target_id IN %1$s)\
             """;
 
-    private static final String BY_HOLDERS =
-"""
-SELECT ballot.voter_id, ballot.cast_by FROM electorate_flow flow
-JOIN ballot ON ballot.proposal_id = flow.proposal_id AND ballot.voter_id = flow.owner_id
-WHERE flow.proposal_id = ? AND ballot.cast_by IS NOT NULL\
-""";
-
     private RepresentedRows() {}
 
-    /** The electorate with what delegates have cast. Reads only the numbers that this vote has. */
-    public static Eligibility added(Connection connection, Box box, Electorate frozen)
+    /**
+     * The electorate's totals, with the counts of represented voters and of ballots without own
+     * weight. Runs only the queries that this vote needs.
+     */
+    public static Eligibility eligibility(Connection connection, Box box, Electorate frozen)
             throws SQLException {
-        Eligibility eligible = addedAfter(connection, box, frozen, List.of());
+        Eligibility eligible = eligibilityAfter(connection, box, frozen, List.of());
 
-        // A giver stays represented if the holder casts a separate ballot, so no quorum changes by
-        // it.
-        long separate = castByHolders(connection, box).size();
+        // A member still counts as represented if the proxy holder casts a separate ballot for
+        // them, so such ballots change no quorum.
+        long separate = box.kind().proxyBallots(connection, box.proposalId()).size();
         return separate == 0
                 ? eligible
                 : eligible.withProxyBallots(eligible.proxyBallots() + separate)
@@ -68,53 +65,45 @@ WHERE flow.proposal_id = ? AND ballot.cast_by IS NOT NULL\
                                         : 0);
     }
 
-    /** The eligibility as it will be once the ballots of {@code voters} are written. */
-    public static Eligibility addedAfter(
-            Connection connection, Box box, Electorate frozen, List<UUID> voters)
+    /** The eligibility as it will be once the ballots of {@code newVoters} are written. */
+    public static Eligibility eligibilityAfter(
+            Connection connection, Box box, Electorate frozen, List<UUID> newVoters)
             throws SQLException {
         Eligibility eligible = frozen.eligible();
         if (box.rules().countsRepresented()) {
             eligible =
-                    eligible.withRepresented(count(connection, overCastFlows(OWNERS, box, voters)));
+                    eligible.withRepresented(
+                            count(
+                                    connection,
+                                    selectFromCastFlows(COUNT_DELEGATORS, box, newVoters)));
         }
         return frozen.proxies() == null
                 ? eligible
                 : eligible.withProxyBallots(
                         count(
                                 connection,
-                                overCastFlows(TARGETS, box, voters).add(" " + WITHOUT_OWN_WEIGHT)));
+                                selectFromCastFlows(COUNT_DELEGATES, box, newVoters)
+                                        .add(" " + WITHOUT_OWN_WEIGHT)));
     }
 
-    private static Sql overCastFlows(String select, Box box, List<UUID> voters) {
+    private static Sql selectFromCastFlows(String select, Box box, List<UUID> newVoters) {
         String flows =
-                voters.isEmpty()
+                newVoters.isEmpty()
                         ? CAST_FLOWS
-                        : CAST_FLOWS_AFTER.formatted(Sql.marks(voters.size()));
+                        : CAST_FLOWS_WITH_NEW_BALLOTS.formatted(Sql.marks(newVoters.size()));
         return Sql.of(select + flows)
-                .with(voters.toArray())
+                .with(newVoters.toArray())
                 .with(box.proposalId())
-                .with(voters.toArray());
+                .with(newVoters.toArray());
     }
 
-    /** For each giver whose ballot a proxy holder has cast, that holder. Only meetings have any. */
-    public static Map<UUID, UUID> castByHolders(Connection connection, Box box)
-            throws SQLException {
-        if (box.meeting() == null
-                || box.rules().isSecret()
-                || box.rules().delegation().depth() == 0) {
-            return Map.of();
-        }
-        return Sql.of(BY_HOLDERS)
-                .with(box.proposalId())
-                .list(connection, row -> Map.entry(Columns.id(row, 1), Columns.id(row, 2)))
-                .stream()
-                .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
-    }
-
-    /** How many voters each delegate represents. A voter with several counts for the lowest id. */
+    /**
+     * How many voters each delegate represents. A voter with several delegates counts for the one
+     * with the lowest id.
+     */
     public static Map<UUID, Long> byDelegate(Connection connection, UUID proposalId)
             throws SQLException {
-        return Sql.of(DELEGATES).with(proposalId).ids(connection).stream()
+        return Sql.of(DELEGATE_OF_EACH_DELEGATOR).with(proposalId).ids(connection).stream()
                 .collect(Collectors.groupingBy(delegate -> delegate, Collectors.counting()));
     }
 

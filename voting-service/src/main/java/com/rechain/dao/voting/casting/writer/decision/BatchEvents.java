@@ -8,8 +8,7 @@ import java.util.List;
 
 /**
  * The events of a batch: first one for each recorded ballot, then one for each ballot that lost
- * weight, then one for each that was cast with the link of a mail. The link of a meeting has one
- * mail for all its ballots.
+ * weight, then one for each ballot that was cast through a mail link and must be confirmed.
  */
 public final class BatchEvents {
     private BatchEvents() {}
@@ -19,7 +18,7 @@ public final class BatchEvents {
         plan.recorded().forEach(ballot -> events.add(recorded(ballot)));
         plan.overrides().ballots().forEach(ballot -> events.add(reweighted(ballot)));
         for (Recorded ballot : plan.recorded()) {
-            if (ballot.cast().byLink() && ballot.cast().box().meeting() == null) {
+            if (ballot.cast().byLink() && ballot.cast().box().kind().confirmsLinkBallots()) {
                 events.add(BallotCastByLink.of(ballot));
             }
         }

@@ -82,7 +82,7 @@ final class VoteEndMover {
         VoteEndRules rules =
                 new VoteEndRules(
                         box,
-                        RepresentedRows.added(connection, box, frozen),
+                        RepresentedRows.eligibility(connection, box, frozen),
                         TallyRows.running(connection, box));
         if (reason(rules, frozen, plan).isEmpty()) {
             return Optional.empty();
@@ -102,7 +102,7 @@ final class VoteEndMover {
                         .map(SubmittedBallot::voterId)
                         .toList();
         return rules.after(
-                plan, RepresentedRows.addedAfter(connection, rules.box(), frozen, voters));
+                plan, RepresentedRows.eligibilityAfter(connection, rules.box(), frozen, voters));
     }
 
     /**

@@ -51,8 +51,7 @@ class VoterNames {
     Page<AuditedName> of(Box box, @Nullable String cursor) {
         UUID after = Cursor.after(cursor);
         Stream<Person> excluded =
-                Stream.ofNullable(box.meeting())
-                        .flatMap(part -> part.excluded().stream())
+                box.kind().excludedMembers().stream()
                         .filter(id -> id.toString().compareTo(after.toString()) > 0)
                         .map(id -> new Person(id, id));
         List<Person> next =

@@ -7,7 +7,7 @@ import com.rechain.dao.tally.meeting.JournalLine.Kind;
 import com.rechain.dao.voting.VotingProblem;
 import com.rechain.dao.voting.box.meeting.DeskState;
 import com.rechain.dao.voting.box.meeting.JournalEntry;
-import com.rechain.dao.voting.meeting.floor.FieldProblems;
+import com.rechain.dao.voting.meeting.request.FieldProblems;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;

@@ -20,7 +20,7 @@ import com.rechain.dao.test.fake.FakeSpace;
 import com.rechain.dao.test.fake.FakeToken;
 import com.rechain.dao.test.fake.FakeUserService;
 import com.rechain.dao.test.fake.MovableClock;
-import com.rechain.dao.voting.box.electorate.freeze.lease.FreezeLane;
+import com.rechain.dao.voting.box.kind.FreezeLane;
 import com.rechain.dao.voting.log.store.LogRecordRows;
 import com.rechain.dao.voting.support.Ledger;
 import com.rechain.dao.voting.support.Proposal;

@@ -174,7 +174,7 @@ class JournalChangeTest extends DeskScenario {
 
     @Test
     void oneMemberCannotFillTheJournal() {
-        while (desk.size() < JournalChange.MAX_OWN_ENTRIES) {
+        while (desk.size() < JournalDraft.MAX_OWN_ENTRIES) {
             as(GUS, JournalChange::join);
             as(GUS, change -> change.checkOut(GUS));
         }

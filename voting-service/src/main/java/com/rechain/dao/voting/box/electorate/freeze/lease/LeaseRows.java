@@ -4,6 +4,7 @@ import com.rechain.dao.platform.domain.token.WaitingFor;
 import com.rechain.dao.platform.id.Ids;
 import com.rechain.dao.platform.storage.sql.Columns;
 import com.rechain.dao.platform.storage.sql.Sql;
+import com.rechain.dao.voting.box.kind.FreezeLane;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Instant;

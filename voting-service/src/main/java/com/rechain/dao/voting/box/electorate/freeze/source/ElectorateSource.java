@@ -7,7 +7,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** The voters of one vote with their weights. One source serves one attempt to freeze them. */
-public sealed interface ElectorateSource permits MemberSource, HolderSource {
+public interface ElectorateSource {
     WeightScale scale();
 
     /** Passes on all flows and voters, but not the invitees. */

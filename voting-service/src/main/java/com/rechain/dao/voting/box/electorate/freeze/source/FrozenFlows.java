@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  * The flows of one vote. Combines them with the voters' own weights into the entries of the
  * electorate.
  */
-final class FrozenFlows {
+public final class FrozenFlows {
     static final FrozenFlows NONE = new FrozenFlows(List.of());
 
     private final List<Flow> all;
@@ -27,14 +27,14 @@ final class FrozenFlows {
     /**
      * @param all in {@link Flow#ORDER}
      */
-    FrozenFlows(List<Flow> all) {
+    public FrozenFlows(List<Flow> all) {
         this.all = all;
         all.forEach(flow ->
                 byTarget.computeIfAbsent(flow.targetId().toString(), _ -> new ArrayList<>())
                         .add(flow));
     }
 
-    List<NumberedFlow> numbered() {
+    public List<NumberedFlow> numbered() {
         return IntStream.range(0, all.size())
                 .mapToObj(i -> new NumberedFlow(i, all.get(i), null))
                 .toList();
@@ -46,7 +46,7 @@ final class FrozenFlows {
      *
      * @param after the {@code after} with which the page was read
      */
-    List<Voter> voters(ElectoratePage page, @Nullable UUID after) {
+    public List<Voter> voters(ElectoratePage page, @Nullable UUID after) {
         NavigableMap<String, Voter> voters = new TreeMap<>();
         within(after, page.next())
                 .forEach((id, _) -> voters.put(id, voter(UUID.fromString(id), BigInteger.ZERO)));

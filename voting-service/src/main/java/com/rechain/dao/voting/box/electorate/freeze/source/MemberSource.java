@@ -23,42 +23,30 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.UUID;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The members of a space at the start of a vote, with their delegations as flows of weight. Only
  * voters with a delegation are kept in memory, however large the electorate is.
  */
-final class MemberSource implements ElectorateSource {
+public final class MemberSource implements ElectorateSource {
     private final ElectorateApi users;
     private final Lease lease;
     private final Box box;
-    private final @Nullable MeetingTerms meeting;
-    private final Supplier<Occasion> occasion;
+    private final MemberTerms terms;
     private final int pageSize;
     private final ElectoratePage first;
     private final VoteScale scale;
     private final List<FrozenInvitee> invitees;
-    private BigInteger excludedWeight = BigInteger.ZERO;
 
-    /**
-     * Reads the first page, which tells the scale, and the invitees.
-     *
-     * @param occasion selects the standing delegations; asked only if the space has any
-     */
-    MemberSource(
-            ElectorateApi users,
-            Lease lease,
-            Box box,
-            @Nullable MeetingTerms meeting,
-            Supplier<Occasion> occasion,
-            int pageSize) {
-        this.occasion = occasion;
+    /** Reads the invitees and the first page of members, which has the scale of the weights. */
+    public MemberSource(
+            ElectorateApi users, Lease lease, Box box, MemberTerms terms, int pageSize) {
+
         this.users = users;
         this.lease = lease;
         this.box = box;
-        this.meeting = meeting;
+        this.terms = terms;
         this.pageSize = pageSize;
         first = read(null);
         scale =
@@ -78,10 +66,9 @@ final class MemberSource implements ElectorateSource {
         return invitees;
     }
 
-    /** Adds a meeting's exclusions, the size of its journal and the hash of its register. */
     @Override
     public VoteRecord described(VoteRecord electorate) {
-        return meeting == null ? electorate : meeting.addTo(electorate, excludedWeight);
+        return terms.described(electorate);
     }
 
     @Override
@@ -92,11 +79,9 @@ final class MemberSource implements ElectorateSource {
         do {
             sink.keepLease();
             ElectoratePage page = page(after);
-            if (meeting != null) {
-                meeting.register().add(page);
-                excludedWeight = excludedWeight.add(meeting.excludedWeight(scale.convert(page)));
-            }
-            sink.writeVoters(flows.voters(inVote(page), after));
+            ElectoratePage scaled = scale.convert(page);
+            terms.recordMembers(page, scaled);
+            sink.writeVoters(flows.voters(terms.withoutExcluded(scaled), after));
             after = page.next();
         } while (after != null);
     }
@@ -106,14 +91,13 @@ final class MemberSource implements ElectorateSource {
             return FrozenFlows.NONE;
         }
         Map<UUID, List<Delegation>> inForce = new HashMap<>();
-        if ((meeting == null || meeting.takesStandingDelegations())
-                && !Boolean.FALSE.equals(first.hasDelegations())) {
-            Occasion vote = occasion.get();
+        if (terms.takesStandingDelegations() && !Boolean.FALSE.equals(first.hasDelegations())) {
+            // A second round begins at once, so members cannot delegate for it. It uses the
+            // delegations for the first round, as they stand at its own start.
+            Occasion vote = new Occasion(terms.firstRound().orElse(box.proposalId()), box.labels());
             inForce.putAll(vote.inForce(delegations(vote, keepLease)));
         }
-        if (meeting != null) {
-            inForce.putAll(meeting.proxies());
-        }
+        inForce.putAll(terms.proxies());
         return inForce.isEmpty() ? FrozenFlows.NONE : flows(inForce, keepLease);
     }
 
@@ -130,7 +114,7 @@ final class MemberSource implements ElectorateSource {
         UUID after = null;
         do {
             keepLease.run();
-            ElectoratePage page = inVote(page(after));
+            ElectoratePage page = terms.withoutExcluded(scale.convert(page(after)));
             for (Entry entry : page.entries()) {
                 BigInteger weight = new BigInteger(entry.weight());
                 total = total.add(weight);
@@ -140,9 +124,7 @@ final class MemberSource implements ElectorateSource {
             }
             after = page.next();
         } while (after != null);
-        if (meeting != null) {
-            inForce.keySet().removeAll(meeting.giversWithoutHolder(own.keySet(), users));
-        }
+        inForce.keySet().removeAll(terms.voidProxies(own.keySet(), users));
         return new FrozenFlows(Flows.of(own, inForce, Policy.of(box.rules().delegation(), total)));
     }
 
@@ -168,16 +150,8 @@ final class MemberSource implements ElectorateSource {
     private List<FrozenInvitee> readInvitees() {
         List<ElectorateApi.Invitee> invited =
                 users.invitees(lease.spaceId(), lease.takenAt().toString());
-        if (meeting != null) {
-            invited.forEach(meeting.register()::add);
-        }
+        invited.forEach(terms::recordInvitee);
         return FrozenInvitee.of(invited.stream().map(scale::convert).toList());
-    }
-
-    /** The voters of a page, with their own weights in this vote. */
-    private ElectoratePage inVote(ElectoratePage members) {
-        ElectoratePage page = scale.convert(members);
-        return meeting == null ? page : meeting.withoutExcluded(page);
     }
 
     private ElectoratePage page(@Nullable UUID after) {

@@ -9,20 +9,20 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /** Adds up the flows to one voter without keeping them. They must come in {@link Flow#ORDER}. */
-final class ReceivedFlows {
+public final class ReceivedFlows {
     private final MerkleTree sources = new MerkleTree();
     private BigInteger weight = BigInteger.ZERO;
 
-    void add(Flow flow) {
+    public void add(Flow flow) {
         sources.append(flow.leafHash());
         weight = weight.add(flow.amount());
     }
 
-    int count() {
+    public int count() {
         return Math.toIntExact(sources.size());
     }
 
-    Voter voter(UUID id, BigInteger own, @Nullable String address) {
+    public Voter voter(UUID id, BigInteger own, @Nullable String address) {
         String root = count() == 0 ? null : HexFormat.of().formatHex(sources.root());
         return new Voter(id, own, weight, root, BigInteger.ZERO, address);
     }

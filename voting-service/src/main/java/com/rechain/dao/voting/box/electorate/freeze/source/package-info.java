@@ -1,7 +1,7 @@
 /**
- * The sources of voters and weights: {@code MemberSource} reads the members of a space, and {@code
- * HolderSource} the holders of a token. Both page user-service, resolve delegations into flows, and
- * pass the rows to an {@code ElectorateSink}.
+ * The sources of voters and weights. The {@code WeightSource} of a vote's kind opens an {@code
+ * ElectorateSource}, which pages user-service, resolves delegations into flows, and passes the rows
+ * to an {@code ElectorateSink}. {@code MemberSource} does that for the members of a space.
  */
 @NullMarked
 package com.rechain.dao.voting.box.electorate.freeze.source;

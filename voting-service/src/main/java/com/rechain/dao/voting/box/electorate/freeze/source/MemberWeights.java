@@ -1,0 +1,28 @@
+package com.rechain.dao.voting.box.electorate.freeze.source;
+
+import com.rechain.dao.platform.domain.userservice.ElectorateApi;
+import com.rechain.dao.platform.storage.sql.Primary;
+import com.rechain.dao.voting.box.Box;
+import com.rechain.dao.voting.box.BoxRows;
+import com.rechain.dao.voting.box.electorate.freeze.lease.Lease;
+import jakarta.enterprise.context.ApplicationScoped;
+import org.eclipse.microprofile.rest.client.inject.RestClient;
+
+/** The weights of an ordinary vote: those of the space's members. */
+@ApplicationScoped
+public class MemberWeights implements WeightSource {
+    private final ElectorateApi users;
+    private final Primary primary;
+
+    MemberWeights(@RestClient ElectorateApi users, Primary primary) {
+        this.users = users;
+        this.primary = primary;
+    }
+
+    @Override
+    public ElectorateSource open(Lease lease, Box box, int pageSize) {
+        MemberTerms terms =
+                () -> primary.call(connection -> BoxRows.runoffOf(connection, box.proposalId()));
+        return new MemberSource(users, lease, box, terms, pageSize);
+    }
+}

@@ -1,0 +1,34 @@
+package com.rechain.dao.voting.box.kind;
+
+import jakarta.enterprise.inject.Instance;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.function.Consumer;
+
+/** The implementations of one step, by the kind of vote that they are marked {@link ForKind}. */
+public final class PerKind<T> {
+    private final Map<Class<?>, T> byKind = new HashMap<>();
+    private final T ordinary;
+
+    /**
+     * @param ordinary serves all kinds without a bean of their own
+     */
+    public PerKind(Instance<T> beans, T ordinary) {
+        this.ordinary = ordinary;
+        for (Instance.Handle<T> bean : beans.handles()) {
+            ForKind mark = bean.getBean().getBeanClass().getAnnotation(ForKind.class);
+            if (mark != null) {
+                byKind.put(mark.value(), bean.get());
+            }
+        }
+    }
+
+    public T of(VoteKind kind) {
+        return byKind.getOrDefault(kind.getClass(), ordinary);
+    }
+
+    public void forEach(Consumer<T> action) {
+        action.accept(ordinary);
+        byKind.values().forEach(action);
+    }
+}

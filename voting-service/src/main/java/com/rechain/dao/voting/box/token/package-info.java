@@ -1,0 +1,5 @@
+/** The properties and settings of token votes. Their steps are in the subject {@code token}. */
+@NullMarked
+package com.rechain.dao.voting.box.token;
+
+import org.jspecify.annotations.NullMarked;

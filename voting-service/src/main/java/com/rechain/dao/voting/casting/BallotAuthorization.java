@@ -1,0 +1,24 @@
+package com.rechain.dao.voting.casting;
+
+import com.rechain.dao.platform.http.auth.Caller;
+import com.rechain.dao.voting.box.Box;
+import com.rechain.dao.voting.box.ballot.SubmittedBallot;
+import java.util.concurrent.CompletionStage;
+import org.jspecify.annotations.Nullable;
+
+/** How a kind of vote establishes who casts a ballot, and that they may cast it. */
+public interface BallotAuthorization {
+    /**
+     * Authorizes a ballot and stores it through {@link BallotService}. Never blocks.
+     *
+     * @param sender null if the request has no access token
+     * @param key the request's idempotency key, if it has one
+     */
+    CompletionStage<SubmitOutcome> submit(
+            Box box, @Nullable Caller sender, BallotRequest request, @Nullable String key);
+
+    /** Whether the voter must check in first. A preview asks this; it may block. */
+    default boolean isAbsent(SubmittedBallot cast) {
+        return false;
+    }
+}

@@ -1,0 +1,22 @@
+package com.rechain.dao.voting.casting;
+
+import io.quarkus.security.identity.CurrentIdentityAssociation;
+import io.smallrye.mutiny.Uni;
+import org.jboss.resteasy.reactive.server.ServerRequestFilter;
+
+/** Authenticates the caller before a non-blocking method runs, which cannot wait for that. */
+public class OptionalSignInFilter {
+    private final CurrentIdentityAssociation identity;
+
+    OptionalSignInFilter(CurrentIdentityAssociation identity) {
+        this.identity = identity;
+    }
+
+    @OptionalSignIn
+    @ServerRequestFilter
+    public Uni<Void> identify() {
+        return identity.getDeferredIdentity()
+                .invoke(caller -> identity.setIdentity(caller))
+                .replaceWithVoid();
+    }
+}

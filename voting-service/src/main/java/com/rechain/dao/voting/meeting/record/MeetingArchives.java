@@ -1,0 +1,158 @@
+package com.rechain.dao.voting.meeting.record;
+
+import com.rechain.dao.platform.domain.meeting.Meeting;
+import com.rechain.dao.platform.domain.meeting.MeetingVote;
+import com.rechain.dao.platform.storage.replica.PrimaryFirstReads;
+import com.rechain.dao.tally.json.CanonicalJson;
+import com.rechain.dao.tally.json.StrictJson;
+import com.rechain.dao.tally.record.ArchiveFile;
+import com.rechain.dao.tally.record.ArchivePage;
+import com.rechain.dao.tally.record.VoteRecord;
+import com.rechain.dao.voting.box.Boxes;
+import com.rechain.dao.voting.box.meeting.FloorState;
+import com.rechain.dao.voting.counting.archive.ArchiveResponses;
+import com.rechain.dao.voting.counting.archive.ArchiveTitles;
+import com.rechain.dao.voting.counting.archive.ArchiveWriter;
+import com.rechain.dao.voting.counting.archive.ArchiveZip;
+import com.rechain.dao.voting.counting.archive.VoteArchives;
+import com.rechain.dao.voting.counting.result.ResultRows;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.ws.rs.core.Response;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Writes the archive of a finished meeting: its own records, and the archives of all its votes
+ * under one checkpoint.
+ */
+@ApplicationScoped
+class MeetingArchives {
+
+    private final VoteArchives archives;
+    private final Boxes boxes;
+    private final PrimaryFirstReads reads;
+    private final ArchiveTitles archiveTitles;
+
+    MeetingArchives(
+            VoteArchives archives,
+            Boxes boxes,
+            PrimaryFirstReads reads,
+            ArchiveTitles archiveTitles) {
+        this.archiveTitles = archiveTitles;
+        this.archives = archives;
+        this.boxes = boxes;
+        this.reads = reads;
+    }
+
+    /** The facts of an archive that are known before its first byte is sent. */
+    public record Content(
+            FloorState floor,
+            Map<UUID, VoteArchives.Content> decided,
+            VoteArchives.Anchor anchor) {}
+
+    /** The notes, byte for byte as the log commits to them. */
+    public static String notes(Meeting meeting) {
+        return CanonicalJson.text(meeting.notesJson());
+    }
+
+    /** The response with the archive of a finished meeting. */
+    public Response download(FloorState floor, long since) {
+        Meeting meeting = floor.meeting();
+        return prepare(floor, since)
+                .map(content ->
+                        ArchiveResponses.download(
+                                meeting.id(),
+                                archiveTitles.of(meeting.spaceId(), meeting.details().title()),
+                                output -> write(content, output)))
+                .orElseGet(ArchiveResponses::notLoggedYet);
+    }
+
+    /**
+     * Waits a moment for the minutes and the results to get their positions in the log; empty if
+     * they do not.
+     */
+    public Optional<Content> prepare(FloorState floor, long since) {
+        Map<UUID, VoteRecord.Kind> last =
+                new HashMap<>(Map.of(floor.meeting().id(), VoteRecord.Kind.MINUTES));
+        List<VoteArchives.Subject> decided = new ArrayList<>();
+        for (MeetingVote vote : floor.meeting().votes()) {
+            Optional<VoteArchives.Subject> result = result(vote.proposalId());
+            result.ifPresent(decided::add);
+            last.put(
+                    vote.proposalId(),
+                    result.isPresent() ? VoteRecord.Kind.RESULT : VoteRecord.Kind.CANCELED);
+        }
+        return archives.anchor(last, since)
+                .map(anchor -> new Content(floor, contents(decided, anchor), anchor));
+    }
+
+    public void write(Content content, OutputStream output) throws IOException {
+        Meeting meeting = content.floor().meeting();
+        ArchiveZip zip = archives.zip(meeting.id(), content.anchor(), output);
+        zip.file(
+                ArchiveFile.MEETING,
+                "{\"format\":%s,\"meetingId\":\"%s\"}"
+                        .formatted(ArchiveFile.MEETING_FORMAT, meeting.id()));
+        zip.writeLog();
+        zip.file(ArchiveFile.JOURNAL, content.floor().desk().file().text());
+        zip.file(ArchiveFile.NOTES, notes(meeting));
+        zip.file(
+                ArchiveFile.PAGE,
+                ArchivePage.ofMeeting(meeting.details().title(), titles(content)));
+        for (MeetingVote vote : meeting.votes()) {
+            write(content.decided().get(vote.proposalId()), zip.nested(vote.proposalId()));
+        }
+        zip.finish();
+    }
+
+    private static Map<UUID, String> titles(Content content) {
+        Map<UUID, String> titles = new HashMap<>();
+        content.decided()
+                .forEach((id, vote) ->
+                        titles.put(
+                                id,
+                                StrictJson.parse(vote.vote())
+                                        .orElseThrow()
+                                        .path("title")
+                                        .asText()));
+        return titles;
+    }
+
+    /** A canceled vote has only its part of the log. */
+    private static void write(VoteArchives.@Nullable Content decided, ArchiveZip zip)
+            throws IOException {
+        if (decided == null) {
+            zip.writeLog();
+            zip.finish();
+        } else {
+            new ArchiveWriter(decided, zip).write();
+        }
+    }
+
+    private Map<UUID, VoteArchives.Content> contents(
+            List<VoteArchives.Subject> decided, VoteArchives.Anchor anchor) {
+        return decided.stream()
+                .collect(
+                        Collectors.toMap(
+                                VoteArchives.Subject::proposalId,
+                                result -> archives.content(result, anchor)));
+    }
+
+    private Optional<VoteArchives.Subject> result(UUID proposalId) {
+        return reads.read(connection -> ResultRows.find(connection, proposalId))
+                .map(result ->
+                        new VoteArchives.Subject(
+                                boxes.find(proposalId).orElseThrow(),
+                                result.outcome(),
+                                result.document(),
+                                VoteRecord.Kind.RESULT));
+    }
+}

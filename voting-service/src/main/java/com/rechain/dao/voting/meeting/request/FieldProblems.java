@@ -1,0 +1,15 @@
+package com.rechain.dao.voting.meeting.request;
+
+import com.rechain.dao.platform.problem.FieldError;
+import com.rechain.dao.platform.problem.PlatformProblem;
+import com.rechain.dao.platform.problem.ProblemException;
+
+/** Refuses a request because of one of its fields. */
+public final class FieldProblems {
+    private FieldProblems() {}
+
+    public static ProblemException of(String field, String rule, String message) {
+        return new ProblemException(
+                PlatformProblem.malformed(new FieldError(field, rule, message)));
+    }
+}

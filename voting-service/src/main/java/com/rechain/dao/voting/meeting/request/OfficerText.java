@@ -1,0 +1,27 @@
+package com.rechain.dao.voting.meeting.request;
+
+import com.rechain.dao.platform.text.TextRule;
+import com.rechain.dao.platform.text.WrittenText;
+import org.jspecify.annotations.Nullable;
+
+/** Checks a reason or an addendum as proposal-service does, before the log gets it. */
+public final class OfficerText {
+
+    public static final int MAX_LENGTH = 5_000;
+
+    private OfficerText() {}
+
+    /** The text as it is stored. */
+    public static String required(String field, @Nullable String given) {
+        String text = given == null ? "" : WrittenText.clean(given);
+        if (WrittenText.showsNothing(text)) {
+            throw FieldProblems.of(field, "required", "It must not be empty.");
+        }
+        TextRule.lines(1, MAX_LENGTH)
+                .check(field, text)
+                .ifPresent(error -> {
+                    throw FieldProblems.of(field, error.rule(), error.message());
+                });
+        return text;
+    }
+}

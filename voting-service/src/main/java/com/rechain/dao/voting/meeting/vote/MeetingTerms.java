@@ -1,0 +1,135 @@
+package com.rechain.dao.voting.meeting.vote;
+
+import com.rechain.dao.platform.domain.meeting.MeetingForm;
+import com.rechain.dao.platform.domain.meeting.MeetingPart;
+import com.rechain.dao.platform.domain.meeting.MeetingVote;
+import com.rechain.dao.platform.domain.userservice.ElectorateApi;
+import com.rechain.dao.platform.domain.userservice.ElectorateApi.ElectoratePage;
+import com.rechain.dao.platform.domain.userservice.IdsRequest;
+import com.rechain.dao.tally.meeting.JournalFile;
+import com.rechain.dao.tally.power.Delegation;
+import com.rechain.dao.tally.power.Scope;
+import com.rechain.dao.tally.record.MeetingRecords;
+import com.rechain.dao.tally.record.VoteRecord;
+import com.rechain.dao.voting.box.Box;
+import com.rechain.dao.voting.box.electorate.freeze.source.MemberTerms;
+import com.rechain.dao.voting.box.meeting.Floors;
+import java.math.BigInteger;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
+import java.util.stream.Collectors;
+import java.util.stream.Gatherers;
+
+/** The exclusions and proxies with which the electorate of a meeting's vote is frozen. */
+final class MeetingTerms implements MemberTerms {
+    private static final int IDS_AT_ONCE = 1_000;
+
+    private final Box box;
+    private final MeetingPart part;
+    private final Floors floors;
+    private final JournalFile file;
+    private final RegisterHash register;
+    private BigInteger excludedWeight = BigInteger.ZERO;
+
+    MeetingTerms(
+            Box box, MeetingPart part, Floors floors, JournalFile file, RegisterHash register) {
+        this.box = box;
+        this.part = part;
+        this.floors = floors;
+        this.file = file;
+        this.register = register;
+    }
+
+    @Override
+    public Optional<UUID> firstRound() {
+        return floors.read(part.meetingId())
+                .flatMap(floor -> floor.meeting().item(part.itemId()))
+                .flatMap(item -> item.votes().stream().findFirst())
+                .map(MeetingVote::proposalId);
+    }
+
+    /**
+     * Standing delegations may be split or by topic, so the desk of a live meeting could not count
+     * them.
+     */
+    @Override
+    public boolean takesStandingDelegations() {
+        return part.form() == MeetingForm.POSTAL && box.rules().mostOwners() == 0;
+    }
+
+    @Override
+    public ElectoratePage withoutExcluded(ElectoratePage page) {
+        return new ElectoratePage(
+                page.at(),
+                page.entries().stream().filter(entry -> mayVote(entry.userId())).toList(),
+                page.next(),
+                page.weightDecimals(),
+                page.weightUnit(),
+                page.hasDelegations());
+    }
+
+    /** The proxies at the vote's start. An excluded member cannot be a proxy holder. */
+    @Override
+    public Map<UUID, List<Delegation>> proxies() {
+        Map<UUID, UUID> proxies = file.journal().proxiesAt(box.startsAt());
+        Scope scope = new Scope.Proposal(box.proposalId());
+        return proxies.entrySet().stream()
+                .filter(proxy -> mayVote(proxy.getValue()))
+                .collect(
+                        Collectors.toMap(
+                                Map.Entry::getKey,
+                                proxy ->
+                                        List.of(
+                                                new Delegation(
+                                                        proxy.getKey(),
+                                                        proxy.getValue(),
+                                                        scope,
+                                                        Delegation.WHOLE))));
+    }
+
+    /** Only user-service can tell a proxy holder who has left from a member without weight. */
+    @Override
+    public Set<UUID> voidProxies(Set<UUID> withWeight, ElectorateApi users) {
+        Map<UUID, UUID> proxies = new HashMap<>(file.journal().proxiesAt(box.startsAt()));
+        proxies.values().removeAll(withWeight);
+        Set<UUID> members =
+                proxies.values().stream()
+                        .distinct()
+                        .gather(Gatherers.windowFixed(IDS_AT_ONCE))
+                        .flatMap(some ->
+                                users.registered(box.spaceId(), new IdsRequest(some)).stream())
+                        .map(ElectorateApi.RegisterEntry::id)
+                        .collect(Collectors.toSet());
+        proxies.values().removeAll(members);
+        return proxies.keySet();
+    }
+
+    @Override
+    public void recordMembers(ElectoratePage inSpace, ElectoratePage inVote) {
+        register.add(inSpace);
+        excludedWeight =
+                inVote.entries().stream()
+                        .filter(entry -> !mayVote(entry.userId()))
+                        .map(entry -> new BigInteger(entry.weight()))
+                        .reduce(excludedWeight, BigInteger::add);
+    }
+
+    @Override
+    public void recordInvitee(ElectorateApi.Invitee invitee) {
+        register.add(invitee);
+    }
+
+    @Override
+    public VoteRecord described(VoteRecord electorate) {
+        return MeetingRecords.electorate(
+                electorate, part.excluded(), file.size(), excludedWeight, register.hash());
+    }
+
+    private boolean mayVote(UUID memberId) {
+        return !part.excluded().contains(memberId);
+    }
+}

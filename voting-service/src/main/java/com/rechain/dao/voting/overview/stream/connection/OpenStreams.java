@@ -1,0 +1,48 @@
+package com.rechain.dao.voting.overview.stream.connection;
+
+import java.util.Collection;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+
+/**
+ * All open streams of this instance, in parts of about the same size. Heartbeats go to one part at
+ * a time, so that thousands of streams do not get theirs in the same moment. Thread-safe.
+ */
+public final class OpenStreams {
+    public static final int PARTS = 30;
+
+    private final List<Set<StreamSubscriber>> parts =
+            Stream.<Set<StreamSubscriber>>generate(ConcurrentHashMap::newKeySet)
+                    .limit(PARTS)
+                    .toList();
+    private int next;
+
+    public void add(StreamSubscriber viewer) {
+        partOf(viewer).add(viewer);
+    }
+
+    public void remove(StreamSubscriber viewer) {
+        partOf(viewer).remove(viewer);
+    }
+
+    public int count() {
+        return parts.stream().mapToInt(Collection::size).sum();
+    }
+
+    public void each(Consumer<StreamSubscriber> action) {
+        parts.forEach(part -> part.forEach(action));
+    }
+
+    /** Sends heartbeats to the next part. Each stream gets one in {@link #PARTS} calls. */
+    public synchronized void beatNext() {
+        parts.get(next).forEach(StreamSubscriber::beat);
+        next = (next + 1) % PARTS;
+    }
+
+    private Set<StreamSubscriber> partOf(StreamSubscriber viewer) {
+        return parts.get(Math.floorMod(viewer.hashCode(), PARTS));
+    }
+}

@@ -1,0 +1,124 @@
+package com.rechain.dao.voting.overview.stream.connection;
+
+import com.rechain.dao.platform.http.auth.Caller;
+import io.vertx.core.buffer.Buffer;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.Executor;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One open stream. It sends one event at a time and keeps only the newest one waiting, so a slow
+ * client skips outdated events. Any thread may call the methods; they do their work on the event
+ * loop of the connection.
+ */
+public final class StreamSubscriber {
+    /** A comment, which clients ignore. */
+    private static final Buffer HEARTBEAT = Buffer.buffer(":\n\n");
+
+    private final StreamOutput output;
+    private final Executor loop;
+    private final Optional<Caller> caller;
+    private final Runnable sent;
+    private String shown;
+    private long offered;
+    private @Nullable StreamEvent next;
+    private boolean busy;
+    private boolean over;
+
+    /**
+     * @param loop runs tasks one after the other
+     * @param shown the id of the last event that the client has; empty if it has none
+     * @param sent called for each event that is sent
+     */
+    public StreamSubscriber(
+            StreamOutput output,
+            Executor loop,
+            Optional<Caller> caller,
+            String shown,
+            Runnable sent) {
+        this.output = output;
+        this.loop = loop;
+        this.caller = caller;
+        this.shown = shown;
+        this.sent = sent;
+    }
+
+    /** The viewer; empty without a valid access token. */
+    public Optional<Caller> caller() {
+        return caller;
+    }
+
+    /**
+     * Sends the head of the response at once, with {@code first} if the client does not have it. No
+     * other method may be called before.
+     */
+    public void begin(StreamEvent first) {
+        offered = first.number();
+        busy = true;
+        if (first.id().equals(shown)) {
+            output.write(HEARTBEAT, this::taken);
+        } else {
+            shown = first.id();
+            sent.run();
+            output.write(first.bytes(), this::taken);
+        }
+    }
+
+    /** Sends {@code event}, unless the client has it or there is a newer one. */
+    public void offer(StreamEvent event) {
+        loop.execute(() -> {
+            if (event.number() > offered) {
+                offered = event.number();
+                next = event;
+                sendNext();
+            }
+        });
+    }
+
+    /** Sends a heartbeat, unless a write is in progress. */
+    void beat() {
+        loop.execute(() -> {
+            if (!busy && !over) {
+                busy = true;
+                output.write(HEARTBEAT, this::taken);
+            }
+        });
+    }
+
+    /** Ends the stream, and asks the client to come back after {@code pause}. */
+    public void end(Duration pause) {
+        loop.execute(() -> end(Buffer.buffer("retry: " + pause.toMillis() + "\n\n")));
+    }
+
+    private void taken() {
+        loop.execute(() -> {
+            busy = false;
+            sendNext();
+        });
+    }
+
+    private void sendNext() {
+        StreamEvent event = next;
+        if (event == null || busy || over) {
+            return;
+        }
+        next = null;
+        if (event.isLast()) {
+            sent.run();
+            end(event.bytes());
+        } else if (!event.id().equals(shown)) {
+            shown = event.id();
+            busy = true;
+            sent.run();
+            output.write(event.bytes(), this::taken);
+        }
+    }
+
+    private void end(Buffer last) {
+        if (!over) {
+            over = true;
+            output.end(last);
+        }
+    }
+}

@@ -1,0 +1,79 @@
+package com.rechain.dao.voting.token.ballot;
+
+import com.rechain.dao.tally.chain.signature.KeyRecovery;
+import com.rechain.dao.tally.chain.signature.TokenBallot;
+import com.rechain.dao.voting.box.ballot.SubmittedBallot;
+import com.rechain.dao.voting.box.ballot.WalletSignature;
+import io.micrometer.core.instrument.Counter;
+import io.micrometer.core.instrument.Gauge;
+import io.micrometer.core.instrument.MeterRegistry;
+import io.quarkus.runtime.Startup;
+import jakarta.enterprise.context.ApplicationScoped;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+
+/**
+ * Checks the signature of a ballot: first against the voter's key, then against the voter's
+ * contract wallet. Both can sign either type of ballot.
+ */
+@Startup
+@ApplicationScoped
+public class SignatureCheck {
+    private final TypedBallots typed;
+    private final RecoveryPool pool;
+    private final ContractSignatureCheck contracts;
+    private final MeterRegistry metrics;
+
+    SignatureCheck(
+            TypedBallots typed,
+            RecoveryPool pool,
+            ContractSignatureCheck contracts,
+            MeterRegistry metrics) {
+        this.typed = typed;
+        this.pool = pool;
+        this.contracts = contracts;
+        this.metrics = metrics;
+        // A rate needs a first value of 0.
+        List.of("key", "contract", "invalid", "skipped", "busy", "unavailable")
+                .forEach(this::counter);
+        Gauge.builder("dao.ballot.signatures.waiting", pool, RecoveryPool::waiting)
+                .register(metrics);
+    }
+
+    /** Never blocks. */
+    public CompletionStage<SignatureOutcome> check(SubmittedBallot cast, WalletSignature claimed) {
+        return typed.of(cast, claimed.voter(), claimed.revision())
+                .thenCompose(ballot -> check(cast, claimed, ballot))
+                .thenApply(outcome -> {
+                    counter(outcome.label()).increment();
+                    return outcome;
+                });
+    }
+
+    private CompletionStage<SignatureOutcome> check(
+            SubmittedBallot cast, WalletSignature claimed, TokenBallot ballot) {
+        Optional<CompletableFuture<Boolean>> recovery =
+                pool.offer(() ->
+                        ballot.hashes().anyMatch(hash -> isByKey(claimed, hash))
+                                || isByKey(claimed, ballot.withoutToken().hash()));
+        if (recovery.isEmpty()) {
+            return CompletableFuture.completedStage(new SignatureOutcome.Busy());
+        }
+        return recovery.get()
+                .thenCompose(isByKey ->
+                        isByKey
+                                ? CompletableFuture.completedStage(
+                                        new SignatureOutcome.Valid(claimed))
+                                : contracts.check(cast, claimed, ballot));
+    }
+
+    private static boolean isByKey(WalletSignature claimed, byte[] hash) {
+        return KeyRecovery.isSignedBy(claimed.voter(), hash, claimed.bytes());
+    }
+
+    private Counter counter(String outcome) {
+        return metrics.counter("dao.ballot.signatures", "outcome", outcome);
+    }
+}

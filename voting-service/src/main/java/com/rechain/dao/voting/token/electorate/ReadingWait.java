@@ -1,0 +1,36 @@
+package com.rechain.dao.voting.token.electorate;
+
+import com.rechain.dao.voting.box.Box;
+import com.rechain.dao.voting.box.electorate.freeze.ElectorateConfig;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Collections;
+import java.util.List;
+
+/** How long a vote waits for its token balances to be read, and how often it asks for them. */
+record ReadingWait(Instant startsAt, Instant endsAt, Duration minPause, Duration maxPause) {
+    /** A pause is a twentieth of the wait so far. Doubling pauses could double the delay. */
+    private static final int PAUSE_DIVISOR = 20;
+
+    /** Even a healthy reading can take more than a quarter of a very short vote. */
+    private static final Duration MIN_WAIT = Duration.ofMinutes(1);
+
+    static ReadingWait of(Box box, ElectorateConfig config) {
+        return new ReadingWait(
+                box.startsAt(), box.scheduledEnd(), config.firstPause(), config.longestPause());
+    }
+
+    /** Whether the vote must not open any more: it has ended, or lost a quarter of its time. */
+    boolean isOver(Instant now) {
+        Duration quarter = Duration.between(startsAt, endsAt).dividedBy(4);
+        Instant deadline = startsAt.plus(Collections.max(List.of(quarter, MIN_WAIT)));
+        return !now.isBefore(deadline) || !now.isBefore(endsAt);
+    }
+
+    /** The pause before the next attempt. */
+    Duration pauseAt(Instant now) {
+        long waited = Duration.between(startsAt, now).toMillis();
+        long millis = Math.max(minPause.toMillis(), waited / PAUSE_DIVISOR);
+        return Duration.ofMillis(Math.min(millis, maxPause.toMillis()));
+    }
+}

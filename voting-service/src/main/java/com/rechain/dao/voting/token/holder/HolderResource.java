@@ -1,0 +1,86 @@
+package com.rechain.dao.voting.token.holder;
+
+import com.rechain.dao.platform.http.auth.CurrentCaller;
+import com.rechain.dao.platform.http.problem.ProblemResponses;
+import com.rechain.dao.platform.openapi.Problems;
+import com.rechain.dao.platform.problem.PlatformProblem;
+import com.rechain.dao.tally.chain.Address;
+import com.rechain.dao.tally.json.Fault;
+import com.rechain.dao.tally.json.Parsed;
+import com.rechain.dao.voting.box.Box;
+import com.rechain.dao.voting.box.access.BoxAccess;
+import com.rechain.dao.voting.box.access.CacheableResponses;
+import io.smallrye.common.annotation.RunOnVirtualThread;
+import jakarta.ws.rs.GET;
+import jakarta.ws.rs.Path;
+import jakarta.ws.rs.PathParam;
+import jakarta.ws.rs.core.MediaType;
+import jakarta.ws.rs.core.Response;
+import java.util.UUID;
+import org.eclipse.microprofile.openapi.annotations.Operation;
+import org.eclipse.microprofile.openapi.annotations.media.Content;
+import org.eclipse.microprofile.openapi.annotations.media.Schema;
+import org.eclipse.microprofile.openapi.annotations.responses.APIResponse;
+import org.eclipse.microprofile.openapi.annotations.tags.Tag;
+
+/** Tells over HTTP with what weight a wallet may vote, or why it may not. */
+@Path("/api/v1/proposals/{id}/holders/{address}")
+@Tag(name = "votes")
+@RunOnVirtualThread
+public class HolderResource {
+    private final BoxAccess access;
+    private final HolderLookup holders;
+    private final CurrentCaller caller;
+
+    HolderResource(BoxAccess access, HolderLookup holders, CurrentCaller caller) {
+        this.access = access;
+        this.holders = holders;
+        this.caller = caller;
+    }
+
+    @GET
+    @Operation(
+            operationId = "holderStanding",
+            summary = "The weight of a wallet in a vote of token holders, or why it has none",
+            description =
+                    "Needs no sign-in. An address without a vote gets its balance at the vote's block, and the reason.")
+    @APIResponse(
+            responseCode = "200",
+            description = "The standing of the address",
+            content =
+                    @Content(
+                            mediaType = MediaType.APPLICATION_JSON,
+                            schema = @Schema(implementation = HolderView.class)))
+    @Problems("malformed-request: address")
+    @Problems("not-found: no such proposal, it has no token, or its vote has not opened")
+    public Response holder(@PathParam("id") UUID proposalId, @PathParam("address") String address) {
+        return access.find(proposalId, caller.userId())
+                .map(box -> standing(box, address))
+                .orElseGet(CacheableResponses::noProposal);
+    }
+
+    private Response standing(Box box, String text) {
+        return switch (Address.parse(text)) {
+            case Parsed.Refused<Address>(var faults) -> malformed(faults.getFirst());
+            case Parsed.Accepted<Address>(Address address) ->
+                    holders.find(box, address)
+                            .map(view -> Response.ok(view).build())
+                            .orElseGet(() -> noHolders(box));
+        };
+    }
+
+    private static Response malformed(Fault fault) {
+        return ProblemResponses.of(
+                PlatformProblem.MALFORMED_REQUEST
+                        .with("`address`: " + fault.message())
+                        .because("address", fault.rule(), fault.message()));
+    }
+
+    private static Response noHolders(Box box) {
+        return ProblemResponses.of(
+                PlatformProblem.NOT_FOUND.with(
+                        box.rules().token() == null
+                                ? "Members vote on this proposal, not the holders of a token."
+                                : "The vote has not opened, so it has no list of holders."));
+    }
+}
