@@ -1,5 +1,5 @@
 # The image of gateway. Build it from the root of the repository, after ./dao images has built the jars. Reasons:
-# docs/adr/0029-bake-an-aot-cache-into-the-images.md.
+# docs/adr/0029-jvm-start.md.
 FROM eclipse-temurin:25-jre AS parts
 COPY gateway/target/quarkus-app/lib/ /parts/lib/
 # Our own libraries change with every commit, the others rarely, so each group has its own layer.

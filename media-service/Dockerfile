@@ -1,4 +1,4 @@
-# The image of media-service. Context: the root of the repository, after ./dao images has built the jars. Why so: docs/adr/0029-bake-an-aot-cache-into-the-images.md.
+# The image of media-service. Context: the root of the repository, after ./dao images has built the jars. Why so: docs/adr/0029-jvm-start.md.
 FROM eclipse-temurin:25-jre AS parts
 COPY media-service/target/quarkus-app/lib/ /parts/lib/
 # Our own libraries change with every commit, the others hardly ever: a layer each.

@@ -2,7 +2,7 @@
 How many pods a Deployment keeps although an autoscaler is to decide; empty if the field can be left out.
 
 If an upgrade drops `replicas`, Kubernetes goes back to one pod. So a Deployment that had the field keeps it, with the number that
-runs. With server-side apply that ends as soon as the autoscaler has set the field. See ADR 0076.
+runs. With server-side apply that ends as soon as the autoscaler has set the field. See ADR 0023.
 */}}
 {{- define "dao-service.keptReplicas" -}}
 {{- $name := include "dao-service.fullname" . }}

@@ -26,7 +26,7 @@ import software.amazon.awssdk.core.exception.SdkException;
 
 /**
  * Restores a backup to a stopped platform. It checks every server before it deletes data, and can
- * be run again after an interruption at any step (ADR 0068).
+ * be run again after an interruption at any step (ADR 0055).
  */
 final class PlatformRestore implements AutoCloseable {
     /** Marked first and finished last, so its mark says that the whole platform is unfinished. */

@@ -21,7 +21,7 @@
  *       counting.archive.VoteArchives}.
  * </ol>
  *
- * <p>docs/formats/log.md has the formats, and docs/adr/0078-commit-votes-to-a-public-log.md the
+ * <p>docs/formats/log.md has the formats, and docs/adr/0078-public-log.md the
  * reasons.
  */
 @NullMarked

@@ -12,7 +12,7 @@
  * <p>Two interfaces keep the dependencies one-way: {@code box} calls {@link
  * com.rechain.dao.voting.box.electorate.freeze.SecretVoteSetup}, and {@code counting} implements
  * {@link com.rechain.dao.voting.secret.decryption.ResultCertifier}. The reasons for the protocol
- * are in docs/adr/0080-hold-secret-votes-as-belenios-elections.md.
+ * are in docs/adr/0080-secret-votes.md.
  */
 @NullMarked
 package com.rechain.dao.voting.secret;

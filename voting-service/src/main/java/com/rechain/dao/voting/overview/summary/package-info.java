@@ -3,7 +3,7 @@
  * whether the caller has voted.
  *
  * <p>{@link com.rechain.dao.voting.overview.summary.VoteSummaries} reads each table once for all
- * votes. The reasons are in docs/adr/0062-summarize-the-votes-of-a-list-in-one-request.md.
+ * votes. The reasons are in docs/adr/0056-page-loading.md.
  */
 @NullMarked
 package com.rechain.dao.voting.overview.summary;

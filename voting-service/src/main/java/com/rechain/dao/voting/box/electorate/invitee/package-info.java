@@ -3,7 +3,7 @@
  * as eligible. They are frozen without an account. {@link
  * com.rechain.dao.voting.box.electorate.invitee.InviteeService} <i>admits</i> the account that has
  * accepted the invitation: it gives it an ordinary entry in the electorate. The reasons are in
- * docs/adr/0060-freeze-invitees-and-admit-them-when-they-ask.md.
+ * docs/adr/0013-frozen-rules-and-electorate.md.
  */
 @NullMarked
 package com.rechain.dao.voting.box.electorate.invitee;

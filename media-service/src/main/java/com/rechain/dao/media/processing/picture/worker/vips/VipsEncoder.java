@@ -32,7 +32,7 @@ public final class VipsEncoder implements Encoder {
 
     /**
      * For large pictures with much detail, such as foliage. They take longest, and more effort
-     * makes them hardly smaller (ADR 0057).
+     * makes them hardly smaller (ADR 0054).
      */
     private static final int DETAILED_EFFORT = 1;
 
