@@ -225,7 +225,7 @@ components:
           description: "What is wrong with this request, for people"
         code:
           type: string
-          enum:
+          x-extensible-enum:
           - forbidden
           - internal-error
           - malformed-request

@@ -208,7 +208,7 @@ components:
             \ tells the address that browsers can load."
     UploadKind:
       type: string
-      enum:
+      x-extensible-enum:
       - PICTURE
       - DOCUMENT
     Problem:
@@ -236,7 +236,8 @@ components:
           description: "What is wrong with this request, for people"
         code:
           type: string
-          enum:
+          description: "The stable code of the error, for programs"
+          x-extensible-enum:
           - bad-gateway
           - document-too-large
           - file-damaged
@@ -275,7 +276,6 @@ components:
           - uploads-busy
           - uri-too-long
           - virus-check-unavailable
-          description: "The stable code of the error, for programs"
         traceId:
           type: string
           description: Finds the request in the logs

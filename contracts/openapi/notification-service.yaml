@@ -173,7 +173,7 @@ components:
             \ Empty but for officers and admins."
     NoticeState:
       type: string
-      enum:
+      x-extensible-enum:
       - WAITING
       - SENT
       - NO_ADDRESS
@@ -205,7 +205,7 @@ components:
         id:
           $ref: "#/components/schemas/UUID"
         kind:
-          $ref: "#/components/schemas/NotificationKind"
+          $ref: "#/components/schemas/NotificationKindResponse"
         variant:
           type:
           - string
@@ -347,7 +347,7 @@ components:
         items:
           type: array
           items:
-            $ref: "#/components/schemas/NotificationPreference"
+            $ref: "#/components/schemas/NotificationPreferenceResponse"
           description: "One for each kind, and those for single spaces."
         summaryHour:
           type: integer
@@ -408,7 +408,7 @@ components:
         kind:
           description: Null if the mail had news of several kinds
           anyOf:
-          - $ref: "#/components/schemas/NotificationKind"
+          - $ref: "#/components/schemas/NotificationKindResponse"
             type: string
           - type: "null"
         language:
@@ -456,7 +456,7 @@ components:
       - ALL
     Variant:
       type: string
-      enum:
+      x-extensible-enum:
       - SUCCEEDED
       - DEFEATED
       - NO_QUORUM
@@ -504,7 +504,7 @@ components:
           type: string
           description: The address of a chat is masked.
         format:
-          $ref: "#/components/schemas/WebhookFormat"
+          $ref: "#/components/schemas/WebhookFormatResponse"
         locale:
           type: string
           examples:
@@ -689,7 +689,8 @@ components:
           description: "What is wrong with this request, for people"
         code:
           type: string
-          enum:
+          description: "The stable code of the error, for programs"
+          x-extensible-enum:
           - bad-gateway
           - forbidden
           - gateway-timeout
@@ -713,7 +714,6 @@ components:
           - unsupported-media-type
           - uri-too-long
           - webhooks-off
-          description: "The stable code of the error, for programs"
         traceId:
           type: string
           description: Finds the request in the logs
@@ -737,6 +737,60 @@ components:
                 type: string
                 description: "What is wrong, for people"
           description: The rules that the request breaks
+    NotificationKindResponse:
+      type: string
+      x-extensible-enum:
+      - INVITED
+      - JOINED
+      - JOIN_REQUESTED
+      - VOTE_OPENED
+      - VOTE_ENDS_SOON
+      - RESULT
+      - DELEGATION
+      - REPLY
+      - MENTION
+      - MODERATION
+      - EXECUTION_FAILED
+      - MEMBERSHIP_CHANGED
+      - TRUSTEE
+    NotificationPreferenceResponse:
+      type: object
+      required:
+      - kind
+      - app
+      - mail
+      properties:
+        kind:
+          $ref: "#/components/schemas/NotificationKindResponse"
+        spaceId:
+          type:
+          - string
+          - "null"
+          description: The space for which it holds. Null for all spaces without a
+            preference of their own.
+          anyOf:
+          - $ref: "#/components/schemas/UUID"
+          - type: "null"
+        app:
+          $ref: "#/components/schemas/TimingResponse"
+          type: string
+          description: When the app shows it.
+        mail:
+          $ref: "#/components/schemas/TimingResponse"
+          type: string
+          description: When it is mailed.
+    TimingResponse:
+      type: string
+      x-extensible-enum:
+      - AT_ONCE
+      - DAILY
+      - NEVER
+    WebhookFormatResponse:
+      type: string
+      x-extensible-enum:
+      - JSON
+      - DISCORD
+      - SLACK
   securitySchemes:
     accessToken:
       description: The access token of a sign-in

@@ -106,7 +106,7 @@ components:
             \ caller has read."
     AmendmentState:
       type: string
-      enum:
+      x-extensible-enum:
       - PROPOSED
       - ADMITTED
       - VOTING
@@ -408,7 +408,7 @@ components:
       - REHEARSAL
     CorrectedPart:
       type: string
-      enum:
+      x-extensible-enum:
       - TITLE
       - START
       - END
@@ -695,7 +695,7 @@ components:
           format: int32
           description: "The position of the action, from 1."
         action:
-          $ref: "#/components/schemas/Action"
+          $ref: "#/components/schemas/ActionResponse"
         status:
           $ref: "#/components/schemas/ActionStatus"
         executionId:
@@ -740,7 +740,7 @@ components:
         proposalId:
           $ref: "#/components/schemas/UUID"
         state:
-          $ref: "#/components/schemas/ProposalState"
+          $ref: "#/components/schemas/ProposalStateResponse"
         actions:
           type: array
           items:
@@ -935,7 +935,7 @@ components:
         quorum:
           description: The quorum of items that name none.
           anyOf:
-          - $ref: "#/components/schemas/QuorumRule"
+          - $ref: "#/components/schemas/QuorumRuleResponse"
           - type: "null"
         convener:
           type: string
@@ -1182,7 +1182,7 @@ components:
         meetingId:
           $ref: "#/components/schemas/UUID"
         kind:
-          $ref: "#/components/schemas/CopyKind"
+          $ref: "#/components/schemas/CopyKindResponse"
         proxies:
           type: boolean
           description: Whether its proxies are carried over when the notice is sent.
@@ -1352,7 +1352,7 @@ components:
           examples:
           - basic
         rules:
-          $ref: "#/components/schemas/Rules"
+          $ref: "#/components/schemas/RulesResponse"
           description: "In a draft, the rules that were chosen. From the notice on,\
             \ the complete ones."
         rulesHash:
@@ -1362,7 +1362,7 @@ components:
           description: Null in a draft.
     MeetingState:
       type: string
-      enum:
+      x-extensible-enum:
       - DRAFT
       - NOTICED
       - ENDED
@@ -1672,7 +1672,7 @@ components:
             \ is left."
     ModerationAction:
       type: string
-      enum:
+      x-extensible-enum:
       - COMMENT_HIDDEN
       - COMMENT_SHOWN
       - COMMENT_TAKEN_DOWN
@@ -1949,7 +1949,7 @@ components:
           description: "In a draft, the rules that the author chose (null: the defaults).\
             \ Afterwards, the complete frozen rules."
           anyOf:
-          - $ref: "#/components/schemas/Rules"
+          - $ref: "#/components/schemas/RulesResponse"
           - type: "null"
         rulesHash:
           type:
@@ -1970,7 +1970,7 @@ components:
           - shares
           description: What these weights are called.
         state:
-          $ref: "#/components/schemas/ProposalState"
+          $ref: "#/components/schemas/ProposalStateResponse"
         outcome:
           type:
           - string
@@ -1982,7 +1982,7 @@ components:
         actions:
           type: array
           items:
-            $ref: "#/components/schemas/Action"
+            $ref: "#/components/schemas/ActionResponse"
           description: "The actions that are carried out if the proposal succeeds,\
             \ in this order."
         actionsHash:
@@ -2109,7 +2109,7 @@ components:
           description: "Counts the changes, from 0."
     ProposalOutcome:
       type: string
-      enum:
+      x-extensible-enum:
       - SUCCEEDED
       - DEFEATED
       - NO_QUORUM
@@ -2195,7 +2195,7 @@ components:
           items:
             type: string
         state:
-          $ref: "#/components/schemas/ProposalState"
+          $ref: "#/components/schemas/ProposalStateResponse"
         startsAt:
           type:
           - string
@@ -2281,7 +2281,7 @@ components:
             type: string
         rules:
           anyOf:
-          - $ref: "#/components/schemas/Rules"
+          - $ref: "#/components/schemas/RulesResponse"
           - type: "null"
         startsAt:
           anyOf:
@@ -2296,7 +2296,7 @@ components:
         actions:
           type: array
           items:
-            $ref: "#/components/schemas/Action"
+            $ref: "#/components/schemas/ActionResponse"
         timelock:
           $ref: "#/components/schemas/TimelockWish"
     QuorumRule:
@@ -2523,7 +2523,7 @@ components:
       - GUARDIAN
     StepKind:
       type: string
-      enum:
+      x-extensible-enum:
       - NOTICE
       - OFFICERS
       - ITEM_ADDED
@@ -2702,7 +2702,7 @@ components:
           pattern: "^(0|[1-9][0-9]{0,37})$"
     VoteKind:
       type: string
-      enum:
+      x-extensible-enum:
       - FIRST
       - AGAIN
       - SECOND_ROUND
@@ -2743,7 +2743,8 @@ components:
           description: "What is wrong with this request, for people"
         code:
           type: string
-          enum:
+          description: "The stable code of the error, for programs"
+          x-extensible-enum:
           - action-not-open
           - action-unfit
           - amendment-decided
@@ -2793,7 +2794,6 @@ components:
           - uri-too-long
           - vote-undecided
           - weights-do-not-fit
-          description: "The stable code of the error, for programs"
         traceId:
           type: string
           description: Finds the request in the logs
@@ -2817,6 +2817,415 @@ components:
                 type: string
                 description: "What is wrong, for people"
           description: The rules that the request breaks
+    ActionKindResponse:
+      type: string
+      x-extensible-enum:
+      - WEBHOOK
+      - ROLE
+      - SETTINGS
+      - MANUAL
+    ActionResponse:
+      type: object
+      required:
+      - kind
+      properties:
+        kind:
+          $ref: "#/components/schemas/ActionKindResponse"
+        url:
+          type: string
+          maxLength: 2000
+          description: "WEBHOOK: the https URL that gets a signed POST."
+        headers:
+          type: object
+          additionalProperties:
+            type: string
+          description: "WEBHOOK: at most 10 headers. They are public, like the whole\
+            \ action."
+        userId:
+          $ref: "#/components/schemas/UUID"
+          type: string
+          description: "ROLE: the user who gets the role."
+        role:
+          $ref: "#/components/schemas/SpaceRole"
+          type: string
+          description: "ROLE: the new role."
+        changes:
+          type: object
+          additionalProperties: {}
+          description: "SETTINGS: a JSON merge patch for the settings of the space."
+        description:
+          type: string
+          maxLength: 5000
+          description: "MANUAL: what people have to do. An admin then marks it as\
+            \ done."
+    ApprovalRuleResponse:
+      type: object
+      required:
+      - base
+      - comparison
+      - numerator
+      - denominator
+      description: The share that must be in favour. Basic votes always have this
+        rule.
+      properties:
+        base:
+          type: string
+          x-extensible-enum:
+          - FOR_AGAINST
+          - CAST
+          - ELIGIBLE
+          - PRESENT_WEIGHT
+        comparison:
+          type: string
+          enum:
+          - GT
+          - GE
+        numerator:
+          type: string
+          pattern: "^(0|[1-9][0-9]{0,37})$"
+        denominator:
+          type: string
+          pattern: "^(0|[1-9][0-9]{0,37})$"
+    CopyKindResponse:
+      type: string
+      x-extensible-enum:
+      - COPY
+      - SECOND_MEETING
+      - REHEARSAL
+    MethodResponse:
+      type: object
+      description: "The options of the voting system. Each system has its own, and\
+        \ some have none."
+      properties:
+        none:
+          type: boolean
+          description: "approval: whether a ballot may approve of no option."
+        normalised:
+          type: boolean
+          description: "quadratic, copeland: whether scores are scaled so that their\
+            \ sum is the weight of all ballots."
+        most:
+          type: string
+          pattern: "^(0|[1-9][0-9]{0,37})$"
+          description: "score: the most points that a ballot can give to one option."
+        partial:
+          type: boolean
+          description: "Ranked ballots: whether they may leave options out."
+        equal:
+          type: boolean
+          description: "borda, copeland, schulze: whether options may share a rank."
+        unranked:
+          type: string
+          description: "borda, copeland, schulze: how options are ranked that a ballot\
+            \ leaves out."
+          x-extensible-enum:
+          - EQUAL_LAST
+          - NOT_COMPARED
+        skippedRanks:
+          type: string
+          pattern: "^(0|[1-9][0-9]{0,37})$"
+          description: "ranked-choice, stv: how many ranks in a row may be skipped\
+            \ before a ballot is exhausted."
+        overvote:
+          type: string
+          description: "ranked-choice, stv: what happens with a ballot that gives\
+            \ two options the same rank."
+          x-extensible-enum:
+          - INVALID
+          - EXHAUST
+          - SKIP
+        duplicate:
+          type: string
+          description: "ranked-choice, stv: what happens with a ballot that ranks\
+            \ an option twice."
+          x-extensible-enum:
+          - INVALID
+          - EXHAUST
+          - SKIP
+        elimination:
+          type: string
+          description: "ranked-choice: BATCH eliminates all options at once that cannot\
+            \ catch up."
+          x-extensible-enum:
+          - SINGLE
+          - BATCH
+        stop:
+          type: string
+          description: "ranked-choice: when the count stops."
+          x-extensible-enum:
+          - MAJORITY
+          - TWO_LEFT
+        tieBreak:
+          type: string
+          description: "ranked-choice, stv, budget: which of several tied options\
+            \ is eliminated first, or is the first to get its cost."
+          x-extensible-enum:
+          - EARLIER_ROUNDS
+          - LISTED
+          - REVERSED
+          - SEEDED
+        seed:
+          type: string
+          minLength: 1
+          maxLength: 200
+          description: The seed of the random order for SEEDED.
+        leaveFirst:
+          type: array
+          items:
+            type: integer
+            format: int32
+          description: "ranked-choice: the numbers of the options that are eliminated\
+            \ first."
+        seats:
+          type: string
+          pattern: "^(0|[1-9][0-9]{0,37})$"
+          description: "stv, approval: how many options win. It makes approval an\
+            \ election."
+        shuffled:
+          type: boolean
+          description: "approval with seats: whether each voter sees the candidates\
+            \ in another order."
+        secondRound:
+          type: boolean
+          description: "approval with seats: whether a second round fills the seats\
+            \ for which too few candidates have the majority."
+        quota:
+          type: string
+          description: "stv: how the weight is computed that wins a seat."
+          x-extensible-enum:
+          - DROOP
+          - HAGENBACH_BISCHOFF
+          - HARE
+        averageSupport:
+          type: boolean
+          description: "copeland: whether average support decides between options\
+            \ with equal victories."
+        strength:
+          type: string
+          description: "schulze: how the strength of a victory over another option\
+            \ is measured."
+          x-extensible-enum:
+          - WINNING_VOTES
+          - MARGINS
+          - RATIO
+        budget:
+          type: string
+          pattern: "^(0|[1-9][0-9]{0,37})$"
+          description: "budget: the amount that can be spent."
+        costs:
+          type: array
+          items:
+            type: string
+          description: "budget: the cost of each option, in the order of the choices."
+        mostApprovals:
+          type: string
+          pattern: "^(0|[1-9][0-9]{0,37})$"
+          description: "budget: how many options a ballot may approve of; 0 for any\
+            \ number. approval with seats: the same, by default as many as there are\
+            \ seats."
+        misfit:
+          type: string
+          description: "budget: what happens when the next option costs more than\
+            \ is left."
+          x-extensible-enum:
+          - SKIP
+          - STOP
+    ProposalStateResponse:
+      type: string
+      x-extensible-enum:
+      - DRAFT
+      - SIGNING
+      - PENDING
+      - ACTIVE
+      - TALLYING
+      - HELD
+      - COMPLETED
+      - DEFEATED
+      - NO_QUORUM
+      - TIED
+      - SURVEY_DONE
+      - VETOED
+      - CHALLENGE
+      - QUEUED
+      - EXECUTED
+      - EXECUTED_WITH_ERRORS
+      - EXPIRED
+      - CANCELED
+    QuorumRuleResponse:
+      type: object
+      required:
+      - base
+      - comparison
+      description: "The participation that a vote needs: an amount of weight, or a\
+        \ share of all weight."
+      properties:
+        base:
+          type: string
+          x-extensible-enum:
+          - CAST
+          - FOR_ABSTAIN
+          - FOR
+          - AGAINST
+          - TURNOUT
+          - PRESENT_OR_REPRESENTED
+          - PRESENT
+          - PRESENT_WEIGHT
+        comparison:
+          type: string
+          enum:
+          - GT
+          - GE
+        amount:
+          type: string
+          pattern: "^(0|[1-9][0-9]{0,37})$"
+        numerator:
+          type: string
+          pattern: "^(0|[1-9][0-9]{0,37})$"
+        denominator:
+          type: string
+          pattern: "^(0|[1-9][0-9]{0,37})$"
+    RulesResponse:
+      type:
+      - object
+      - "null"
+      description: How a vote is counted and decided. Authors and spaces write only
+        what differs from the defaults. The frozen rules are complete. docs/formats/vote-file.md
+        describes every field.
+      properties:
+        system:
+          type: string
+          description: The voting system of the proposal.
+          x-extensible-enum:
+          - basic
+          - optimistic
+          - single-choice
+          - approval
+          - weighted
+          - quadratic
+          - score
+          - borda
+          - ranked-choice
+          - stv
+          - copeland
+          - schulze
+          - budget
+        preset:
+          type: string
+          description: The preset that the other values come from. Frozen rules contain
+            the values themselves.
+          x-extensible-enum:
+          - snapshot-basic
+          - openzeppelin-governor
+          - compound-bravo
+          - aragon-majority
+          - dao-dao-single
+          - realms
+          - cosmos-gov
+          - debian
+        method:
+          $ref: "#/components/schemas/MethodResponse"
+        quorum:
+          $ref: "#/components/schemas/QuorumRuleResponse"
+        approval:
+          $ref: "#/components/schemas/ApprovalRuleResponse"
+        minimumApproval:
+          $ref: "#/components/schemas/SupportRule"
+        changeOfVote:
+          type: string
+          x-extensible-enum:
+          - NONE
+          - UNTIL_CLOSE
+          - UNTIL_LAST
+        visibility:
+          type: string
+          x-extensible-enum:
+          - PUBLIC_LIVE
+          - HIDDEN_UNTIL_CLOSE
+        ties:
+          type: string
+          x-extensible-enum:
+          - DEFEAT
+          - STATUS_QUO
+          - RUNOFF
+          - SEEDED_DRAW
+        tieSeed:
+          type: string
+          minLength: 1
+          maxLength: 200
+          description: The seed of the random draw for SEEDED_DRAW.
+        finalMinutes:
+          type: string
+          pattern: "^(0|[1-9][0-9]{0,37})$"
+          description: "UNTIL_LAST: the number of minutes before the end in which\
+            \ ballots can no longer be changed."
+        veto:
+          $ref: "#/components/schemas/VetoRuleResponse"
+        defaultOption:
+          $ref: "#/components/schemas/DefaultOptionRule"
+        ending:
+          $ref: "#/components/schemas/EndingRule"
+        delegation:
+          $ref: "#/components/schemas/DelegationRule"
+        token:
+          $ref: "#/components/schemas/TokenRule"
+        survey:
+          type: boolean
+          description: "Whether the vote is a survey, which decides nothing."
+        inviteesEligible:
+          type: boolean
+          description: Whether people with an open personal invitation at the start
+            count as eligible. They can vote once they accept.
+        secret:
+          type: string
+          description: "Makes ballots secret, by this protocol. For basic, optimistic,\
+            \ single-choice, approval, budget and score."
+          x-extensible-enum:
+          - belenios-3.3.0
+        oneMemberOneVote:
+          type: boolean
+          description: "Whether each voter has one vote, whatever weight the space\
+            \ gives them. Amounts in the rules then count votes."
+        leastBallots:
+          type: string
+          pattern: "^(0|[1-9][0-9]{0,37})$"
+          description: "The number of secret ballots below which nothing is decrypted,\
+            \ from 1 to 100,000; 1 if it is missing."
+        paper:
+          type: boolean
+          description: Whether tellers may enter paper ballots. Only in meetings.
+        edition:
+          type: string
+          description: Which edition of the rules for ties applies. Complete rules
+            without it use the first edition.
+          x-extensible-enum:
+          - "1"
+          - "2"
+    VetoRuleResponse:
+      type: object
+      required:
+      - base
+      - comparison
+      - numerator
+      - denominator
+      description: "The share of vetoes that defeats a basic vote. The vote then has\
+        \ a fourth choice, Veto."
+      properties:
+        base:
+          type: string
+          x-extensible-enum:
+          - CAST
+          - ELIGIBLE
+        comparison:
+          type: string
+          enum:
+          - GT
+          - GE
+        numerator:
+          type: string
+          pattern: "^(0|[1-9][0-9]{0,37})$"
+        denominator:
+          type: string
+          pattern: "^(0|[1-9][0-9]{0,37})$"
   securitySchemes:
     accessToken:
       description: The access token of a sign-in
@@ -5541,7 +5950,7 @@ paths:
           content:
             application/json:
               schema:
-                $ref: "#/components/schemas/Rules"
+                $ref: "#/components/schemas/RulesResponse"
         "304":
           description: The rules with that ETag are still current
         "400":

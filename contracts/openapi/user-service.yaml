@@ -56,7 +56,7 @@ components:
           - mfrggzdfmztwq2lknnwg23tpobyxe43u-1600x1200-a3b18c
           description: "The key of my picture, which is at /images/{key}"
         status:
-          $ref: "#/components/schemas/AccountStatus"
+          $ref: "#/components/schemas/AccountStatusResponse"
         createdAt:
           $ref: "#/components/schemas/Instant"
         updatedAt:
@@ -189,7 +189,7 @@ components:
         id:
           $ref: "#/components/schemas/UUID"
         kind:
-          $ref: "#/components/schemas/AuditKind"
+          $ref: "#/components/schemas/AuditKindResponse"
         actorId:
           description: "Who did it: an operator, or for ROLE_CHANGED a person or proposal\
             \ of the space. null for an internal request"
@@ -481,7 +481,7 @@ components:
         id:
           $ref: "#/components/schemas/UUID"
         kind:
-          $ref: "#/components/schemas/ChangeKind"
+          $ref: "#/components/schemas/ChangeKindResponse"
         changedAt:
           $ref: "#/components/schemas/Instant"
         changedBy:
@@ -603,7 +603,7 @@ components:
           description: Eight digits; other characters are ignored
     ColumnMeaning:
       type: string
-      enum:
+      x-extensible-enum:
       - USER_ID
       - EMAIL
       - HANDLE
@@ -1118,7 +1118,7 @@ components:
           examples:
           - We would love to have you.
         state:
-          $ref: "#/components/schemas/InvitationState"
+          $ref: "#/components/schemas/InvitationStateResponse"
         uses:
           type: integer
           format: int32
@@ -1183,7 +1183,7 @@ components:
           description: Those of the pending and expired ones that have a mailProblem
     InvitationEndReason:
       type: string
-      enum:
+      x-extensible-enum:
       - SENDER_LOST_ROLE
       - REPLACED
       - JOINED_OTHERWISE
@@ -1192,7 +1192,7 @@ components:
       - DECLINED_ANOTHER
     InvitationKind:
       type: string
-      enum:
+      x-extensible-enum:
       - ACCOUNT
       - ADDRESS
       - LINK
@@ -1696,7 +1696,7 @@ components:
           maxLength: 256
     LinkKind:
       type: string
-      enum:
+      x-extensible-enum:
       - CONFIRM_ADDRESS
       - RESET_PASSWORD
       - CHANGE_ADDRESS
@@ -1805,7 +1805,7 @@ components:
       properties:
         field:
           type: string
-          enum:
+          x-extensible-enum:
           - weight
           - role
           - name
@@ -1866,7 +1866,7 @@ components:
           description: The best guess
     ListFormat:
       type: string
-      enum:
+      x-extensible-enum:
       - CSV
       - ADDRESSES
       - XLSX
@@ -1949,7 +1949,9 @@ components:
       properties:
         parameter:
           type: string
-          enum:
+          description: The query parameter that answers it. weightDecimals is a field
+            of the space.
+          x-extensible-enum:
           - sheet
           - encoding
           - column
@@ -1959,8 +1961,6 @@ components:
           - group
           - repeated
           - rounded
-          description: The query parameter that answers it. weightDecimals is a field
-            of the space.
         message:
           type: string
           description: The question in English
@@ -2086,7 +2086,7 @@ components:
           maxLength: 128
     MailProblem:
       type: string
-      enum:
+      x-extensible-enum:
       - DELAYED
       - REFUSED
       - GIVEN_UP
@@ -2286,14 +2286,14 @@ components:
             \ weightDecimals. By default 1"
     NoAmount:
       type: string
-      enum:
+      x-extensible-enum:
       - NARROWER_DELEGATION
       - OTHER_SCOPE
       - NO_WEIGHT
       - ROUNDED_DOWN
     NothingReceived:
       type: string
-      enum:
+      x-extensible-enum:
       - NO_DELEGATION
       - ALL_AMOUNT_TO_ZERO
     NotificationAddressRequest:
@@ -2797,7 +2797,7 @@ components:
           description: "Whether the person has proved to read the mail of their address.\
             \ If not, it may belong to another person"
         status:
-          $ref: "#/components/schemas/AccountStatus"
+          $ref: "#/components/schemas/AccountStatusResponse"
         createdAt:
           $ref: "#/components/schemas/Instant"
         spaces:
@@ -2883,7 +2883,7 @@ components:
         createdAt:
           $ref: "#/components/schemas/Instant"
         placement:
-          $ref: "#/components/schemas/Placement"
+          $ref: "#/components/schemas/PlacementResponse"
         official:
           type: boolean
         token:
@@ -3011,7 +3011,7 @@ components:
           - 600
           description: Seconds
         scope:
-          $ref: "#/components/schemas/TokenScope"
+          $ref: "#/components/schemas/TokenScopeResponse"
     ProgramToken:
       type: object
       required:
@@ -3029,7 +3029,7 @@ components:
           examples:
           - Monthly report
         scope:
-          $ref: "#/components/schemas/TokenScope"
+          $ref: "#/components/schemas/TokenScopeResponse"
         createdAt:
           $ref: "#/components/schemas/Instant"
         expiresAt:
@@ -3138,7 +3138,7 @@ components:
           - mfrggzdfmztwq2lknnwg23tpobyxe43u-1600x1200-a3b18c
           description: "The key of their picture, which is at /images/{key}"
         status:
-          $ref: "#/components/schemas/AccountStatus"
+          $ref: "#/components/schemas/AccountStatusResponse"
         createdAt:
           $ref: "#/components/schemas/Instant"
         wallet:
@@ -3684,7 +3684,7 @@ components:
         visibility:
           $ref: "#/components/schemas/Visibility"
         joining:
-          $ref: "#/components/schemas/Joining"
+          $ref: "#/components/schemas/JoiningResponse"
         ballotLinks:
           type: boolean
           description: Whether the personal link in a mail about a vote lets its holder
@@ -3973,7 +3973,7 @@ components:
           - type: "null"
     SpaceStatus:
       type: string
-      enum:
+      x-extensible-enum:
       - ACTIVE
     SpaceTemplate:
       type: string
@@ -4008,7 +4008,7 @@ components:
       - offered
       properties:
         id:
-          $ref: "#/components/schemas/SpaceTemplate"
+          $ref: "#/components/schemas/SpaceTemplateResponse"
           type: string
           description: Send it as template when you create a space.
         name:
@@ -4020,7 +4020,7 @@ components:
           examples:
           - A club or society whose members have one vote each.
         joining:
-          $ref: "#/components/schemas/Joining"
+          $ref: "#/components/schemas/JoiningResponse"
         durationSeconds:
           type: integer
           format: int64
@@ -4273,13 +4273,13 @@ components:
           description: How long before the start of a vote balances are read.
     TokenState:
       type: string
-      enum:
+      x-extensible-enum:
       - SCANNING
       - READY
       - REFUSED
     Topic:
       type: string
-      enum:
+      x-extensible-enum:
       - JOINING
       - QUORUM
       - MAJORITY
@@ -4477,7 +4477,7 @@ components:
           description: Texts that replace cells of the file
     WeightSource:
       type: string
-      enum:
+      x-extensible-enum:
       - FOUNDED
       - JOINED
       - SET
@@ -4486,7 +4486,7 @@ components:
       - LEFT
     ZeroReason:
       type: string
-      enum:
+      x-extensible-enum:
       - NOT_A_MEMBER
       - LEFT
       - SET_TO_ZERO
@@ -4515,7 +4515,8 @@ components:
           description: "What is wrong with this request, for people"
         code:
           type: string
-          enum:
+          description: "The stable code of the error, for programs"
+          x-extensible-enum:
           - account-suspended
           - already-invited
           - already-member
@@ -4589,7 +4590,6 @@ components:
           - weight-decimals-in-use
           - weights-do-not-fit
           - wrong-password
-          description: "The stable code of the error, for programs"
         traceId:
           type: string
           description: Finds the request in the logs
@@ -4613,6 +4613,69 @@ components:
                 type: string
                 description: "What is wrong, for people"
           description: The rules that the request breaks
+    AccountStatusResponse:
+      type: string
+      x-extensible-enum:
+      - ACTIVE
+      - SUSPENDED
+      - DELETED
+    AuditKindResponse:
+      type: string
+      x-extensible-enum:
+      - OPERATOR_APPOINTED
+      - OPERATOR_DISMISSED
+      - ACCOUNT_SUSPENDED
+      - ACCOUNT_RESTORED
+      - SPACE_CLOSED
+      - SPACE_REOPENED
+      - LIMITS_CHANGED
+      - LISTING_CHANGED
+      - ROLE_CHANGED
+    ChangeKindResponse:
+      type: string
+      x-extensible-enum:
+      - WEIGHT
+      - ROLE
+      - RULES
+      - VISIBILITY
+      - JOINING
+      - INVITATION
+      - ADDRESSLESS
+      - LETTER_CODE
+    InvitationStateResponse:
+      type: string
+      x-extensible-enum:
+      - PENDING
+      - ACCEPTED
+      - DECLINED
+      - EXPIRED
+      - REVOKED
+    JoiningResponse:
+      type: string
+      x-extensible-enum:
+      - OPEN
+      - REQUEST
+      - INVITATION
+    PlacementResponse:
+      type: string
+      x-extensible-enum:
+      - BY_SIZE
+      - FEATURED
+      - ORGANISATION
+    SpaceTemplateResponse:
+      type: string
+      x-extensible-enum:
+      - ASSOCIATION
+      - COOPERATIVE
+      - COMPANY_BOARD
+      - TOKEN_COMMUNITY
+      - NEIGHBOURHOOD_BUDGET
+    TokenScopeResponse:
+      type: string
+      x-extensible-enum:
+      - READ
+      - VOTE
+      - MANAGE
   securitySchemes:
     accessToken:
       description: The access token of a sign-in

@@ -181,7 +181,9 @@ components:
         \ with whole numbers in the same proportion."
     VoteState:
       type: string
-      enum:
+      description: "Where the vote stands, or its outcome once that is certified.\
+        \ HELD is a recount that disagreed."
+      x-extensible-enum:
       - PENDING
       - ACTIVE
       - TALLYING
@@ -193,18 +195,16 @@ components:
       - TIED
       - VETOED
       - SURVEY_DONE
-      description: "Where the vote stands, or its outcome once that is certified.\
-        \ HELD is a recount that disagreed."
     Outcome:
       type: string
-      enum:
+      description: How the vote ended
+      x-extensible-enum:
       - SUCCEEDED
       - DEFEATED
       - NO_QUORUM
       - TIED
       - VETOED
       - SURVEY_DONE
-      description: How the vote ended
     EmptySeatsList:
       type: array
       items:
@@ -218,7 +218,7 @@ components:
       properties:
         reason:
           type: string
-          enum:
+          x-extensible-enum:
           - TIE
           - SECOND_ROUND
           - TOO_FEW_VOTES
@@ -267,7 +267,7 @@ components:
           description: When it was to end as it was published
         system:
           type: string
-          enum:
+          x-extensible-enum:
           - basic
           - optimistic
           - single-choice
@@ -530,11 +530,11 @@ components:
             \ of several"
         sealed:
           type: string
-          enum:
-          - QUORUM
-          - FEW_BALLOTS
           description: "Why the totals of a secret vote were never decrypted. All\
             \ scores are then 0, and the quorum counts all weight that was cast"
+          x-extensible-enum:
+          - QUORUM
+          - FEW_BALLOTS
         outcome:
           $ref: "#/components/schemas/Outcome"
     ResultBar:
@@ -573,7 +573,12 @@ components:
           type: boolean
     Measure:
       type: string
-      enum:
+      description: "What a bar measures: weight cast, in favour, against, for or abstaining,\
+        \ for or against, all that is eligible; or the number of voters (TURNOUT),\
+        \ also with those whose weight a delegate has cast (PRESENT_OR_REPRESENTED);\
+        \ in a meeting those who attend in person or by proxy (PRESENT), or their\
+        \ weight (PRESENT_WEIGHT)"
+      x-extensible-enum:
       - CAST
       - FOR
       - AGAINST
@@ -584,11 +589,6 @@ components:
       - PRESENT_OR_REPRESENTED
       - PRESENT
       - PRESENT_WEIGHT
-      description: "What a bar measures: weight cast, in favour, against, for or abstaining,\
-        \ for or against, all that is eligible; or the number of voters (TURNOUT),\
-        \ also with those whose weight a delegate has cast (PRESENT_OR_REPRESENTED);\
-        \ in a meeting those who attend in person or by proxy (PRESENT), or their\
-        \ weight (PRESENT_WEIGHT)"
     Comparison:
       type: string
       enum:
@@ -597,29 +597,29 @@ components:
       description: "GT for more than, GE for at least"
     Hurdle:
       type: string
-      enum:
+      description: What the default option kept an option from
+      x-extensible-enum:
       - QUORUM
       - MAJORITY
-      description: What the default option kept an option from
     Funding:
       type: string
-      enum:
+      description: "What became of an option at its turn: funded; it costs more than\
+        \ is left; one before it did, which was the end; too few approve of it"
+      x-extensible-enum:
       - FUNDED
       - TOO_DEAR
       - AFTER_THE_END
       - NOT_APPROVED
-      description: "What became of an option at its turn: funded; it costs more than\
-        \ is left; one before it did, which was the end; too few approve of it"
     TieBreak:
       type: string
-      enum:
+      description: "What picked one of several level options: the order of the list,\
+        \ from its beginning or its end, the latest round in which they differed,\
+        \ or the published seed"
+      x-extensible-enum:
       - LISTED
       - REVERSED
       - EARLIER_ROUNDS
       - SEEDED
-      description: "What picked one of several level options: the order of the list,\
-        \ from its beginning or its end, the latest round in which they differed,\
-        \ or the published seed"
     Steps:
       type: array
       items:
@@ -632,8 +632,8 @@ components:
         - $ref: "#/components/schemas/DroppedStep"
         - $ref: "#/components/schemas/OfferStep"
         - $ref: "#/components/schemas/BarStep"
-        - $ref: "#/components/schemas/ReasonStep"
         - $ref: "#/components/schemas/OutcomeStep"
+        - $ref: "#/components/schemas/ReasonStep"
       description: "With explain=true: the arithmetic step by step. Each step has\
         \ a code, and the numbers and names of its sentence."
     NamedOption:
@@ -942,7 +942,7 @@ components:
       properties:
         code:
           type: string
-          enum:
+          x-extensible-enum:
           - DRAWN
           - SURVEY
           - QUORUM_MISSED
@@ -978,7 +978,7 @@ components:
           description: Only for SEATS_EMPTY
         reason:
           type: string
-          enum:
+          x-extensible-enum:
           - TIE
           - SECOND_ROUND
           - TOO_FEW_VOTES
@@ -1067,7 +1067,7 @@ components:
             \ ones are not listed"
     AuditKind:
       type: string
-      enum:
+      x-extensible-enum:
       - VOTE
       - MEETING
       - PERIOD
@@ -1356,7 +1356,9 @@ components:
           $ref: "#/components/schemas/Choice"
         outcome:
           type: string
-          enum:
+          description: "FIRST, REPLACE or REPEAT if the ballot would be accepted;\
+            \ otherwise the reason why not"
+          x-extensible-enum:
           - FIRST
           - REPLACE
           - REPEAT
@@ -1365,8 +1367,6 @@ components:
           - ALREADY_VOTED
           - NOT_OPEN
           - NOT_PRESENT
-          description: "FIRST, REPLACE or REPEAT if the ballot would be accepted;\
-            \ otherwise the reason why not"
         weight:
           $ref: "#/components/schemas/WholeNumber"
           description: The weight that it would have; only if it would be accepted
@@ -1522,7 +1522,7 @@ components:
             \ your name, unless it has had rows"
     DecidedBy:
       type: string
-      enum:
+      x-extensible-enum:
       - SURVEY
       - QUORUM
       - OBJECTION
@@ -1620,7 +1620,7 @@ components:
           format: int32
           description: Names it in a confirmation
         kind:
-          $ref: "#/components/schemas/JournalKind"
+          $ref: "#/components/schemas/JournalKindResponse"
         memberId:
           $ref: "#/components/schemas/UUID"
         heldAt:
@@ -1651,7 +1651,7 @@ components:
           format: int32
           description: Names it in an undo
         kind:
-          $ref: "#/components/schemas/JournalKind"
+          $ref: "#/components/schemas/JournalKindResponse"
         memberId:
           $ref: "#/components/schemas/UUID"
         onlyBy:
@@ -1724,7 +1724,7 @@ components:
           description: Members and weights are those of this instant
         state:
           type: string
-          enum:
+          x-extensible-enum:
           - WAITING
           - READY
           - CANCELED
@@ -1816,7 +1816,7 @@ components:
           description: Count down to a vote's end from this time
         state:
           type: string
-          enum:
+          x-extensible-enum:
           - NOTICED
           - ENDED
           - FINISHED
@@ -1954,7 +1954,7 @@ components:
       - carriedFrom
       properties:
         kind:
-          $ref: "#/components/schemas/JournalKind"
+          $ref: "#/components/schemas/JournalKindResponse"
         memberId:
           $ref: "#/components/schemas/UUID"
         holderId:
@@ -2001,7 +2001,7 @@ components:
           - type: "null"
     FloorPhase:
       type: string
-      enum:
+      x-extensible-enum:
       - PENDING
       - ACTIVE
       - PAPER
@@ -2042,7 +2042,7 @@ components:
           - type: "null"
         kind:
           type: string
-          enum:
+          x-extensible-enum:
           - FIRST
           - AGAIN
           - SECOND_ROUND
@@ -2230,12 +2230,12 @@ components:
           $ref: "#/components/schemas/DelegateBallot"
     IneligibleReason:
       type: string
-      enum:
+      description: "You joined after the vote began; your weight was 0 then; or you\
+        \ had only delegated weight, and its owners have voted in person"
+      x-extensible-enum:
       - JOINED_LATER
       - NO_WEIGHT
       - NO_WEIGHT_LEFT
-      description: "You joined after the vote began; your weight was 0 then; or you\
-        \ had only delegated weight, and its owners have voted in person"
     IneligibleVote:
       type: object
       required:
@@ -2507,7 +2507,7 @@ components:
           - $ref: "#/components/schemas/UUID"
           - type: "null"
         kind:
-          $ref: "#/components/schemas/VoteKind"
+          $ref: "#/components/schemas/VoteKindResponse"
         form:
           $ref: "#/components/schemas/MeetingForm"
         inNotice:
@@ -2815,10 +2815,10 @@ components:
           $ref: "#/components/schemas/VoteState"
         stoppedAs:
           type: string
-          enum:
+          description: Present if the proposal was stopped after its result
+          x-extensible-enum:
           - VETOED
           - CANCELED
-          description: Present if the proposal was stopped after its result
         endsAt:
           $ref: "#/components/schemas/Instant"
         meeting:
@@ -3018,7 +3018,7 @@ components:
             $ref: "#/components/schemas/LetterChoiceRequest"
     PaperWay:
       type: string
-      enum:
+      x-extensible-enum:
       - PAPER
       - HANDS
     Participation:
@@ -3182,7 +3182,7 @@ components:
           $ref: "#/components/schemas/Instant"
     QuorumMeasure:
       type: string
-      enum:
+      x-extensible-enum:
       - PEOPLE
       - IN_PERSON
       - WEIGHT
@@ -3311,7 +3311,7 @@ components:
             \ display"
     SecretStep:
       type: string
-      enum:
+      x-extensible-enum:
       - VOTING
       - ADDING
       - AWAITING_TRUSTEES
@@ -3523,7 +3523,7 @@ components:
           $ref: "#/components/schemas/Choice"
     SheetState:
       type: string
-      enum:
+      x-extensible-enum:
       - DRAFT
       - HANDED_OVER
       - CONFIRMED
@@ -3764,7 +3764,7 @@ components:
           - type: "null"
     UncountedProxyCause:
       type: string
-      enum:
+      x-extensible-enum:
       - UNCONFIRMED
       - HOLDER_NO_MEMBER
       - HOLDER_GAVE_PROXY
@@ -3773,7 +3773,7 @@ components:
       - GIVEN_DURING_VOTE
     Unlisted:
       type: string
-      enum:
+      x-extensible-enum:
       - NO_BALANCE
       - BELOW_MINIMUM
       - EXCLUDED
@@ -4065,7 +4065,7 @@ components:
             \ with it unless the voter does"
     WaitingFor:
       type: string
-      enum:
+      x-extensible-enum:
       - FINALITY
       - HOLDERS
       - NODES
@@ -4105,7 +4105,8 @@ components:
           description: "What is wrong with this request, for people"
         code:
           type: string
-          enum:
+          description: "The stable code of the error, for programs"
+          x-extensible-enum:
           - already-voted
           - amendment-decided
           - amendment-undecided
@@ -4163,7 +4164,6 @@ components:
           - vote-undecided
           - withdrawal-not-allowed
           - wrong-revision
-          description: "The stable code of the error, for programs"
         traceId:
           type: string
           description: Finds the request in the logs
@@ -4187,6 +4187,19 @@ components:
                 type: string
                 description: "What is wrong, for people"
           description: The rules that the request breaks
+    JournalKindResponse:
+      type: string
+      x-extensible-enum:
+      - IN
+      - OUT
+      - PROXY
+      - PROXY_ENDED
+    VoteKindResponse:
+      type: string
+      x-extensible-enum:
+      - FIRST
+      - AGAIN
+      - SECOND_ROUND
   securitySchemes:
     accessToken:
       description: The access token of a sign-in

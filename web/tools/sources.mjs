@@ -11,11 +11,17 @@ export const CONTRACT_NAMES = readdirSync(contracts)
 
 const parsed = new Map();
 
-/** A copy that the caller may change. Shared responses, parameters and examples stand where they are used. */
+/**
+ * A copy that the caller may change. Shared responses, parameters and examples are inlined. Open enums become closed
+ * ones: the app is released with the services, so its types and its mock know every value.
+ */
 export function readContract(name) {
   parsed.set(name, parsed.get(name) ?? parse(readFileSync(new URL(`${name}.yaml`, contracts), "utf8")));
   const { components, ...contract } = parsed.get(name);
   const inline = (_key, value) => {
+    if (value?.["x-extensible-enum"]) {
+      return { ...value, enum: value["x-extensible-enum"], "x-extensible-enum": undefined };
+    }
     const [, kind, component] = /^#\/components\/(?!schemas)(\w+)\/(.+)/.exec(value?.$ref) ?? [];
     return kind ? { ...components[kind][component], ...value, $ref: undefined } : value;
   };

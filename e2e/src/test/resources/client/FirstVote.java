@@ -59,7 +59,8 @@ public class FirstVote {
         UUID id = retry(() -> proposals.createDraft(draft, draftKey)).getId();
         String publishKey = newKey();
         retry(() -> proposals.publishProposal(id, publishKey, null));
-        await(() -> proposals.getProposal(id, null).getState() == ProposalState.ACTIVE);
+        // The state is a String, but an enum in clients from contracts that declare it closed.
+        await(() -> proposals.getProposal(id, null).getState().toString().equals("ACTIVE"));
         return id;
     }
 

@@ -342,8 +342,9 @@ components:
         - $ref: "#/components/schemas/DroppedStep"
         - $ref: "#/components/schemas/OfferStep"
         - $ref: "#/components/schemas/BarStep"
-        - $ref: "#/components/schemas/ReasonStep"
         - $ref: "#/components/schemas/OutcomeStep"
+        # Last, because its code is open and generated clients take the first type that fits.
+        - $ref: "#/components/schemas/ReasonStep"
     NamedOption:
       type: object
       required: [choice, label]

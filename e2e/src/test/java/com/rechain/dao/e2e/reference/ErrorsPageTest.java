@@ -67,7 +67,8 @@ class ErrorsPageTest {
         for (Path contract : ProjectFiles.list(ProjectFiles.CONTRACTS.resolve("openapi"))) {
             JsonNode codes =
                     ProjectFiles.tree(contract)
-                            .at("/components/schemas/Problem/properties/code/enum");
+                            .at("/components/schemas/Problem/properties/code")
+                            .required("x-extensible-enum");
 
             assertThat(SENDERS.keySet())
                     .extracting(ErrorCode::code)

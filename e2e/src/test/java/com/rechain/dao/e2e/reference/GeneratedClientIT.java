@@ -1,100 +1,101 @@
 package com.rechain.dao.e2e.reference;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.rechain.dao.devstack.client.ApiClient;
 import com.rechain.dao.devstack.client.SignedIn;
-import com.rechain.dao.e2e.released.ProjectFiles;
-import com.rechain.dao.e2e.support.Command;
+import com.rechain.dao.e2e.released.Release;
 import com.rechain.dao.e2e.support.Community;
 import com.rechain.dao.e2e.support.Platform;
-import java.io.File;
+import java.io.IOException;
 import java.nio.file.Path;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
-import java.util.stream.Stream;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
-/** The client that {@code docs/api.md} generates from {@code /openapi.json} compiles and works. */
+/** Clients that are generated from today's contracts and from released ones compile and work. */
 @Execution(ExecutionMode.CONCURRENT)
 class GeneratedClientIT {
-    private static final Path JDK = Path.of(System.getProperty("java.home"), "bin");
-    private static final Path TOOLS = ProjectFiles.ROOT.resolve("e2e/target/generator");
-    private static final String GENERATOR = TOOLS.resolve("openapi-generator-cli.jar").toString();
-
-    /** The generator's jar also has the Jackson that the client needs. */
-    private static final String LIBRARIES =
-            GENERATOR + File.pathSeparator + TOOLS.resolve("jakarta.annotation-api.jar");
-
-    private static final Command JAVA =
-            Command.of(JDK.resolve("java").toString(), "-XX:TieredStopAtLevel=1", "-Xmx512m");
-
     @TempDir Path folder;
 
     @Test
-    void itSignsInProposesAndVotes() {
-        generate();
-        String classPath = compile() + File.pathSeparator + LIBRARIES;
+    void todaysClientVotesAndReadsOpenEnums() {
+        GeneratedClient client = GeneratedClient.ofRunningPlatform(folder);
+
+        signsInProposesAndVotes(client);
+
+        assertThat(Meeting.noticed().correct().steps(client, "strict"))
+                .isEqualTo("[NOTICE, CORRECTED]");
+    }
+
+    /** Meetings have gained the field {@code origin} and the step {@code CORRECTED} since then. */
+    @Test
+    void aReleasedClientVotesAndReadsWhatWasAddedSince() throws IOException {
+        GeneratedClient client = GeneratedClient.of(Release.of("84c56053"), folder);
+
+        signsInProposesAndVotes(client);
+
+        Meeting meeting = Meeting.noticed();
+        assertThat(meeting.read().has("origin")).isTrue();
+        assertThat(meeting.steps(client, "strict")).isEqualTo("[NOTICE]");
+
+        // The release declared its enums closed, so its client needs the setting in docs/api.md.
+        meeting.correct();
+        assertThat(meeting.steps(client, "lenient")).isEqualTo("[NOTICE, null]");
+        assertThatThrownBy(() -> meeting.steps(client, "strict"))
+                .hasMessageContaining("Unexpected value 'CORRECTED'");
+    }
+
+    private static void signsInProposesAndVotes(GeneratedClient client) {
         String handle = Community.freshHandle();
         SignedIn person = SignedIn.register(Platform.anyone(), handle, Community.PASSWORD);
         String email = person.api().get("/api/v1/users/me").orFail().text("email");
 
-        String proposal =
-                JAVA.run(
-                        "-cp",
-                        classPath,
-                        "FirstVote",
-                        Platform.url().toString(),
-                        email,
-                        Community.PASSWORD);
+        String proposal = client.run("FirstVote", email, Community.PASSWORD);
 
         var ballot = person.api().get("/api/v1/proposals/" + proposal + "/ballot").orFail();
         assertThat(ballot.text("reason")).isEqualTo("It looks splendid.");
     }
 
-    /** Uses the options of the manual. The generator fails if the document is not valid. */
-    private void generate() {
-        String manual = ProjectFiles.text(ProjectFiles.ROOT.resolve("docs/api.md"));
-        Matcher options = Pattern.compile("(?m)^ +(-g java .*)").matcher(manual);
-        assertThat(options.find()).as("the generator's options in docs/api.md").isTrue();
-        String document = Platform.url().resolve("/openapi.json").toString();
+    private record Meeting(SignedIn admin, String id, Map<String, Object> notice) {
+        private static final String PATH = "/api/v1/meetings";
 
-        JAVA.run(
-                Stream.concat(
-                                Stream.of(
-                                        "-jar",
-                                        GENERATOR,
-                                        "generate",
-                                        "-i",
-                                        document,
-                                        "-o",
-                                        folder.toString()),
-                                Stream.of(options.group(1).split(" ")))
-                        .toArray(String[]::new));
-    }
+        static Meeting noticed() {
+            Community community = Community.of(1);
+            Map<String, Object> notice = new HashMap<>();
+            notice.put("spaceId", community.spaceId().toString());
+            notice.put("title", "General meeting");
+            notice.put("form", "HALL");
+            notice.put("place", "The boathouse");
+            notice.put("startsAt", Instant.now().plus(Duration.ofDays(30)).toString());
+            notice.put("items", List.of(Map.of("title", "Accounts")));
+            ApiClient api = community.owner().api();
+            String id = api.post(PATH, notice).orFail().text("id");
+            api.post(PATH + "/" + id + "/notice", Map.of()).orFail();
+            return new Meeting(community.owner(), id, notice);
+        }
 
-    /**
-     * Compiles the whole client, not only what the program uses, and returns the classes' folder.
-     */
-    private String compile() {
-        String classes = folder.resolve("classes").toString();
-        Stream<Path> sources =
-                Stream.of(
-                                folder.resolve("src/main"),
-                                ProjectFiles.ROOT.resolve("e2e/src/test/resources/client"))
-                        .flatMap(root -> ProjectFiles.below(root, ".java").stream());
+        Meeting correct() {
+            Map<String, Object> moved = new HashMap<>(notice);
+            moved.put("place", "The town hall");
+            admin.api().post(PATH + "/" + id + "/corrections", Map.of("meeting", moved)).orFail();
+            return this;
+        }
 
-        Command.of(
-                        JDK.resolve("javac").toString(),
-                        "-J-XX:TieredStopAtLevel=1",
-                        "-proc:none",
-                        "-cp",
-                        LIBRARIES,
-                        "-d",
-                        classes)
-                .run(sources.map(Path::toString).toArray(String[]::new));
-        return classes;
+        JsonNode read() {
+            return admin.api().get(PATH + "/" + id).orFail().json();
+        }
+
+        String steps(GeneratedClient client, String mode) {
+            return client.run("MeetingSteps", admin.accessToken(), id, mode);
+        }
     }
 }

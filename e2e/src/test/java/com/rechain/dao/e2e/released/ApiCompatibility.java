@@ -11,9 +11,11 @@ import java.util.Map;
 final class ApiCompatibility {
     private final JsonNode before;
     private final JsonNode now;
+    private final AddedValues added;
     private final List<String> found = new ArrayList<>();
 
-    ApiCompatibility(JsonNode before, JsonNode now) {
+    ApiCompatibility(JsonNode before, JsonNode now, AddedValues added) {
+        this.added = added;
         this.before = OpenApiReferences.inlined(before);
         this.now = OpenApiReferences.inlined(now);
     }
@@ -103,7 +105,8 @@ final class ApiCompatibility {
     }
 
     private void schemas(Direction direction, String place, JsonNode was, JsonNode is) {
-        found.addAll(new SchemaCompatibility(before, now, direction).breaches(place, was, is));
+        found.addAll(
+                new SchemaCompatibility(before, now, direction, added).breaches(place, was, is));
     }
 
     private static JsonNode find(JsonNode parameters, JsonNode wanted) {

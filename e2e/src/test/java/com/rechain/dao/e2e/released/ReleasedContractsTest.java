@@ -8,50 +8,45 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.NoSuchAlgorithmException;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** The API, events, chart values and migrations are compatible with all released versions. */
 class ReleasedContractsTest {
+    /** These declared every enum closed. Later releases get no exceptions. */
+    private static final Set<String> BEFORE_OPEN_ENUMS =
+            Set.of("ce490cf", "18f8414d", "685fd273", "84c56053");
+
+    private final JsonNode addedValues =
+            ProjectFiles.tree(ProjectFiles.CONTRACTS.resolve("released/added-enum-values.yaml"));
+    private final Map<String, AddedValues> addedByContract = new HashMap<>();
+
     @ParameterizedTest
     @MethodSource(Release.ALL)
     void everyRouteIsCompatible(Release release) {
-        List<String> breaches = new ArrayList<>();
-        for (Path file : release.files("openapi")) {
-            JsonNode before = ProjectFiles.tree(file);
-            assertThat(before.path("paths")).as("routes in %s", file).isNotEmpty();
-            Path now =
-                    ProjectFiles.CONTRACTS
-                            .resolve("openapi")
-                            .resolve(file.getFileName().toString());
-            if (Files.exists(now)) {
-                breaches.addAll(new ApiCompatibility(before, ProjectFiles.tree(now)).breaches());
-            } else {
-                breaches.add(file.getFileName() + ": missing");
-            }
-        }
-
-        release.assertKept("openapi", breaches);
+        release.assertKept("openapi", routeBreaches(release));
     }
 
     @ParameterizedTest
     @MethodSource(Release.ALL)
     void everyEventIsCompatible(Release release) {
-        List<String> breaches = new ArrayList<>();
-        for (Path file : release.files("events")) {
-            Path now =
-                    ProjectFiles.CONTRACTS.resolve("events").resolve(file.getFileName().toString());
-            if (Files.exists(now)) {
-                breaches.addAll(compare(Direction.READ, file, now));
-                // Events that were sent long ago are still read.
-                breaches.addAll(compare(Direction.WRITTEN, file, now));
-            } else {
-                breaches.add(name(file) + ": missing");
-            }
+        release.assertKept("events", eventBreaches(release));
+    }
+
+    @Test
+    void everyListedEnumValueIsNewToARelease() {
+        for (Release release : Release.all()) {
+            routeBreaches(release);
+            eventBreaches(release);
         }
 
-        release.assertKept("events", breaches);
+        assertThat(addedByContract.keySet()).containsAll(addedValues::fieldNames);
+        addedByContract.forEach((name, added) -> assertThat(added.unused()).as(name).isEmpty());
     }
 
     @ParameterizedTest
@@ -60,7 +55,8 @@ class ReleasedContractsTest {
         Path folder = release.folder().resolve("chart");
         List<String> breaches = new ArrayList<>();
         ProjectFiles.CHART.forEach((name, now) ->
-                breaches.addAll(compare(Direction.WRITTEN, folder.resolve(name), now)));
+                breaches.addAll(
+                        compare(Direction.WRITTEN, folder.resolve(name), now, AddedValues.NONE)));
 
         release.assertKept("chart", breaches);
     }
@@ -85,14 +81,60 @@ class ReleasedContractsTest {
         assertThat(all.resolve(release.commit()).resolve(data)).isNotEmptyFile();
     }
 
-    private static List<String> compare(Direction direction, Path was, Path is) {
+    private List<String> routeBreaches(Release release) {
+        List<String> breaches = new ArrayList<>();
+        for (Path file : release.files("openapi")) {
+            JsonNode before = ProjectFiles.tree(file);
+            assertThat(before.path("paths")).as("routes in %s", file).isNotEmpty();
+            Path now =
+                    ProjectFiles.CONTRACTS
+                            .resolve("openapi")
+                            .resolve(file.getFileName().toString());
+            if (Files.exists(now)) {
+                AddedValues added = addedSince(release, now);
+                breaches.addAll(
+                        new ApiCompatibility(before, ProjectFiles.tree(now), added).breaches());
+            } else {
+                breaches.add(file.getFileName() + ": missing");
+            }
+        }
+        return breaches;
+    }
+
+    private List<String> eventBreaches(Release release) {
+        List<String> breaches = new ArrayList<>();
+        for (Path file : release.files("events")) {
+            Path now =
+                    ProjectFiles.CONTRACTS.resolve("events").resolve(file.getFileName().toString());
+            if (Files.exists(now)) {
+                breaches.addAll(compare(Direction.READ, file, now, addedSince(release, now)));
+                // Events that were sent long ago are still read.
+                breaches.addAll(compare(Direction.WRITTEN, file, now, AddedValues.NONE));
+            } else {
+                breaches.add(name(file) + ": missing");
+            }
+        }
+        return breaches;
+    }
+
+    private AddedValues addedSince(Release release, Path contract) {
+        if (!BEFORE_OPEN_ENUMS.contains(release.commit())) {
+            return AddedValues.NONE;
+        }
+        return addedByContract.computeIfAbsent(
+                name(contract),
+                name -> AddedValues.of(addedValues.path(name), ProjectFiles.tree(contract)));
+    }
+
+    private static List<String> compare(Direction direction, Path was, Path is, AddedValues added) {
         JsonNode before = ProjectFiles.tree(was);
         JsonNode now = ProjectFiles.tree(is);
         assertThat(before.path("properties")).as("fields in %s", was).isNotEmpty();
-        return new SchemaCompatibility(before, now, direction).breaches(name(was), before, now);
+        return new SchemaCompatibility(before, now, direction, added)
+                .breaches(name(was), before, now);
     }
 
     private static String name(Path schema) {
-        return schema.getFileName().toString().replace(".schema.json", "");
+        return schema.getFileName().toString().replace(".schema.json", "").replace(".yaml", "");
     }
 }

@@ -1,5 +1,7 @@
 package com.rechain.dao.e2e.released;
 
+import static com.rechain.dao.test.contract.ListedValues.OPEN_ENUM;
+
 import com.fasterxml.jackson.databind.JsonNode;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -15,7 +17,7 @@ final class SchemaCompatibility {
     enum Direction {
         /** Clients that write: every value that was accepted still is. */
         WRITTEN,
-        /** Clients that read: every field still exists and has the same types. */
+        /** Clients that read: fields keep their types, and closed enums their values. */
         READ
     }
 
@@ -31,13 +33,16 @@ final class SchemaCompatibility {
     private final JsonNode oldDocument;
     private final JsonNode newDocument;
     private final Direction direction;
+    private final AddedValues added;
     private final Set<String> compared = new HashSet<>();
 
     /** The documents contain the schemas that references name. */
-    SchemaCompatibility(JsonNode oldDocument, JsonNode newDocument, Direction direction) {
+    SchemaCompatibility(
+            JsonNode oldDocument, JsonNode newDocument, Direction direction, AddedValues added) {
         this.oldDocument = oldDocument;
         this.newDocument = newDocument;
         this.direction = direction;
+        this.added = added;
     }
 
     List<String> breaches(String place, JsonNode before, JsonNode now) {
@@ -62,7 +67,10 @@ final class SchemaCompatibility {
             return;
         }
         compareTypes(place, was, is, found);
-        compareValues(place, was, is, found);
+        switch (direction) {
+            case READ -> compareValuesRead(place, was, is, found);
+            case WRITTEN -> compareValuesWritten(place, was, is, found);
+        }
         compareLimits(place, was, is, found);
         compareRules(place, was, is, found);
         compareProperties(place, was, is, found);
@@ -82,7 +90,7 @@ final class SchemaCompatibility {
         boolean kept =
                 choices.stream()
                         .anyMatch(choice ->
-                                new SchemaCompatibility(oldDocument, newDocument, direction)
+                                new SchemaCompatibility(oldDocument, newDocument, direction, added)
                                         .breaches(place, was, choice)
                                         .isEmpty());
         if (!kept) {
@@ -104,17 +112,34 @@ final class SchemaCompatibility {
         }
     }
 
-    private void compareValues(String place, JsonNode was, JsonNode is, List<String> found) {
-        if (is.has("enum")) {
-            Set<String> gone = words(was.path("enum"));
-            gone.removeAll(words(is.path("enum")));
-            if (direction == Direction.READ) {
-                // Programs look for these values, such as the codes of errors.
-                gone.forEach(value -> found.add("%s %s: no longer sent".formatted(place, value)));
-            } else if (!gone.isEmpty() || !was.has("enum")) {
-                found.add("%s: no longer takes %s".formatted(place, gone));
-            }
+    private void compareValuesRead(String place, JsonNode was, JsonNode is, List<String> found) {
+        Set<String> before = words(values(was));
+        Set<String> now = words(values(is));
+        // Programs look for these values, such as the codes of errors.
+        before.stream()
+                .filter(value -> !now.contains(value))
+                .forEach(value -> found.add("%s %s: no longer sent".formatted(place, value)));
+        if (was.has("enum")) {
+            // The release counts: declaring the enum open today does not change its clients.
+            now.stream()
+                    .filter(value -> !before.contains(value) && !added.excuses(is, value))
+                    .forEach(value ->
+                            found.add("%s %s: new in a closed enum".formatted(place, value)));
         }
+    }
+
+    private void compareValuesWritten(String place, JsonNode was, JsonNode is, List<String> found) {
+        Set<String> gone = words(values(was));
+        gone.removeAll(words(values(is)));
+        boolean newlyClosed = is.has("enum") && !was.has("enum");
+        if (newlyClosed || (values(is).isArray() && !gone.isEmpty())) {
+            found.add("%s: no longer takes %s".formatted(place, gone));
+        }
+    }
+
+    /** The values of a closed or an open enum; a missing node for other schemas. */
+    private static JsonNode values(JsonNode schema) {
+        return schema.path(schema.has("enum") ? "enum" : OPEN_ENUM);
     }
 
     private void compareLimits(String place, JsonNode was, JsonNode is, List<String> found) {
@@ -176,6 +201,11 @@ final class SchemaCompatibility {
     private static Set<String> types(JsonNode document, JsonNode schema) {
         Set<String> types = words(schema.path("type"));
         if (types.isEmpty()) {
+            // The enums of events have no "type" unless they are open.
+            if (schema.has("enum")
+                    && schema.path("enum").valueStream().allMatch(JsonNode::isTextual)) {
+                types.add("string");
+            }
             for (JsonNode choice : alternatives(schema)) {
                 types.addAll(types(document, resolved(document, choice)));
             }

@@ -44,13 +44,72 @@ class SchemaCompatibilityTest {
                     """
                     {'properties':{'a':{}}}            | {}                                  | it.a: missing
                     {'type':'object','required':['a']} | {'type':'object'}                   | it.a: no longer certain
-                    {'enum':['A','B']}                 | {'enum':['B','C']}                  | it A: no longer sent
+                    {'enum':['A','B']}                 | {'enum':['B']}                      | it A: no longer sent
                     {'items':{'properties':{'a':{}}}}  | {}                                  | it[].a: missing
                     {'items':{'type':'string'}}        | {'items':{'type':['string','integer']}} | it[]: type [string] is now [string, integer]
                     """)
     void changesThatBreakReadersAreFound(String before, String now, String breach)
             throws Exception {
         assertThat(breaches(Direction.READ, before, now)).containsExactly(breach);
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            textBlock =
+                    """
+                    closed | 'A'     | closed | 'A','B' | it B: new in a closed enum
+                    closed | 'A'     | open   | 'A','B' | it B: new in a closed enum
+                    closed | 'A'     | open   | 'A'     |
+                    open   | 'A'     | open   | 'A','B' |
+                    closed | 'A','B' | open   | 'B'     | it A: no longer sent
+                    open   | 'A','B' | open   | 'B'     | it A: no longer sent
+                    open   | 'A','B' | closed | 'B'     | it A: no longer sent
+                    """,
+            quoteCharacter = '"')
+    void onlyAnEnumThatWasReleasedOpenMayGrowAndNoneMayShrink(
+            String was, String before, String is, String now, String breach) throws Exception {
+        assertThat(breaches(Direction.READ, enumOf(was, before), enumOf(is, now)))
+                .isEqualTo(breach == null ? List.of() : List.of(breach));
+    }
+
+    @Test
+    void anEnumMayNotBecomeAnyString() throws Exception {
+        assertThat(breaches(Direction.READ, enumOf("closed", "'A'"), "{'type':'string'}"))
+                .containsExactly("it A: no longer sent");
+    }
+
+    @Test
+    void aNewValueIsFoundInANullableEnum() throws Exception {
+        String nullable = "{'anyOf':[{'enum':[%s]},{'type':'null'}]}";
+
+        assertThat(
+                        breaches(
+                                Direction.READ,
+                                nullable.formatted("'A'"),
+                                nullable.formatted("'A','B'")))
+                .containsExactly("it: none of the alternatives is what it was");
+    }
+
+    @Test
+    void aListedValueIsExcusedOnlyInItsOwnEnumAndOnlyIfThatIsOpen() throws Exception {
+        String fields = "{'properties':{'a':%s,'b':%s,'c':%s}}";
+        String released = enumOf("closed", "'A'");
+        JsonNode was = parse(fields.formatted(released, released, released));
+        JsonNode is =
+                parse(
+                        fields.formatted(
+                                enumOf("open", "'A','B','C'"),
+                                enumOf("open", "'A','B'"),
+                                enumOf("closed", "'A','B'")));
+        AddedValues added = AddedValues.of(parse("{'a':['B','X'],'c':['B']}"), is);
+
+        assertThat(new SchemaCompatibility(was, is, Direction.READ, added).breaches("it", was, is))
+                .containsExactly(
+                        "it.a C: new in a closed enum",
+                        "it.b B: new in a closed enum",
+                        "it.c B: new in a closed enum");
+        assertThat(added.unused()).containsExactly("a X", "c B");
     }
 
     @Test
@@ -80,8 +139,18 @@ class SchemaCompatibilityTest {
 
     private static List<String> breaches(Direction direction, String before, String now)
             throws JsonProcessingException {
-        JsonNode was = JSON.readTree(before.replace('\'', '"'));
-        JsonNode is = JSON.readTree(now.replace('\'', '"'));
-        return new SchemaCompatibility(was, is, direction).breaches("it", was, is);
+        JsonNode was = parse(before);
+        JsonNode is = parse(now);
+        return new SchemaCompatibility(was, is, direction, AddedValues.NONE)
+                .breaches("it", was, is);
+    }
+
+    private static String enumOf(String kind, String values) {
+        String keyword = kind.equals("open") ? "x-extensible-enum" : "enum";
+        return "{'type':'string','%s':[%s]}".formatted(keyword, values);
+    }
+
+    private static JsonNode parse(String json) throws JsonProcessingException {
+        return JSON.readTree(json.replace('\'', '"'));
     }
 }

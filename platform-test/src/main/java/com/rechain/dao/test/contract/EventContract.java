@@ -1,5 +1,6 @@
 package com.rechain.dao.test.contract;
 
+import com.fasterxml.jackson.databind.ObjectMapper;
 import com.networknt.schema.InputFormat;
 import com.networknt.schema.JsonSchema;
 import com.networknt.schema.JsonSchemaFactory;
@@ -8,7 +9,6 @@ import com.networknt.schema.ValidationMessage;
 import com.rechain.dao.test.folder.DaoRoot;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Set;
 
@@ -19,6 +19,7 @@ import java.util.Set;
 public final class EventContract {
     private static final JsonSchemaFactory SCHEMAS =
             JsonSchemaFactory.getInstance(VersionFlag.V202012);
+    private static final ObjectMapper JSON = new ObjectMapper();
 
     private EventContract() {}
 
@@ -45,7 +46,7 @@ public final class EventContract {
 
     private static JsonSchema schema(Path file) {
         try {
-            return SCHEMAS.getSchema(Files.readString(file), InputFormat.JSON);
+            return SCHEMAS.getSchema(ListedValues.enforce(JSON.readTree(file.toFile())));
         } catch (IOException e) {
             throw new UncheckedIOException("no contract " + file, e);
         }

@@ -30,7 +30,8 @@ import java.util.regex.Pattern;
 
 /**
  * Checks every response that tests receive through REST Assured against the service's OpenAPI
- * contract: status, media type and fields. A field that is not in the contract is an error.
+ * contract: status, media type and fields. A field or an enum value that is not in the contract is
+ * an error.
  */
 public final class ResponseContract implements Filter {
     private static final JsonSchemaFactory SCHEMAS =
@@ -60,7 +61,7 @@ public final class ResponseContract implements Filter {
     static ResponseContract of(Path file) {
         try {
             JsonNode contract = OpenApiReferences.inlined(new YAMLMapper().readTree(file.toFile()));
-            close(contract.path("components").path("schemas"));
+            close(ListedValues.enforce(contract).path("components").path("schemas"));
             return new ResponseContract(contract);
         } catch (IOException e) {
             throw new UncheckedIOException("no contract " + file, e);

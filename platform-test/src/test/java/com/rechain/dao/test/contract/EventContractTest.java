@@ -20,7 +20,8 @@ class EventContractTest {
                 """
                 {"$schema": "https://json-schema.org/draft/2020-12/schema", "type": "object",
                  "required": ["at"], "additionalProperties": false,
-                 "properties": {"at": {"type": "string", "format": "date-time"}}}
+                 "properties": {"at": {"type": "string", "format": "date-time"},
+                                "kind": {"type": "string", "x-extensible-enum": ["OLD"]}}}
                 """);
     }
 
@@ -40,6 +41,16 @@ class EventContractTest {
                 .isInstanceOf(AssertionError.class)
                 .hasMessageContaining("date-time")
                 .hasMessageContaining("'more'");
+    }
+
+    @Test
+    void anOpenEnumMustListTheValue() {
+        String payload = "{\"at\":\"2026-01-01T00:00:00Z\",\"kind\":\"%s\"}";
+
+        EventContract.assertKept(folder, "thing.made.v1", payload.formatted("OLD"));
+        assertThatThrownBy(() ->
+                        EventContract.assertKept(folder, "thing.made.v1", payload.formatted("NEW")))
+                .hasMessageContaining("$.kind");
     }
 
     @Test

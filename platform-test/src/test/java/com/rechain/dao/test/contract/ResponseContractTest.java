@@ -40,6 +40,9 @@ class ResponseContractTest {
                           format: uuid
                         note:
                           type: [string, "null"]
+                        kind:
+                          type: string
+                          x-extensible-enum: [OLD]
                 paths:
                   /things/{id}:
                     get:
@@ -60,6 +63,15 @@ class ResponseContractTest {
                           description: none
                 """);
         contract = ResponseContract.of(file);
+    }
+
+    @Test
+    void anOpenEnumMustListTheValue() {
+        String body = "{\"id\":\"1b4e28ba-2fa1-4d20-9f3b-0a1b2c3d4e5f\",\"kind\":\"%s\"}";
+
+        assertThat(contract.breach("GET", "/things/1", 200, JSON, body.formatted("OLD"))).isEmpty();
+        assertThat(contract.breach("GET", "/things/1", 200, JSON, body.formatted("NEW")))
+                .contains("$.kind");
     }
 
     @ParameterizedTest

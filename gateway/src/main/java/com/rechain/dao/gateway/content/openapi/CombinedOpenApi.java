@@ -21,6 +21,7 @@ public final class CombinedOpenApi {
     private static final String INTERNAL = "/internal/";
     private static final String REFERENCE = "$ref";
     private static final String ACCESS_TOKEN = "accessToken";
+    private static final String ERROR_CODES = "/properties/code/x-extensible-enum";
 
     private final JsonNodeFactory json = JsonNodeFactory.instance;
     private final ObjectNode combined = json.objectNode();
@@ -65,16 +66,14 @@ public final class CombinedOpenApi {
         ObjectNode document = combined.deepCopy();
         for (Map.Entry<String, JsonNode> schema : document.at("/components/schemas").properties()) {
             if (schema.getKey().endsWith("Problem")
-                    && schema.getValue().at("/properties/code/enum") instanceof ArrayNode codes) {
+                    && schema.getValue().at(ERROR_CODES) instanceof ArrayNode codes) {
                 addOwnCodes(codes);
             }
         }
         return document;
     }
 
-    /**
-     * The gateway can refuse a request on any route, and generated clients accept no other code.
-     */
+    /** The gateway can refuse a request on any route, so every service's list gets its codes. */
     private static void addOwnCodes(ArrayNode codes) {
         Set<String> all = new TreeSet<>();
         codes.forEach(code -> all.add(code.asText()));

@@ -28,15 +28,16 @@ class CombinedOpenApiTest {
 
     @Test
     void everyListOfErrorCodesHasThoseOfTheGateway() throws IOException {
-        String problem = "components: {schemas: {Problem: {properties: {code: {enum: [%s]}}}}}";
+        String problem =
+                "components: {schemas: {Problem: {properties: {code: {x-extensible-enum: [%s]}}}}}";
         combined.add("user-service", yaml(problem.formatted("handle-taken")));
         combined.add("voting-service", yaml(problem.formatted("vote-closed")));
 
         JsonNode schemas = combined.document().at("/components/schemas");
 
-        assertThat(schemas.at("/Problem/properties/code/enum").toString())
+        assertThat(schemas.at("/Problem/properties/code/x-extensible-enum").toString())
                 .contains("handle-taken", "ambiguous-path");
-        assertThat(schemas.at("/VotingProblem/properties/code/enum").toString())
+        assertThat(schemas.at("/VotingProblem/properties/code/x-extensible-enum").toString())
                 .contains("vote-closed", "ambiguous-path");
     }
 

@@ -1,43 +1,64 @@
 package com.rechain.dao.platform.openapi;
 
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
+import org.eclipse.microprofile.openapi.models.Components;
 import org.eclipse.microprofile.openapi.models.OpenAPI;
 import org.eclipse.microprofile.openapi.models.Operation;
 import org.eclipse.microprofile.openapi.models.media.Content;
+import org.eclipse.microprofile.openapi.models.media.MediaType;
 import org.eclipse.microprofile.openapi.models.media.Schema;
+import org.eclipse.microprofile.openapi.models.responses.APIResponse;
 import org.jspecify.annotations.Nullable;
 
 /** Finds out which of the named schemas are used in requests and which in responses. */
 final class SchemaUse {
-    private static final String PLACE = "#/components/schemas/";
+    static final String PLACE = "#/components/schemas/";
 
     private final Map<String, Schema> schemas;
     private final Set<String> sent = new HashSet<>();
     private final Set<String> answered = new HashSet<>();
+    private final List<MediaType> responseBodies = new ArrayList<>();
 
     private SchemaUse(Map<String, Schema> schemas) {
         this.schemas = schemas;
     }
 
     static SchemaUse of(OpenAPI api) {
-        Map<String, Schema> schemas = api.getComponents().getSchemas();
+        Components shared = api.getComponents();
+        Map<String, Schema> schemas = shared.getSchemas();
         SchemaUse use = new SchemaUse(schemas == null ? Map.of() : schemas);
         if (api.getPaths() != null) {
             api.getPaths().getPathItems().values().stream()
                     .flatMap(path -> path.getOperations().values().stream())
                     .forEach(use::add);
         }
+        if (shared.getParameters() != null) {
+            shared.getParameters().values().forEach(each -> use.add(each.getSchema(), use.sent));
+        }
+        if (shared.getResponses() != null) {
+            shared.getResponses().values().forEach(use::add);
+        }
         return use;
     }
 
-    /** Whether the body of any request or response uses the schema. */
+    /** Whether any request or response uses the schema. */
     boolean isUsed(String name) {
         return sent.contains(name) || answered.contains(name);
+    }
+
+    boolean isInRequests(String name) {
+        return sent.contains(name);
+    }
+
+    /** The response bodies that have a schema. */
+    List<MediaType> responseBodies() {
+        return responseBodies.stream().filter(body -> body.getSchema() != null).toList();
     }
 
     /** The schemas that are used in responses and not in requests. */
@@ -52,11 +73,17 @@ final class SchemaUse {
         if (operation.getRequestBody() != null) {
             add(operation.getRequestBody().getContent(), sent);
         }
-        operation
-                .getResponses()
-                .getAPIResponses()
-                .values()
-                .forEach(answer -> add(answer.getContent(), answered));
+        if (operation.getParameters() != null) {
+            operation.getParameters().forEach(parameter -> add(parameter.getSchema(), sent));
+        }
+        operation.getResponses().getAPIResponses().values().forEach(this::add);
+    }
+
+    private void add(APIResponse response) {
+        if (response.getContent() != null) {
+            responseBodies.addAll(response.getContent().getMediaTypes().values());
+            add(response.getContent(), answered);
+        }
     }
 
     private void add(@Nullable Content content, Set<String> used) {

@@ -39,6 +39,7 @@ public final class ServiceDescription {
             describeOperations(api.getPaths());
         }
         shared.addTo(api.getComponents());
+        OpenEnums.declareIn(api);
     }
 
     private void describeOperations(Paths paths) {
