@@ -11,7 +11,8 @@
  * {@link com.rechain.dao.proposal.proposal.execution.ExecutionScheduler} carries out the actions.
  *
  * <p>A general meeting ({@link com.rechain.dao.proposal.meeting}) publishes a proposal for each of
- * its votes.
+ * its votes. {@link com.rechain.dao.proposal.proposal.lifecycle.kind} says how such votes, and
+ * those in token spaces, differ from ordinary ones.
  *
  * <p>One function decides the state of a proposal at an instant: {@link
  * com.rechain.dao.proposal.proposal.state.ProposalState#at}. Reads come from the replica: single

@@ -2,6 +2,7 @@ package com.rechain.dao.proposal.meeting;
 
 import com.rechain.dao.platform.domain.meeting.MeetingRules;
 import com.rechain.dao.platform.domain.meeting.MeetingText;
+import com.rechain.dao.platform.problem.FieldError;
 import com.rechain.dao.proposal.proposal.action.ActionPlan;
 import com.rechain.dao.proposal.proposal.content.ProposalContent;
 import com.rechain.dao.proposal.proposal.content.Wording;
@@ -45,12 +46,17 @@ public final class Motions {
                 ActionPlan.NONE);
     }
 
-    /** Checks texts and rules as those of a proposal are checked. */
+    /** Checks the texts and rules like those of a proposal, and refuses an ERC-20 token. */
     public static ContentCheck.Verdict check(
             @Nullable String title,
             @Nullable String body,
             @Nullable List<@Nullable String> choices,
             MeetingRules voting) {
+        if (voting.rules() != null && voting.rules().has("token")) {
+            String why = "Members vote in a meeting, not the holders of a token. Leave it out.";
+            return new ContentCheck.Verdict.Invalid(
+                    List.of(new FieldError("rules.token", "members-only", why)));
+        }
         return ContentCheck.checkItem(
                 new ProposalContent(
                         title,

@@ -16,7 +16,7 @@ import com.rechain.dao.proposal.meeting.amendment.AmendmentRequest;
 import com.rechain.dao.proposal.meeting.amendment.Amendments;
 import com.rechain.dao.proposal.meeting.vote.VoteOrder;
 import com.rechain.dao.proposal.proposal.draft.ContentCheck;
-import com.rechain.dao.proposal.proposal.lifecycle.MeetingVoteEnded;
+import com.rechain.dao.proposal.proposal.lifecycle.meeting.MeetingVoteEnded;
 import com.rechain.dao.tally.rules.Rules;
 import com.rechain.dao.tally.rules.SystemName;
 import java.time.Instant;
@@ -99,7 +99,6 @@ class MeetingLimitsTest {
         UUID vote = order.open(opening).orElseThrow().proposalId();
         order.ended(
                 new MeetingVoteEnded(
-                        change.meeting().id(),
                         vote,
                         new MeetingVoteEnded.Decided(
                                 "TIED", List.of(), Motions.wording(FEE.text(), FEE.voting()))));

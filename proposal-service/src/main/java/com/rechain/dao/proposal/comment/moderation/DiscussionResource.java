@@ -1,21 +1,21 @@
 package com.rechain.dao.proposal.comment.moderation;
 
 import com.rechain.dao.platform.cache.Invalidations;
-import com.rechain.dao.platform.domain.meeting.MeetingPart;
 import com.rechain.dao.platform.http.Caching;
 import com.rechain.dao.platform.http.auth.CurrentCaller;
 import com.rechain.dao.platform.http.problem.ProblemResponses;
 import com.rechain.dao.platform.openapi.Problems;
 import com.rechain.dao.platform.problem.FieldError;
 import com.rechain.dao.platform.problem.PlatformProblem;
+import com.rechain.dao.platform.problem.Problem;
 import com.rechain.dao.platform.problem.ProblemException;
-import com.rechain.dao.proposal.ProposalProblem;
 import com.rechain.dao.proposal.comment.CommentReads;
 import com.rechain.dao.proposal.comment.discussion.DiscussionView;
 import com.rechain.dao.proposal.comment.discussion.Discussions;
 import com.rechain.dao.proposal.proposal.ProposalRow;
 import com.rechain.dao.proposal.proposal.access.AccessResponses;
 import com.rechain.dao.proposal.proposal.access.ProposalAccess;
+import com.rechain.dao.proposal.proposal.lifecycle.kind.VoteKinds;
 import io.quarkus.security.Authenticated;
 import io.smallrye.common.annotation.RunOnVirtualThread;
 import jakarta.ws.rs.Consumes;
@@ -48,18 +48,21 @@ public class DiscussionResource {
     private final ProposalAccess access;
     private final Invalidations invalidations;
     private final CurrentCaller caller;
+    private final VoteKinds kinds;
 
     DiscussionResource(
             Discussions discussions,
             ModeratorCheck moderators,
             ProposalAccess access,
             Invalidations invalidations,
-            CurrentCaller caller) {
+            CurrentCaller caller,
+            VoteKinds kinds) {
         this.discussions = discussions;
         this.moderators = moderators;
         this.access = access;
         this.invalidations = invalidations;
         this.caller = caller;
+        this.kinds = kinds;
     }
 
     @GET
@@ -115,13 +118,10 @@ public class DiscussionResource {
         return moderate(id, request, this::reopen);
     }
 
-    /** Comments on a rehearsal would send mails, and their moderation would stay on record. */
     private void reopen(ProposalRow row, UUID moderatorId, String reason) {
-        MeetingPart part = row.meeting();
-        if (part != null && part.rehearsal()) {
-            throw new ProblemException(
-                    ProposalProblem.DISCUSSION_CLOSED.with(
-                            "A vote of a rehearsal takes no comments."));
+        Optional<Problem> refusal = kinds.of(row).discussionRefusal(row);
+        if (refusal.isPresent()) {
+            throw new ProblemException(refusal.get());
         }
         discussions.open(row.spaceId(), row.id(), moderatorId, reason);
     }

@@ -10,7 +10,7 @@ import com.rechain.dao.proposal.meeting.MeetingLifecycle;
 import com.rechain.dao.proposal.meeting.Participant;
 import com.rechain.dao.proposal.meeting.reading.MeetingCalendar;
 import com.rechain.dao.proposal.meeting.vote.MeetingVoteService;
-import com.rechain.dao.proposal.proposal.lifecycle.voting.CertifiedResult;
+import com.rechain.dao.proposal.proposal.lifecycle.kind.CertifiedResult;
 import com.rechain.dao.proposal.proposal.state.ProposalOutcome;
 import io.smallrye.common.annotation.RunOnVirtualThread;
 import jakarta.ws.rs.GET;

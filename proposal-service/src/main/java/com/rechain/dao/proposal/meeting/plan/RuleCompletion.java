@@ -16,8 +16,8 @@ import com.rechain.dao.platform.problem.ProblemException;
 import com.rechain.dao.proposal.ProposalProblem;
 import com.rechain.dao.proposal.meeting.Motions;
 import com.rechain.dao.proposal.meeting.Refusals;
-import com.rechain.dao.proposal.proposal.lifecycle.ProposalPermissions;
-import com.rechain.dao.proposal.proposal.lifecycle.publishing.RulesOutcome;
+import com.rechain.dao.proposal.proposal.lifecycle.kind.MemberWeights;
+import com.rechain.dao.proposal.proposal.lifecycle.kind.RulesOutcome;
 import com.rechain.dao.tally.rules.ChangeOfVote;
 import com.rechain.dao.tally.rules.Rules;
 import com.rechain.dao.tally.rules.SystemName;
@@ -129,12 +129,11 @@ public final class RuleCompletion {
             return item;
         }
         Rules rules =
-                switch (RulesOutcome.complete(
+                switch (MemberWeights.completeRules(
                         Motions.wording(item.text(), chosen),
                         fromDecimals,
                         inheritedBy(chosen),
-                        space.scale(),
-                        null)) {
+                        space.scale())) {
                     case RulesOutcome.Complete(Rules complete) ->
                             underTheMeeting(complete, toDecimals);
                     case RulesOutcome.Refused(Problem problem) ->
@@ -142,7 +141,7 @@ public final class RuleCompletion {
                                     problem.because(Refusals.within(path, problem.errors())));
                 };
         if (rules.isSecret() && !rules.oneMemberOneVote()) {
-            ProposalPermissions.tooHeavyForSecret(space).ifPresent(Refusals::refuse);
+            MemberWeights.tooHeavyForSecret(space).ifPresent(Refusals::refuse);
         }
         return new MeetingItem(
                 item.id(),

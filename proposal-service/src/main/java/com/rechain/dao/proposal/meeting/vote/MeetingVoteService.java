@@ -14,18 +14,14 @@ import com.rechain.dao.proposal.meeting.Participant;
 import com.rechain.dao.proposal.meeting.Refusals;
 import com.rechain.dao.proposal.proposal.ProposalRow;
 import com.rechain.dao.proposal.proposal.access.AccessOutcome;
-import com.rechain.dao.proposal.proposal.lifecycle.MeetingCandidateWithdrawn;
-import com.rechain.dao.proposal.proposal.lifecycle.MeetingVoteEnded;
+import com.rechain.dao.proposal.proposal.lifecycle.kind.CertifiedResult;
+import com.rechain.dao.proposal.proposal.lifecycle.meeting.MeetingProposals;
 import com.rechain.dao.proposal.proposal.lifecycle.stopping.StopService;
-import com.rechain.dao.proposal.proposal.lifecycle.voting.CertifiedResult;
-import com.rechain.dao.proposal.proposal.lifecycle.voting.MeetingProposals;
 import com.rechain.dao.proposal.proposal.publication.Publication;
 import com.rechain.dao.proposal.proposal.state.ProposalOutcome;
 import com.rechain.dao.proposal.space.permission.SpacePermissions;
 import jakarta.enterprise.context.ApplicationScoped;
-import jakarta.enterprise.event.Observes;
 import jakarta.transaction.Transactional;
-import java.util.List;
 import java.util.UUID;
 
 /** Changes a meeting and the proposals of its votes in one transaction. */
@@ -37,13 +33,16 @@ public class MeetingVoteService {
     private final SpacePermissions spaces;
     private final StopService stops;
     private final Discussions discussions;
+    private final MeetingVoteKind kind;
 
     MeetingVoteService(
             MeetingLifecycle meetings,
             MeetingProposals proposals,
             SpacePermissions spaces,
             StopService stops,
-            Discussions discussions) {
+            Discussions discussions,
+            MeetingVoteKind kind) {
+        this.kind = kind;
         this.discussions = discussions;
         this.stops = stops;
         this.meetings = meetings;
@@ -76,7 +75,7 @@ public class MeetingVoteService {
             UUID id, UUID proposalId, ProposalOutcome outcome, CertifiedResult result) {
         ProposalRow vote = voteOf(id, proposalId);
         if (outcome.isFinal()) {
-            proposals.decided(vote, outcome, result);
+            kind.onDecided(vote, outcome, result);
         }
         return meetings.require(id);
     }
@@ -145,22 +144,6 @@ public class MeetingVoteService {
                 .filter(vote -> vote.outcome() == null)
                 .forEach(vote -> change.replace(vote.canceled(by.id(), reason)));
         change.cancel(reason, by.id());
-    }
-
-    void follow(@Observes MeetingVoteEnded ended) {
-        meetings.change(ended.meetingId(), change -> new VoteOrder(change).ended(ended));
-    }
-
-    void follow(@Observes MeetingCandidateWithdrawn withdrawn) {
-        meetings.change(
-                withdrawn.part().meetingId(),
-                change ->
-                        change.meeting()
-                                .item(withdrawn.part().itemId())
-                                .ifPresent(item ->
-                                        change.replace(
-                                                item.withWithdrawn(
-                                                        List.of(withdrawn.candidate())))));
     }
 
     private void publish(VoteOrder.NewVote vote, MeetingChange change) {

@@ -26,7 +26,7 @@ import com.rechain.dao.proposal.proposal.content.Inheritance;
 import com.rechain.dao.proposal.proposal.content.VotingSystems;
 import com.rechain.dao.proposal.proposal.content.Wording;
 import com.rechain.dao.proposal.proposal.draft.ContentCheck;
-import com.rechain.dao.proposal.proposal.lifecycle.MeetingVoteEnded;
+import com.rechain.dao.proposal.proposal.lifecycle.meeting.MeetingVoteEnded;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;

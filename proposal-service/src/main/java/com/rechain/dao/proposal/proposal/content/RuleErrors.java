@@ -36,12 +36,4 @@ public final class RuleErrors {
                 "meeting-only",
                 "Only a meeting has paper, delegation.mostOwners and the bases PRESENT and PRESENT_WEIGHT. Leave them out.");
     }
-
-    /** The error of an item of a meeting whose rules name a token. */
-    public static FieldError tokenInMeeting() {
-        return new FieldError(
-                "rules.token",
-                "members-only",
-                "Members vote in a meeting, not the holders of a token. Leave it out.");
-    }
 }

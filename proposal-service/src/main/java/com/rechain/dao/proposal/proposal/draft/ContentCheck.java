@@ -67,11 +67,8 @@ public final class ContentCheck {
                 : verdict;
     }
 
-    /** Checks an item of a meeting, which has no actions and no token. */
+    /** Checks an item of a meeting, which has no actions. */
     public static Verdict checkItem(ProposalContent content) {
-        if (content.rules() != null && content.rules().has("token")) {
-            return new Verdict.Invalid(List.of(RuleErrors.tokenInMeeting()));
-        }
         return new ContentCheck(content.normalized())
                 .verdict(new ActionPlanReader(_ -> false, false));
     }

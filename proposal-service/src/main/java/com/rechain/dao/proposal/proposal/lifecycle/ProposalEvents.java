@@ -6,6 +6,7 @@ import com.rechain.dao.platform.domain.space.SpaceRole;
 import com.rechain.dao.proposal.proposal.Proposal;
 import com.rechain.dao.proposal.proposal.ProposalRow;
 import com.rechain.dao.proposal.proposal.content.FrozenSettings;
+import com.rechain.dao.proposal.proposal.lifecycle.kind.VoteKinds;
 import com.rechain.dao.proposal.proposal.publication.Publication;
 import com.rechain.dao.proposal.proposal.state.ProposalOutcome;
 import com.rechain.dao.proposal.proposal.state.Timelock;
@@ -17,9 +18,11 @@ import java.util.UUID;
 @ApplicationScoped
 public class ProposalEvents {
     private final Outbox outbox;
+    private final VoteKinds kinds;
 
-    ProposalEvents(Outbox outbox) {
+    ProposalEvents(Outbox outbox, VoteKinds kinds) {
         this.outbox = outbox;
+        this.kinds = kinds;
     }
 
     /** {@code proposal.started.v1}. */
@@ -76,7 +79,7 @@ public class ProposalEvents {
     public record Expired(UUID proposalId, UUID spaceId, Instant expiredAt) {}
 
     public void published(Proposal proposal) {
-        // Only the version of the row is old before the flush, and the event does not contain it.
+        // No flush is needed: only the row's version is stale, and the event does not contain it.
         append("proposal.published.v1", proposal, Publication.of(ProposalRow.of(proposal)));
     }
 
@@ -164,7 +167,7 @@ public class ProposalEvents {
                 new ExecutionFailed(proposal.id(), proposal.spaceId(), action, detail, now));
     }
 
-    /** The time is over before all actions were done. */
+    /** The deadline passed before all actions were done. */
     public void expired(Proposal proposal, Instant expiredAt) {
         append(
                 "proposal.expired.v1",
@@ -172,14 +175,14 @@ public class ProposalEvents {
                 new Expired(proposal.id(), proposal.spaceId(), expiredAt));
     }
 
-    /**
-     * The vote of a rehearsal has only the events that voting-service needs, and they are marked.
-     */
     private void append(String type, Proposal proposal, Object payload) {
-        if (!proposal.isRehearsed()
-                || payload instanceof Publication
-                || payload instanceof Canceled) {
-            outbox.append(type, proposal.id(), payload);
+        append(type, ProposalRow.of(proposal), payload);
+    }
+
+    /** Sends an event about a vote, unless its kind leaves out events of this type. */
+    public void append(String type, ProposalRow vote, Object payload) {
+        if (kinds.of(vote).sendsEvent(vote, type)) {
+            outbox.append(type, vote.id(), payload);
         }
     }
 }

@@ -4,7 +4,6 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.rechain.dao.platform.domain.space.Membership;
 import com.rechain.dao.platform.domain.space.PublishingFacts;
 import com.rechain.dao.platform.domain.space.SpaceRole;
-import com.rechain.dao.platform.domain.space.SpaceSettings;
 import com.rechain.dao.platform.domain.userservice.UserServiceClient;
 import com.rechain.dao.platform.domain.weight.WeightScale;
 import com.rechain.dao.platform.problem.PlatformProblem;
@@ -14,13 +13,11 @@ import com.rechain.dao.proposal.ProposalProblem;
 import com.rechain.dao.proposal.proposal.ProposalRow;
 import com.rechain.dao.proposal.proposal.action.Action;
 import com.rechain.dao.proposal.proposal.content.VotingSystems;
+import com.rechain.dao.proposal.proposal.lifecycle.kind.VoteKinds;
+import com.rechain.dao.proposal.proposal.lifecycle.kind.WeightSource;
 import com.rechain.dao.proposal.proposal.state.ProposalState;
 import com.rechain.dao.proposal.space.permission.PermissionOutcome;
 import com.rechain.dao.proposal.space.permission.SpacePermissions;
-import com.rechain.dao.tally.json.Parsed;
-import com.rechain.dao.tally.rules.Rules;
-import com.rechain.dao.tally.rules.SecretLimits;
-import com.rechain.dao.tally.rules.TokenRule;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.math.BigInteger;
 import java.time.Clock;
@@ -38,34 +35,27 @@ import org.jspecify.annotations.Nullable;
 public class ProposalPermissions {
     private final SpacePermissions spaces;
     private final UserServiceClient users;
+    private final VoteKinds kinds;
     private final ProposalConfig config;
     private final Clock clock;
 
     ProposalPermissions(
-            SpacePermissions spaces, UserServiceClient users, ProposalConfig config, Clock clock) {
+            SpacePermissions spaces,
+            UserServiceClient users,
+            VoteKinds kinds,
+            ProposalConfig config,
+            Clock clock) {
         this.spaces = spaces;
         this.users = users;
+        this.kinds = kinds;
         this.config = config;
         this.clock = clock;
     }
 
     /** Whether a user may publish a proposal. */
     public sealed interface PublishPermission {
-        /**
-         * Yes, in this role and under these settings of the space.
-         *
-         * @param mostOpen how many proposals of the space can be undecided at the same time; null
-         *     means any number
-         * @param token null if members have the weights
-         * @param totalWeight the weight of all voters; null unless the vote may be secret
-         */
-        record Granted(
-                SpaceRole role,
-                SpaceSettings settings,
-                @Nullable Integer mostOpen,
-                WeightScale scale,
-                @Nullable TokenRule token,
-                @Nullable BigInteger totalWeight)
+        /** Yes, in this role. {@code space} has the settings and limits that apply. */
+        record Granted(SpaceRole role, PublishingFacts space, WeightSource weights)
                 implements PublishPermission {}
 
         /** No, or it cannot be checked now. {@code problem} is the response. */
@@ -104,61 +94,36 @@ public class ProposalPermissions {
     }
 
     private PublishPermission decide(ProposalRow row, PublishingFacts facts) {
-        SpaceSettings settings = facts.settings();
-        SpaceRole ofSpace = settings.settings().proposing().role();
+        WeightSource weights = kinds.weightsOf(facts);
+        SpaceRole ofSpace = facts.settings().settings().proposing().role();
         SpaceRole least =
                 ofSpace.isAtLeast(config.proposingRole()) ? ofSpace : config.proposingRole();
         return switch (spaces.admit(row.spaceId(), facts.membership(), least)) {
             case PermissionOutcome.Refused(Problem problem) ->
                     new PublishPermission.Refused(problem);
             case PermissionOutcome.Admitted(SpaceRole role) ->
-                    refusal(row, facts)
+                    refusal(row, facts, weights)
                             .<PublishPermission>map(PublishPermission.Refused::new)
-                            .orElseGet(() ->
-                                    new PublishPermission.Granted(
-                                            role,
-                                            settings,
-                                            facts.mostOpenProposals(),
-                                            facts.scale(),
-                                            token(facts),
-                                            total(facts)));
+                            .orElseGet(() -> new PublishPermission.Granted(role, facts, weights));
         };
     }
 
-    private static @Nullable TokenRule token(PublishingFacts facts) {
-        return facts.token() == null ? null : TokenRule.parse(facts.token()).orElseThrow();
-    }
-
-    private static @Nullable BigInteger total(PublishingFacts facts) {
-        return facts.leastTotalWeight() == null ? null : new BigInteger(facts.leastTotalWeight());
-    }
-
-    private static boolean isOneVoteEach(ProposalRow row, PublishingFacts facts) {
-        return VotingSystems.rulesOf(row.wording(), facts.settings().settings().defaultRules())
-                        instanceof Parsed.Accepted<Rules>(Rules rules)
-                && rules.oneMemberOneVote();
-    }
-
     /**
-     * The problem if the space is closed, its token is not ready, the weights do not fit, or an
-     * action could never be carried out.
+     * The problem if the space is closed, its weights do not allow the vote, the author has too
+     * little weight, or an action could never be carried out.
      */
-    private static Optional<Problem> refusal(ProposalRow row, PublishingFacts facts) {
+    private static Optional<Problem> refusal(
+            ProposalRow row, PublishingFacts facts, WeightSource weights) {
         if (facts.closedReason() != null) {
             return Optional.of(ProposalProblem.spaceClosed(facts.closedReason()));
         }
-        if (facts.tokenProblem() != null) {
-            return Optional.of(ProposalProblem.TOKEN_NOT_READY.with(facts.tokenProblem()));
-        }
-        Optional<Problem> tooHeavy =
-                tooHeavyForSecret(facts)
-                        .filter(_ -> facts.token() == null && !isOneVoteEach(row, facts));
-        if (tooHeavy.isPresent()) {
-            return tooHeavy;
+        Optional<Problem> unfitWeights = weights.refusal(row, facts);
+        if (unfitWeights.isPresent()) {
+            return unfitWeights;
         }
         BigInteger least = facts.leastWeight();
         if (facts.ownWeight().compareTo(least) < 0) {
-            return Optional.of(belowThreshold(least, facts));
+            return Optional.of(belowThreshold(least, facts, weights));
         }
         return facts.refusedChanges().stream()
                 .findFirst()
@@ -168,24 +133,14 @@ public class ProposalPermissions {
                                 refused.why()));
     }
 
-    /** The problem if a secret vote by weight cannot be counted in the space. */
-    public static Optional<Problem> tooHeavyForSecret(PublishingFacts facts) {
-
-        return Optional.ofNullable(total(facts))
-                .filter(total -> total.compareTo(SecretLimits.WEIGHT) > 0)
-                .map(_ ->
-                        ProposalProblem.TOO_HEAVY_FOR_SECRET.with(
-                                "All weights together may be at most %s in a secret vote. Give weights fewer digits, or hold an open vote."
-                                        .formatted(facts.scale().text(SecretLimits.WEIGHT))));
-    }
-
-    private static Problem belowThreshold(BigInteger least, PublishingFacts facts) {
+    private static Problem belowThreshold(
+            BigInteger least, PublishingFacts facts, WeightSource weights) {
         BigInteger weight = facts.ownWeight();
         WeightScale scale = facts.scale();
         return ProposalProblem.PROPOSAL_THRESHOLD
                 .with(
                         "To publish a proposal in this space, your "
-                                + (facts.token() == null ? "own" : "own and delegated")
+                                + weights.thresholdWeightName()
                                 + " voting weight must be at least "
                                 + scale.text(least)
                                 + ". It is "
@@ -217,7 +172,7 @@ public class ProposalPermissions {
      */
     public CallerRole roleToStop(ProposalRow row, UUID userId) {
         if (row.isWrittenBy(userId)
-                && row.meeting() == null
+                && kinds.of(row).authorMayCancel()
                 && row.stateAt(clock.instant()) == ProposalState.PENDING) {
             return new CallerRole.Known(null);
         }

@@ -1,11 +1,10 @@
 package com.rechain.dao.proposal.proposal.lifecycle;
 
-import com.rechain.dao.platform.domain.meeting.MeetingPart;
-import com.rechain.dao.proposal.proposal.Cancellation;
 import com.rechain.dao.proposal.proposal.Proposal;
 import com.rechain.dao.proposal.proposal.ProposalRepository;
 import com.rechain.dao.proposal.proposal.ProposalRow;
 import com.rechain.dao.proposal.proposal.api.ProposalView;
+import com.rechain.dao.proposal.proposal.lifecycle.kind.VoteKinds;
 import com.rechain.dao.proposal.proposal.sorting.SortKeyHistory;
 import com.rechain.dao.proposal.proposal.sorting.SortKeys;
 import com.rechain.dao.proposal.proposal.state.ProposalChanged;
@@ -14,7 +13,6 @@ import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.event.Event;
 import java.time.Clock;
 import java.time.Instant;
-import java.util.Objects;
 import java.util.UUID;
 
 /**
@@ -26,19 +24,19 @@ public class ProposalTransitions {
     private final ProposalRepository proposals;
     private final SortKeyHistory sorting;
     private final Clock clock;
-    private final Event<MeetingVoteEnded> meetings;
+    private final VoteKinds kinds;
     private final Event<ProposalChanged> changes;
 
     ProposalTransitions(
             ProposalRepository proposals,
             SortKeyHistory sorting,
             Clock clock,
-            Event<MeetingVoteEnded> meetings,
+            VoteKinds kinds,
             Event<ProposalChanged> changes) {
         this.proposals = proposals;
         this.sorting = sorting;
         this.clock = clock;
-        this.meetings = meetings;
+        this.kinds = kinds;
         this.changes = changes;
     }
 
@@ -66,15 +64,9 @@ public class ProposalTransitions {
     /** Stores the changed {@code proposal} and fires {@link ProposalChanged}. */
     public LifecycleOutcome done(Proposal proposal, Transition transition, Instant now) {
         proposals.flush();
-        MeetingPart part = proposal.meeting();
-        if (part != null && transition == Transition.CANCELED) {
-            Cancellation cancellation =
-                    Objects.requireNonNull(ProposalRow.of(proposal).milestones().cancellation());
-            meetings.fire(
-                    new MeetingVoteEnded(
-                            part.meetingId(),
-                            proposal.id(),
-                            new MeetingVoteEnded.Canceled(cancellation)));
+        if (transition == Transition.CANCELED) {
+            ProposalRow vote = ProposalRow.of(proposal);
+            kinds.of(vote).onCanceled(vote);
         }
         changes.fire(new ProposalChanged(proposal.id(), proposal.spaceId(), transition));
         return new LifecycleOutcome.Changed(view(proposal, now));

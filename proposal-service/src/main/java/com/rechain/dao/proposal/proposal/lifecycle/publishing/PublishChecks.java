@@ -2,14 +2,12 @@ package com.rechain.dao.proposal.proposal.lifecycle.publishing;
 
 import com.rechain.dao.platform.domain.space.SpaceRole;
 import com.rechain.dao.platform.domain.space.SpaceSettings;
-import com.rechain.dao.platform.domain.weight.WeightScale;
 import com.rechain.dao.platform.problem.FieldError;
 import com.rechain.dao.platform.problem.PlatformProblem;
 import com.rechain.dao.platform.problem.Problem;
 import com.rechain.dao.proposal.ProposalProblem;
 import com.rechain.dao.proposal.proposal.Proposal;
 import com.rechain.dao.proposal.proposal.ProposalRepository;
-import com.rechain.dao.proposal.proposal.content.RuleErrors;
 import com.rechain.dao.proposal.proposal.draft.ContentCheck;
 import com.rechain.dao.proposal.proposal.lifecycle.ProposalPermissions.PublishPermission.Granted;
 import com.rechain.dao.proposal.proposal.state.ProposalStatus;
@@ -25,8 +23,8 @@ import org.jspecify.annotations.Nullable;
 /** The checks before a proposal is published that need more than the content of the draft. */
 @ApplicationScoped
 public class PublishChecks {
-    /** So far below the limit of a space, publishing needs no lock. */
-    private static final int FAR = 100;
+    /** Publishing needs no lock while a space is more than this far below its limit. */
+    private static final int LOCK_MARGIN = 100;
 
     private final ProposalRepository proposals;
 
@@ -39,17 +37,17 @@ public class PublishChecks {
      * its lock.
      */
     Optional<Problem> refuse(Proposal draft, Granted permission, Instant now) {
-        SpaceSettings settings = permission.settings();
+        SpaceSettings settings = permission.space().settings();
         return checkRole(draft, permission.role(), settings)
                 .or(() -> checkTexts(draft))
                 .or(() -> checkPredecessor(draft))
                 .or(() -> checkLimits(draft, settings, now))
-                .or(() -> checkSpace(draft.spaceId(), permission.mostOpen(), 1));
+                .or(() -> checkSpace(draft.spaceId(), permission.space().mostOpenProposals(), 1));
     }
 
     /** Checks that operators of the platform allow the space {@code more} undecided proposals. */
     public Optional<Problem> checkSpace(UUID spaceId, @Nullable Integer most, int more) {
-        if (most == null || proposals.countUndecided(spaceId) < most - FAR) {
+        if (most == null || proposals.countUndecided(spaceId) < most - LOCK_MARGIN) {
             return Optional.empty();
         }
         proposals.lockSpace(spaceId);
@@ -126,32 +124,9 @@ public class PublishChecks {
                                 .and("most", most));
     }
 
-    /** The problem if the space's default rules and the author's rules do not work together. */
-    static Problem invalidRules(List<FieldError> errors) {
-        return ProposalProblem.DEFAULT_RULES_UNFIT
-                .with("Set every rule in the proposal itself, or choose another voting system.")
-                .because(errors);
-    }
-
-    /** The problem if the decimals of the space have changed, and cannot hold an amount. */
-    static Problem unfitAmount(String field, WeightScale scale) {
-        String why =
-                "Weights in this space now have %d decimals, which cannot hold this amount."
-                        .formatted(scale.decimals());
-        return ProposalProblem.WEIGHTS_DO_NOT_FIT
-                .with("`" + field + "`: " + why + " Edit it, then publish again.")
-                .because(field, "exact", why);
-    }
-
-    /** The problem if the default rules ask for a runoff, which the other rules make impossible. */
-    static Problem impossibleRunoff() {
-        return ProposalProblem.DEFAULT_RULES_UNFIT
-                .with(
-                        "With the space's default rules, a tie needs a runoff, which is not possible. Set another value for rules.ties in the proposal.")
-                .because(List.of(RuleErrors.runoffImpossible()));
-    }
-
-    /** Requires a published predecessor. So proposals can never wait for each other in a circle. */
+    /**
+     * Requires a published predecessor, so that proposals cannot wait for each other in a cycle.
+     */
     private Optional<Problem> checkPredecessor(Proposal draft) {
         UUID id = draft.plan().predecessorId();
         if (id == null

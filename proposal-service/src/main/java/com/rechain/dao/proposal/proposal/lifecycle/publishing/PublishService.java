@@ -1,11 +1,12 @@
 package com.rechain.dao.proposal.proposal.lifecycle.publishing;
 
-import com.fasterxml.jackson.databind.JsonNode;
+import com.rechain.dao.platform.domain.space.PublishingFacts;
 import com.rechain.dao.platform.domain.weight.WeightScale;
 import com.rechain.dao.platform.problem.FieldError;
 import com.rechain.dao.platform.problem.Problem;
 import com.rechain.dao.proposal.ProposalConfig;
 import com.rechain.dao.proposal.proposal.Proposal;
+import com.rechain.dao.proposal.proposal.ProposalRow;
 import com.rechain.dao.proposal.proposal.api.IfMatch;
 import com.rechain.dao.proposal.proposal.content.FrozenSettings;
 import com.rechain.dao.proposal.proposal.content.RuleErrors;
@@ -15,10 +16,11 @@ import com.rechain.dao.proposal.proposal.lifecycle.LifecycleOutcome;
 import com.rechain.dao.proposal.proposal.lifecycle.ProposalEvents;
 import com.rechain.dao.proposal.proposal.lifecycle.ProposalPermissions.PublishPermission.Granted;
 import com.rechain.dao.proposal.proposal.lifecycle.ProposalTransitions;
+import com.rechain.dao.proposal.proposal.lifecycle.kind.RulesOutcome;
+import com.rechain.dao.proposal.proposal.lifecycle.kind.WeightSource;
 import com.rechain.dao.proposal.proposal.state.ProposalStatus;
 import com.rechain.dao.proposal.proposal.state.Transition;
 import com.rechain.dao.tally.rules.Rules;
-import com.rechain.dao.tally.rules.TokenRule;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.transaction.Transactional;
 import java.time.Instant;
@@ -79,30 +81,20 @@ public class PublishService {
 
     private LifecycleOutcome complete(
             Proposal draft, Granted permission, Instant startsAt, Instant now) {
-        WeightScale scale = permission.scale();
-        JsonNode defaults = permission.settings().settings().defaultRules();
-        RulesOutcome outcome =
-                RulesOutcome.complete(
-                        draft.wording(),
-                        draft.scale().decimals(),
-                        defaults,
-                        scale,
-                        permission.token());
-        if (outcome instanceof RulesOutcome.Complete(Rules complete)) {
-            outcome = SecretTokenRules.fit(complete, draft, permission.totalWeight());
-        }
-        return switch (outcome) {
+        PublishingFacts space = permission.space();
+        WeightSource weights = permission.weights();
+        return switch (weights.completeRules(ProposalRow.of(draft), space)) {
             case RulesOutcome.Refused(Problem problem) -> new LifecycleOutcome.Refused(problem);
             case RulesOutcome.Complete(Rules rules) when rules.needsMeeting() ->
                     new LifecycleOutcome.Refused(
-                            PublishChecks.invalidRules(List.of(RuleErrors.meetingNeeded())));
+                            RulesOutcome.invalidRules(List.of(RuleErrors.meetingNeeded()))
+                                    .problem());
             case RulesOutcome.Complete(Rules rules) -> {
-                TokenRule token = rules.token();
                 draft.convertTo(
                         new WeightScale(
-                                token == null ? scale.decimals() : token.weightDecimals(),
-                                rules.oneMemberOneVote() ? null : scale.unit()));
-                yield freeze(draft, rules, FrozenSettings.of(permission.settings()), startsAt, now);
+                                weights.decimals(rules, space),
+                                rules.oneMemberOneVote() ? null : space.scale().unit()));
+                yield freeze(draft, rules, FrozenSettings.of(space.settings()), startsAt, now);
             }
         };
     }

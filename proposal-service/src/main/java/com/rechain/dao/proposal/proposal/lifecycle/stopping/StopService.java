@@ -1,21 +1,21 @@
 package com.rechain.dao.proposal.proposal.lifecycle.stopping;
 
-import com.rechain.dao.platform.domain.meeting.MeetingForm;
-import com.rechain.dao.platform.domain.meeting.MeetingPart;
 import com.rechain.dao.platform.domain.space.SpaceRole;
 import com.rechain.dao.proposal.proposal.Proposal;
+import com.rechain.dao.proposal.proposal.ProposalRow;
 import com.rechain.dao.proposal.proposal.content.FrozenSettings;
-import com.rechain.dao.proposal.proposal.content.VotingSystems;
 import com.rechain.dao.proposal.proposal.lifecycle.LifecycleOutcome;
 import com.rechain.dao.proposal.proposal.lifecycle.ProposalEvents;
 import com.rechain.dao.proposal.proposal.lifecycle.ProposalTransitions;
+import com.rechain.dao.proposal.proposal.lifecycle.kind.VoteKind;
+import com.rechain.dao.proposal.proposal.lifecycle.kind.VoteKinds;
 import com.rechain.dao.proposal.proposal.state.ProposalState;
 import com.rechain.dao.proposal.proposal.state.ProposalStatus;
 import com.rechain.dao.proposal.proposal.state.Transition;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.transaction.Transactional;
 import java.time.Instant;
-import java.util.Objects;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -25,10 +25,12 @@ import org.jspecify.annotations.Nullable;
 public class StopService {
     private final ProposalTransitions transitions;
     private final ProposalEvents events;
+    private final VoteKinds kinds;
 
-    StopService(ProposalTransitions transitions, ProposalEvents events) {
+    StopService(ProposalTransitions transitions, ProposalEvents events, VoteKinds kinds) {
         this.transitions = transitions;
         this.events = events;
+        this.kinds = kinds;
     }
 
     /**
@@ -57,14 +59,17 @@ public class StopService {
     public void cancelUndecided(UUID proposalId, UUID by, String reason) {
         transitions.withLock(
                 proposalId,
-                (proposal, now) -> {
-                    if (proposal.status() != ProposalStatus.PUBLISHED) {
-                        return ProposalTransitions.wrongState(proposal, now);
-                    }
-                    proposal.cancel(by, reason, now);
-                    events.canceled(proposal, by, reason, now);
-                    return transitions.done(proposal, Transition.CANCELED, now);
-                });
+                (proposal, now) ->
+                        proposal.status() == ProposalStatus.PUBLISHED
+                                ? markCanceled(proposal, by, reason, now)
+                                : ProposalTransitions.wrongState(proposal, now));
+    }
+
+    /** The rights to cancel a proposal, weakest first. */
+    private enum Authority {
+        AUTHOR,
+        MODERATOR,
+        VETO
     }
 
     /** Who stops a proposal and why. The role is null if it was not needed. */
@@ -79,61 +84,46 @@ public class StopService {
     }
 
     private LifecycleOutcome cancel(Proposal proposal, Stop request, Instant now) {
-        if (isLedByAChair(proposal, now)) {
-            return new LifecycleOutcome.NotAllowed(
-                    "A vote in a meeting is canceled there, by the chair or an admin: POST /api/v1/meetings/%s/floor/votes/%s/cancel."
-                            .formatted(
-                                    Objects.requireNonNull(proposal.meeting()).meetingId(),
-                                    proposal.id()));
+        ProposalRow vote = ProposalRow.of(proposal);
+        VoteKind kind = kinds.of(vote);
+        Optional<String> refusal = kind.cancelRefusal(vote, now);
+        if (refusal.isPresent()) {
+            return new LifecycleOutcome.NotAllowed(refusal.get());
         }
-        boolean own = proposal.meeting() == null && proposal.authorId().equals(request.callerId());
-        if (!own && !request.moderates() && !request.mayVeto(proposal.enactment().terms())) {
-            return isStoppable(proposal.stateAt(now))
-                    ? new LifecycleOutcome.NotAllowed(whoCancels(proposal))
-                    : ProposalTransitions.wrongState(proposal, now);
+        Authority needed = neededToCancel(proposal.stateAt(now));
+        if (needed == null) {
+            return ProposalTransitions.wrongState(proposal, now);
         }
-        boolean open =
-                switch (proposal.stateAt(now)) {
-                    case SIGNING, PENDING -> true;
-                    case ACTIVE, TALLYING, HELD ->
-                            request.moderates() || request.mayVeto(proposal.enactment().terms());
-                    case CHALLENGE, QUEUED, EXECUTED_WITH_ERRORS ->
-                            request.mayVeto(proposal.enactment().terms());
-                    case DRAFT,
-                            COMPLETED,
-                            DEFEATED,
-                            NO_QUORUM,
-                            TIED,
-                            SURVEY_DONE,
-                            VETOED,
-                            EXECUTED,
-                            EXPIRED,
-                            CANCELED ->
-                            false;
-                };
-        if (!open) {
+        Authority held = authority(request, vote, kind);
+        if (held == null) {
+            return new LifecycleOutcome.NotAllowed(whoCancels(proposal));
+        }
+        if (held.compareTo(needed) < 0) {
             return ProposalTransitions.wrongState(proposal, now);
         }
         if (proposal.lease().isHeldAt(now)) {
             return new LifecycleOutcome.ActionRunning();
         }
-        proposal.cancel(request.callerId(), request.reason(), now);
-        events.canceled(proposal, request.callerId(), request.reason(), now);
+        return markCanceled(proposal, request.callerId(), request.reason(), now);
+    }
+
+    private LifecycleOutcome markCanceled(Proposal proposal, UUID by, String reason, Instant now) {
+        proposal.cancel(by, reason, now);
+        events.canceled(proposal, by, reason, now);
         return transitions.done(proposal, Transition.CANCELED, now);
     }
 
-    /**
-     * Canceling stays the way out for a held tally, and for a secret vote whose trustees are
-     * missing.
-     */
-    private static boolean isLedByAChair(Proposal proposal, Instant now) {
-        MeetingPart part = proposal.meeting();
-        ProposalState state = proposal.stateAt(now);
-        return part != null
-                && part.form() != MeetingForm.POSTAL
-                && state != ProposalState.HELD
-                && !(state == ProposalState.TALLYING
-                        && VotingSystems.rulesOf(proposal.wording()).isSecret());
+    /** The caller's strongest right to cancel the vote; null if there is none. */
+    private static @Nullable Authority authority(Stop request, ProposalRow vote, VoteKind kind) {
+        if (request.mayVeto(vote.enactment().terms())) {
+            return Authority.VETO;
+        }
+        if (request.moderates()) {
+            return Authority.MODERATOR;
+        }
+        return kind.authorMayCancel() && vote.isWrittenBy(request.callerId())
+                ? Authority.AUTHOR
+                : null;
     }
 
     private static String whoCancels(Proposal proposal) {
@@ -157,17 +147,12 @@ public class StopService {
                         .collect(Collectors.joining(", "));
     }
 
-    private static boolean isStoppable(ProposalState state) {
+    /** The weakest right that cancels a proposal in this state; null if it cannot be canceled. */
+    private static @Nullable Authority neededToCancel(ProposalState state) {
         return switch (state) {
-            case SIGNING,
-                    PENDING,
-                    ACTIVE,
-                    TALLYING,
-                    HELD,
-                    CHALLENGE,
-                    QUEUED,
-                    EXECUTED_WITH_ERRORS ->
-                    true;
+            case SIGNING, PENDING -> Authority.AUTHOR;
+            case ACTIVE, TALLYING, HELD -> Authority.MODERATOR;
+            case CHALLENGE, QUEUED, EXECUTED_WITH_ERRORS -> Authority.VETO;
             case DRAFT,
                     COMPLETED,
                     DEFEATED,
@@ -178,7 +163,7 @@ public class StopService {
                     EXECUTED,
                     EXPIRED,
                     CANCELED ->
-                    false;
+                    null;
         };
     }
 

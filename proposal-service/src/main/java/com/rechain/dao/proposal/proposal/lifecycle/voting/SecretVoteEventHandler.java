@@ -6,35 +6,44 @@ import com.rechain.dao.platform.background.event.EventHandler;
 import com.rechain.dao.platform.background.event.EventPayloads;
 import com.rechain.dao.platform.background.event.PoisonEventException;
 import com.rechain.dao.platform.background.event.outbox.Outbox;
-import com.rechain.dao.platform.domain.meeting.MeetingPart;
-import com.rechain.dao.proposal.proposal.ProposalRow;
+import com.rechain.dao.platform.storage.sql.Primary;
+import com.rechain.dao.proposal.proposal.ProposalRows;
+import com.rechain.dao.proposal.proposal.lifecycle.ProposalEvents;
 import com.rechain.dao.proposal.proposal.lifecycle.stopping.StopService;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Cancels the proposal of a vote that cannot have a result, and repeats on proposal-events that
- * trustees are needed.
+ * Cancels the proposal of a vote that cannot have a result, and forwards requests for trustees to
+ * the topic proposal-events.
  */
 @ApplicationScoped
 public class SecretVoteEventHandler implements EventHandler {
     private static final String FAILED = "vote.failed.v1";
     private static final String NEEDED = "trustees.needed.v1";
+    private static final String ASKED = "trustees.asked.v1";
 
-    /** Stands for the platform where a person is expected. */
+    /** The user id that is recorded when the platform itself cancels a vote. */
     private static final UUID PLATFORM = new UUID(0, 0);
 
     private final StopService stops;
     private final Outbox outbox;
     private final EventPayloads payloads;
-    private final MeetingProposals votes;
+    private final Primary primary;
+    private final ProposalEvents events;
 
     SecretVoteEventHandler(
-            StopService stops, Outbox outbox, EventPayloads payloads, MeetingProposals votes) {
-        this.votes = votes;
+            StopService stops,
+            Outbox outbox,
+            EventPayloads payloads,
+            Primary primary,
+            ProposalEvents events) {
+        this.primary = primary;
+        this.events = events;
         this.stops = stops;
         this.outbox = outbox;
         this.payloads = payloads;
@@ -67,15 +76,11 @@ public class SecretVoteEventHandler implements EventHandler {
         if (key == null) {
             throw new PoisonEventException("it has no spaceId");
         }
-        boolean isRehearsed =
-                needed.proposalId() != null
-                        && votes.find(key)
-                                .map(ProposalRow::meeting)
-                                .filter(MeetingPart::rehearsal)
-                                .isPresent();
-        if (!isRehearsed) {
-            outbox.append("trustees.asked.v1", key, needed);
-        }
+        Optional.ofNullable(needed.proposalId())
+                .flatMap(id -> ProposalRows.find(primary, id))
+                .ifPresentOrElse(
+                        vote -> events.append(ASKED, vote, needed),
+                        () -> outbox.append(ASKED, key, needed));
     }
 
     private void cancel(VoteFailed failed) {

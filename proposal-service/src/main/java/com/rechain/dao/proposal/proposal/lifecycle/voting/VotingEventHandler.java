@@ -10,6 +10,8 @@ import com.rechain.dao.proposal.proposal.Proposal;
 import com.rechain.dao.proposal.proposal.ProposalRepository;
 import com.rechain.dao.proposal.proposal.ProposalRow;
 import com.rechain.dao.proposal.proposal.lifecycle.ProposalEvents;
+import com.rechain.dao.proposal.proposal.lifecycle.kind.CertifiedResult;
+import com.rechain.dao.proposal.proposal.lifecycle.kind.VoteKinds;
 import com.rechain.dao.proposal.proposal.sorting.SortKeyHistory;
 import com.rechain.dao.proposal.proposal.sorting.SortKeys;
 import com.rechain.dao.proposal.proposal.state.ProposalChanged;
@@ -39,8 +41,7 @@ public class VotingEventHandler implements EventHandler {
     private final ProposalRepository proposals;
     private final SortKeyHistory sorting;
     private final StartAnnouncer starts;
-    private final RunoffPublisher runoffs;
-    private final MeetingProposals meetings;
+    private final VoteKinds kinds;
     private final ProposalEvents events;
     private final EventPayloads payloads;
     private final Clock clock;
@@ -50,8 +51,7 @@ public class VotingEventHandler implements EventHandler {
             ProposalRepository proposals,
             SortKeyHistory sorting,
             StartAnnouncer starts,
-            RunoffPublisher runoffs,
-            MeetingProposals meetings,
+            VoteKinds kinds,
             ProposalEvents events,
             EventPayloads payloads,
             Clock clock,
@@ -59,8 +59,7 @@ public class VotingEventHandler implements EventHandler {
         this.proposals = proposals;
         this.sorting = sorting;
         this.starts = starts;
-        this.runoffs = runoffs;
-        this.meetings = meetings;
+        this.kinds = kinds;
         this.events = events;
         this.payloads = payloads;
         this.clock = clock;
@@ -147,11 +146,8 @@ public class VotingEventHandler implements EventHandler {
             }
             CertifiedResult certified =
                     Objects.requireNonNullElse(result.result(), CertifiedResult.MISSING);
-            if (proposal.meeting() == null) {
-                runoffs.publishIfRequired(proposal, outcome, certified, clock.instant());
-            } else {
-                meetings.decided(ProposalRow.of(proposal), outcome, certified);
-            }
+            ProposalRow vote = ProposalRow.of(proposal);
+            kinds.of(vote).onDecided(vote, outcome, certified);
             changes.fire(
                     new ProposalChanged(proposal.id(), proposal.spaceId(), Transition.CONCLUDED));
         } else if (proposal.timeline().outcome() == null) {

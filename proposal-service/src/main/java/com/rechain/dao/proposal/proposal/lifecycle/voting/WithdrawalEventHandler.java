@@ -4,12 +4,12 @@ import com.rechain.dao.platform.background.event.Event;
 import com.rechain.dao.platform.background.event.EventHandler;
 import com.rechain.dao.platform.background.event.EventPayloads;
 import com.rechain.dao.platform.background.event.PoisonEventException;
-import com.rechain.dao.platform.background.event.outbox.Outbox;
-import com.rechain.dao.platform.domain.meeting.MeetingPart;
 import com.rechain.dao.proposal.proposal.Proposal;
+import com.rechain.dao.proposal.proposal.ProposalRow;
 import com.rechain.dao.proposal.proposal.lifecycle.LifecycleOutcome;
-import com.rechain.dao.proposal.proposal.lifecycle.MeetingCandidateWithdrawn;
+import com.rechain.dao.proposal.proposal.lifecycle.ProposalEvents;
 import com.rechain.dao.proposal.proposal.lifecycle.ProposalTransitions;
+import com.rechain.dao.proposal.proposal.lifecycle.kind.VoteKinds;
 import com.rechain.dao.proposal.proposal.state.ProposalState;
 import com.rechain.dao.proposal.proposal.state.Transition;
 import com.rechain.dao.tally.rules.ChangeOfVote;
@@ -22,7 +22,7 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Notes in a proposal that one of its candidates has withdrawn, and passes that on to
+ * Records in a proposal that one of its candidates has withdrawn, and passes that on to
  * notification-service, which does not read the topic of ballots.
  */
 @ApplicationScoped
@@ -30,20 +30,20 @@ public class WithdrawalEventHandler implements EventHandler {
 
     private final ProposalTransitions transitions;
     private final StartAnnouncer starts;
-    private final Outbox outbox;
+    private final ProposalEvents events;
     private final EventPayloads payloads;
-    private final jakarta.enterprise.event.Event<MeetingCandidateWithdrawn> meetings;
+    private final VoteKinds kinds;
 
     WithdrawalEventHandler(
             ProposalTransitions transitions,
             StartAnnouncer starts,
-            Outbox outbox,
+            ProposalEvents events,
             EventPayloads payloads,
-            jakarta.enterprise.event.Event<MeetingCandidateWithdrawn> meetings) {
-        this.meetings = meetings;
+            VoteKinds kinds) {
+        this.kinds = kinds;
         this.transitions = transitions;
         this.starts = starts;
-        this.outbox = outbox;
+        this.events = events;
         this.payloads = payloads;
     }
 
@@ -87,13 +87,9 @@ public class WithdrawalEventHandler implements EventHandler {
         }
         proposal.withdraw(choice, now);
         NamedWithdrawal named = named(proposal, choice, at);
-        if (!proposal.isRehearsed()) {
-            outbox.append("proposal.candidate-withdrawn.v1", proposal.id(), named);
-        }
-        MeetingPart part = proposal.meeting();
-        if (part != null) {
-            meetings.fire(new MeetingCandidateWithdrawn(part, named.candidate()));
-        }
+        ProposalRow vote = ProposalRow.of(proposal);
+        events.append("proposal.candidate-withdrawn.v1", vote, named);
+        kinds.of(vote).onCandidateWithdrawn(vote, named.candidate());
         return transitions.done(proposal, Transition.CANDIDATE_WITHDRAWN, now);
     }
 

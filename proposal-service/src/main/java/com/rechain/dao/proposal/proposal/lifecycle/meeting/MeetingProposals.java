@@ -1,4 +1,4 @@
-package com.rechain.dao.proposal.proposal.lifecycle.voting;
+package com.rechain.dao.proposal.proposal.lifecycle.meeting;
 
 import com.rechain.dao.platform.domain.meeting.Meeting;
 import com.rechain.dao.platform.domain.meeting.MeetingPart;
@@ -11,25 +11,19 @@ import com.rechain.dao.proposal.proposal.ProposalRow;
 import com.rechain.dao.proposal.proposal.ProposalRows;
 import com.rechain.dao.proposal.proposal.content.VotingSystems;
 import com.rechain.dao.proposal.proposal.content.Wording;
-import com.rechain.dao.proposal.proposal.draft.ContentCheck;
 import com.rechain.dao.proposal.proposal.draft.VersionRepository;
-import com.rechain.dao.proposal.proposal.lifecycle.MeetingVoteEnded;
 import com.rechain.dao.proposal.proposal.lifecycle.ProposalEvents;
 import com.rechain.dao.proposal.proposal.lifecycle.ProposalTransitions;
-import com.rechain.dao.proposal.proposal.state.ProposalOutcome;
 import com.rechain.dao.proposal.proposal.state.Transition;
 import com.rechain.dao.tally.rules.Rules;
 import jakarta.enterprise.context.ApplicationScoped;
-import jakarta.enterprise.event.Event;
 import jakarta.transaction.Transactional;
-import java.time.Duration;
 import java.time.Instant;
-import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
 
-/** Publishes the proposals that are the votes of meetings, and passes their results on. */
+/** Publishes the proposals that are the votes of meetings. */
 @ApplicationScoped
 public class MeetingProposals implements MeetingVotes {
 
@@ -38,21 +32,18 @@ public class MeetingProposals implements MeetingVotes {
     private final ProposalTransitions transitions;
     private final ProposalEvents events;
     private final Primary primary;
-    private final Event<MeetingVoteEnded> ended;
 
     MeetingProposals(
             ProposalRepository proposals,
             VersionRepository versions,
             ProposalTransitions transitions,
             ProposalEvents events,
-            Primary primary,
-            Event<MeetingVoteEnded> ended) {
+            Primary primary) {
         this.proposals = proposals;
         this.versions = versions;
         this.transitions = transitions;
         this.events = events;
         this.primary = primary;
-        this.ended = ended;
     }
 
     /** Publishes a wording that has complete rules and a start. The chair is its author. */
@@ -84,36 +75,13 @@ public class MeetingProposals implements MeetingVotes {
         transitions.done(vote, Transition.PUBLISHED, now);
     }
 
-    /** Locks a proposal. Events lock it before its meeting, so all callers must keep that order. */
+    /**
+     * Locks a proposal. Event handlers lock it before its meeting, so all callers must keep that
+     * order.
+     */
     @Transactional(Transactional.TxType.MANDATORY)
     public void lock(UUID id) {
         proposals.lock(id);
-    }
-
-    /**
-     * Tells the meeting of a result. It can arrive by a call, ahead of the event that concludes the
-     * proposal.
-     */
-    @Transactional
-    public void decided(ProposalRow vote, ProposalOutcome outcome, CertifiedResult result) {
-        Wording first = vote.wording();
-        Wording second =
-                result.runoff(VotingSystems.rulesOf(first), outcome)
-                        .map(runoff -> runoff.wording(first, Duration.ZERO, first.endsAt()))
-                        .orElse(null);
-        boolean hasOptions = !first.choices().equals(ContentCheck.BASIC_CHOICES);
-        ended.fire(
-                new MeetingVoteEnded(
-                        Objects.requireNonNull(vote.meeting()).meetingId(),
-                        vote.id(),
-                        result.decidesNothing(outcome)
-                                ? new MeetingVoteEnded.Empty(outcome.name())
-                                : new MeetingVoteEnded.Decided(
-                                        outcome.name(),
-                                        hasOptions
-                                                ? result.winnersAmong(first.choices())
-                                                : List.of(),
-                                        second)));
     }
 
     public Optional<ProposalRow> find(UUID id) {

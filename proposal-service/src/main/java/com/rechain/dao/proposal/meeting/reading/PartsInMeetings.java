@@ -1,4 +1,4 @@
-package com.rechain.dao.proposal.personaldata;
+package com.rechain.dao.proposal.meeting.reading;
 
 import com.rechain.dao.platform.domain.meeting.Meeting;
 import com.rechain.dao.platform.domain.meeting.MeetingAmendment;
@@ -15,8 +15,8 @@ import java.util.UUID;
 import java.util.stream.Stream;
 
 /**
- * The offices that a person has held in meetings, their amendments, and the votes that they were
- * excluded from.
+ * Exports a person's data from meetings: the offices they held, their amendments, and the votes
+ * that they were excluded from.
  */
 @ApplicationScoped
 class PartsInMeetings implements PersonalData {

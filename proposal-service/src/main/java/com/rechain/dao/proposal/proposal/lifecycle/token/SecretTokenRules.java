@@ -1,48 +1,51 @@
-package com.rechain.dao.proposal.proposal.lifecycle.publishing;
+package com.rechain.dao.proposal.proposal.lifecycle.token;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.rechain.dao.platform.domain.weight.RuleAmounts;
 import com.rechain.dao.proposal.ProposalProblem;
-import com.rechain.dao.proposal.proposal.Proposal;
+import com.rechain.dao.proposal.proposal.ProposalRow;
 import com.rechain.dao.proposal.proposal.action.Action;
 import com.rechain.dao.proposal.proposal.content.WeightAmounts;
 import com.rechain.dao.proposal.proposal.content.Wording;
+import com.rechain.dao.proposal.proposal.lifecycle.kind.RulesOutcome;
 import com.rechain.dao.tally.rules.Rules;
 import com.rechain.dao.tally.rules.SecretLimits;
 import com.rechain.dao.tally.rules.TokenRule;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.math.RoundingMode;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Gives the secret vote of a token fewer decimals than its space has, if the total weight could
- * otherwise not be decrypted.
+ * Reduces the decimals of a secret vote in a token space, if its total weight would otherwise be
+ * too large to decrypt.
  */
 final class SecretTokenRules {
-    /** The total is from an earlier block than the vote's, so it gets room to grow. */
+    /** The total weight is read before the vote's snapshot block, and may grow until then. */
     private static final BigInteger HEADROOM = BigInteger.TWO;
 
     private SecretTokenRules() {}
 
-    /** Fits complete rules to the {@code total} weight. Both have the decimals of the space. */
-    static RulesOutcome fit(Rules rules, Proposal draft, @Nullable BigInteger total) {
-        TokenRule token = rules.token();
-        if (token == null || total == null || !rules.isSecret()) {
+    /** Fits complete rules to the total weight. Both have the decimals of the space. */
+    static RulesOutcome fit(Rules rules, ProposalRow draft, @Nullable String totalWeight) {
+        if (totalWeight == null || !rules.isSecret()) {
             return new RulesOutcome.Complete(rules);
         }
-        int ofSpace = token.weightDecimals();
-        if (total.divide(BigInteger.TEN.pow(ofSpace)).compareTo(SecretLimits.WEIGHT) > 0) {
+        BigInteger total = new BigInteger(totalWeight);
+        TokenRule token = Objects.requireNonNull(rules.token());
+        int spaceDecimals = token.weightDecimals();
+        if (total.divide(BigInteger.TEN.pow(spaceDecimals)).compareTo(SecretLimits.WEIGHT) > 0) {
             return refused(
                     "At most %d tokens can take part in a secret vote. Exclude large holders, or hold an open vote."
                             .formatted(SecretLimits.WEIGHT));
         }
-        int most = TokenRule.weightDecimalsFor(total, ofSpace);
+        int most = TokenRule.weightDecimalsFor(total, spaceDecimals);
         return IntStream.rangeClosed(
-                        TokenRule.weightDecimalsFor(total.multiply(HEADROOM), ofSpace), most)
-                .filter(decimals -> decimals == ofSpace || canConvert(draft, decimals))
+                        TokenRule.weightDecimalsFor(total.multiply(HEADROOM), spaceDecimals), most)
+                .filter(decimals -> decimals == spaceDecimals || canConvert(draft, decimals))
                 .mapToObj(decimals -> convert(rules, token, decimals))
                 .flatMap(Optional::stream)
                 .findFirst()
@@ -54,7 +57,7 @@ final class SecretTokenRules {
     }
 
     /** An action's minimum balance is never converted, so voters would be shown a wrong amount. */
-    private static boolean canConvert(Proposal draft, int decimals) {
+    private static boolean canConvert(ProposalRow draft, int decimals) {
         Wording wording = draft.wording();
         return wording.plan().actions().stream()
                         .noneMatch(action ->

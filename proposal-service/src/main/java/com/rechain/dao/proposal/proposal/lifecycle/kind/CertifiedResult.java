@@ -1,4 +1,4 @@
-package com.rechain.dao.proposal.proposal.lifecycle.voting;
+package com.rechain.dao.proposal.proposal.lifecycle.kind;
 
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import com.rechain.dao.proposal.proposal.content.Runoff;
@@ -26,33 +26,33 @@ public record CertifiedResult(
     @JsonIgnoreProperties(ignoreUnknown = true)
     record Cast(@Nullable String ballots) {}
 
-    /** An optimistic vote succeeds without ballots, and has then decided something. */
-    boolean decidesNothing(ProposalOutcome outcome) {
+    /** Whether no ballot was cast. An optimistic vote that succeeds that way still decides. */
+    public boolean decidesNothing(ProposalOutcome outcome) {
         return outcome != ProposalOutcome.SUCCEEDED && cast != null && "0".equals(cast.ballots());
     }
 
-    List<String> winnersAmong(List<String> choices) {
+    public List<String> winnersAmong(List<String> choices) {
         return IntStream.range(0, choices.size())
                 .filter(i -> winners != null && winners.contains(i + 1))
                 .mapToObj(choices::get)
                 .toList();
     }
 
-    Optional<Runoff> runoff(Rules rules, ProposalOutcome outcome) {
+    public Optional<Runoff> runoff(Rules rules, ProposalOutcome outcome) {
         int elected = winners == null ? 0 : winners.size();
         if (election != null && election.secondRound() != null) {
             return Optional.of(
                     new Runoff(rules, Runoff.Cause.NO_MAJORITY, election.secondRound(), elected));
         }
-        List<Integer> level = tied == null ? List.of() : tied;
+        List<Integer> tiedOptions = tied == null ? List.of() : tied;
         // An election can fill some seats, and have a tie for the last ones.
         boolean isTie =
                 outcome == ProposalOutcome.TIED
                         || (outcome == ProposalOutcome.SUCCEEDED
                                 && rules.isElection()
-                                && !level.isEmpty());
+                                && !tiedOptions.isEmpty());
         return isTie && RunoffRules.isRequiredBy(rules)
-                ? Optional.of(new Runoff(rules, Runoff.Cause.TIE, level, elected))
+                ? Optional.of(new Runoff(rules, Runoff.Cause.TIE, tiedOptions, elected))
                 : Optional.empty();
     }
 }

@@ -1,0 +1,26 @@
+package com.rechain.dao.proposal.proposal.lifecycle.kind;
+
+import com.rechain.dao.platform.domain.space.PublishingFacts;
+import com.rechain.dao.platform.problem.Problem;
+import com.rechain.dao.proposal.proposal.ProposalRow;
+import com.rechain.dao.tally.rules.Rules;
+import java.util.Optional;
+
+/** Where the voting weights of a space come from, and what that means for publishing a draft. */
+public interface WeightSource {
+    boolean appliesTo(PublishingFacts space);
+
+    /** Why the draft cannot be put to a vote with these weights. */
+    Optional<Problem> refusal(ProposalRow draft, PublishingFacts space);
+
+    /** The name, in error messages, of the author's weight that counts toward the threshold. */
+    String thresholdWeightName();
+
+    /** Completes the rules of the draft, so that they can be frozen. */
+    RulesOutcome completeRules(ProposalRow draft, PublishingFacts space);
+
+    /** The decimals of weights in a vote with these complete rules. */
+    default int decimals(Rules rules, PublishingFacts space) {
+        return space.scale().decimals();
+    }
+}
