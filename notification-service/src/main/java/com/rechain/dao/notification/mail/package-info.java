@@ -2,8 +2,8 @@
  * Mail. {@code queue} stores the mails that wait, and {@code sending} claims the due ones. {@code
  * check} drops outdated or unwanted news, {@code compose} builds the content, {@code render} writes
  * the text with {@code phrase} and {@code voteresult}, and {@code smtp} delivers it. {@code
- * unsubscribe} serves the link at the end of a mail. {@code meeting} has the kinds and the facts of
- * the mails about a general meeting.
+ * unsubscribe} serves the link at the end of a mail. {@code meeting} queues and composes the mails
+ * about a general meeting.
  *
  * <p>To add a mail about news, which people can turn off:
  *

@@ -7,6 +7,7 @@ import com.rechain.dao.notification.facts.copy.KnownProposal;
 import com.rechain.dao.notification.facts.copy.Proposals;
 import com.rechain.dao.notification.facts.copy.ReminderTime;
 import com.rechain.dao.notification.facts.copy.VotePhase;
+import com.rechain.dao.notification.facts.kind.VoteMessage;
 import com.rechain.dao.platform.domain.meeting.MeetingPart;
 import com.rechain.dao.platform.domain.proposalservice.ProposalServiceApi;
 import com.rechain.dao.platform.domain.proposalservice.ProposalServiceApi.VoteResponse;
@@ -76,8 +77,8 @@ public class ProposalBackfill {
     }
 
     /**
-     * The proposal without what has happened since the installation: the events of that are still
-     * to come. A reminder that was due before is not caught up on.
+     * The proposal as it was when this service was installed; later changes arrive as events. A
+     * reminder that was due before the installation is skipped.
      */
     static EarlierProposal earlier(VoteResponse vote, Instant installedAt) {
         boolean over =
@@ -89,9 +90,7 @@ public class ProposalBackfill {
         Instant remindAt =
                 startedAt == null ? null : ReminderTime.of(startedAt, vote.endsAt(), startedAt);
         MeetingPart meeting = vote.meeting();
-        boolean reminds =
-                meeting == null && phase == VotePhase.OPEN && !isBefore(remindAt, installedAt);
-        return new EarlierProposal(
+        KnownProposal proposal =
                 new KnownProposal(
                         vote.proposalId(),
                         vote.spaceId(),
@@ -102,8 +101,12 @@ public class ProposalBackfill {
                         startedAt,
                         vote.endsAt(),
                         meeting == null ? null : meeting.form(),
-                        false),
-                reminds ? remindAt : null);
+                        false);
+        boolean reminds =
+                proposal.kind().sends(VoteMessage.REMINDER)
+                        && phase == VotePhase.OPEN
+                        && !isBefore(remindAt, installedAt);
+        return new EarlierProposal(proposal, reminds ? remindAt : null);
     }
 
     private static boolean isBefore(@Nullable Instant instant, Instant other) {

@@ -1,5 +1,7 @@
 package com.rechain.dao.notification.facts.copy;
 
+import com.rechain.dao.notification.facts.kind.VoteKind;
+import com.rechain.dao.notification.facts.kind.VoteKinds;
 import com.rechain.dao.platform.domain.meeting.MeetingForm;
 import java.time.Instant;
 import java.util.UUID;
@@ -10,7 +12,8 @@ import org.jspecify.annotations.Nullable;
  *
  * @param startedAt when voting began; null before that
  * @param meetingForm null unless it is a vote of a meeting
- * @param byToken whether the holders of a token vote; the members of the space only follow it
+ * @param byToken whether the holders of an ERC-20 token vote; the members of the space only follow
+ *     it
  */
 public record KnownProposal(
         UUID id,
@@ -24,9 +27,8 @@ public record KnownProposal(
         @Nullable MeetingForm meetingForm,
         boolean byToken) {
 
-    /** Whether the mails of a meeting take the place of its own. */
-    public boolean isOfMeeting() {
-        return meetingForm != null;
+    public VoteKind kind() {
+        return VoteKinds.of(meetingForm, byToken);
     }
 
     /** Whether people can vote at {@code now}. */

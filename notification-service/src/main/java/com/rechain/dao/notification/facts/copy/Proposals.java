@@ -2,6 +2,7 @@ package com.rechain.dao.notification.facts.copy;
 
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
+import com.rechain.dao.notification.facts.kind.VoteMessage;
 import com.rechain.dao.platform.domain.meeting.MeetingForm;
 import com.rechain.dao.platform.storage.sql.Columns;
 import com.rechain.dao.platform.storage.sql.Primary;
@@ -44,7 +45,7 @@ public class Proposals {
             UPDATE proposal SET phase = 'OPEN', started_at = ?, remind_at = ?
             WHERE id = ? AND phase = 'PUBLISHED'\
             """;
-    // A vote whose voters were reminded stays without a reminder, also if its end moves.
+    // Once the reminder is sent, moving the end does not plan another one.
     private static final String MOVE_END =
             """
             UPDATE proposal SET ends_at = ?, remind_at = CASE WHEN remind_at IS NULL THEN NULL ELSE ? END
@@ -101,23 +102,23 @@ public class Proposals {
         primary.call(insert::update);
     }
 
-    /** Notes that the holders of a token vote. A backfill may have stored the proposal already. */
+    /** Records that token holders vote. A backfill may have stored the proposal already. */
     public void markByToken(UUID id) {
         update(BY_TOKEN, id);
     }
 
-    /** Notes that voting has begun, and plans the reminder. */
+    /** Records that voting has begun, and plans the reminder. */
     public void open(KnownProposal proposal, Instant startedAt, Instant now) {
         update(
                 OPEN,
                 startedAt,
-                proposal.isOfMeeting()
-                        ? null
-                        : ReminderTime.first(startedAt, proposal.endsAt(), now),
+                proposal.kind().sends(VoteMessage.REMINDER)
+                        ? ReminderTime.first(startedAt, proposal.endsAt(), now)
+                        : null,
                 proposal.id());
     }
 
-    /** Notes that the end of the vote has moved, and with it the reminder. */
+    /** Records that the end of the vote has moved, and with it the reminder. */
     public void moveEnd(KnownProposal proposal, Instant endsAt) {
         Instant startedAt = proposal.startedAt();
         Instant remindAt =
@@ -125,7 +126,7 @@ public class Proposals {
         update(MOVE_END, endsAt, remindAt, proposal.id());
     }
 
-    /** Notes that the vote is over or canceled. */
+    /** Records that the vote is over or canceled. */
     public void close(UUID id) {
         update(CLOSE, id);
     }
@@ -148,7 +149,7 @@ public class Proposals {
     }
 
     /**
-     * Notes a reminder. Returns false, and notes nothing, if the last one was less than {@code
+     * Records a reminder. Returns false, and changes nothing, if the last one was less than {@code
      * pause} ago.
      */
     public boolean markReminded(UUID id, Instant now, Duration pause) {
@@ -176,7 +177,7 @@ public class Proposals {
         return stored.getIfPresent(id) != null;
     }
 
-    /** Notes that the proposal is committed. */
+    /** Records that the proposal is committed. */
     public void noteStored(UUID id) {
         stored.put(id, true);
     }

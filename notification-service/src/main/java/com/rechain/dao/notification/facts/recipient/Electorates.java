@@ -4,12 +4,14 @@ import com.rechain.dao.notification.facts.client.VotingServiceApi;
 import com.rechain.dao.notification.facts.client.VotingServiceApi.UnclaimedInvitee;
 import com.rechain.dao.notification.facts.client.VotingServiceApi.VoterPage;
 import com.rechain.dao.notification.facts.copy.KnownProposal;
+import com.rechain.dao.notification.facts.kind.VoteKind;
 import com.rechain.dao.platform.domain.userservice.BulkCalls;
 import com.rechain.dao.platform.domain.userservice.ElectorateApi;
 import com.rechain.dao.platform.domain.userservice.ElectorateApi.ElectoratePage;
 import com.rechain.dao.platform.domain.userservice.ElectorateApi.Entry;
 import com.rechain.dao.platform.domain.userservice.ElectorateApi.InviteeContact;
 import com.rechain.dao.platform.domain.userservice.IdsRequest;
+import jakarta.annotation.Priority;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.ws.rs.NotFoundException;
 import java.time.Instant;
@@ -22,22 +24,23 @@ import org.eclipse.microprofile.rest.client.inject.RestClient;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tells who can vote and who has not yet, page by page. It throws if there is no response: the
- * announcement waits and is continued later.
+ * The ordinary audience: the voters of a vote, page by page. It throws if a service does not
+ * respond; the announcement is then continued later.
  */
 @ApplicationScoped
-public class Electorates {
+@Priority(-1)
+public class Electorates implements Audience {
     private final ElectorateApi users;
     private final VotingServiceApi votes;
-    private final Followers followers;
 
-    Electorates(
-            @RestClient ElectorateApi users,
-            @RestClient VotingServiceApi votes,
-            Followers followers) {
+    Electorates(@RestClient ElectorateApi users, @RestClient VotingServiceApi votes) {
         this.users = users;
         this.votes = votes;
-        this.followers = followers;
+    }
+
+    @Override
+    public boolean appliesTo(VoteKind kind) {
+        return true;
     }
 
     /** The voters without a ballot of their own. */
@@ -46,27 +49,26 @@ public class Electorates {
         return recipients(spaceId, votes.missingVoters(proposalId, true, after, limit));
     }
 
-    /**
-     * Like {@link #withoutBallot}, but without the voters whose whole weight delegates have cast.
-     * Of the holders of a token, it has only the followers.
-     */
+    @Override
     public RecipientPage missing(KnownProposal proposal, @Nullable UUID after, int limit) {
-        return proposal.byToken()
-                ? followers.missing(proposal, after, limit)
-                : recipients(
-                        proposal.spaceId(),
-                        votes.missingVoters(proposal.id(), false, after, limit));
+        return recipients(
+                proposal.spaceId(), votes.missingVoters(proposal.id(), false, after, limit));
     }
 
     /**
      * All people who could vote on the proposal, also those who have joined by an invitation since
-     * it began. If voting-service is too old to tell, it is the members who had weight at the
-     * start.
+     * it began. If an older voting-service has no route for that, returns the members who had
+     * weight at the start.
      */
-    public RecipientPage all(
-            UUID proposalId, UUID spaceId, Instant startedAt, @Nullable UUID after, int limit) {
+    @Override
+    public RecipientPage all(KnownProposal proposal, @Nullable UUID after, int limit) {
+        UUID spaceId = proposal.spaceId();
+        Instant startedAt = proposal.startedAt();
+        if (startedAt == null) {
+            return new RecipientPage(List.of(), null);
+        }
         try {
-            return recipients(spaceId, votes.voters(proposalId, after, limit));
+            return recipients(spaceId, votes.voters(proposal.id(), after, limit));
         } catch (NotFoundException _) {
             ElectoratePage page = users.electorate(spaceId, startedAt.toString(), after, limit);
             return new RecipientPage(

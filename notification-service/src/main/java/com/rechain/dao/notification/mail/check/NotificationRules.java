@@ -1,6 +1,7 @@
 package com.rechain.dao.notification.mail.check;
 
 import com.rechain.dao.notification.facts.copy.KnownProposal;
+import com.rechain.dao.notification.facts.kind.VoteMessage;
 import com.rechain.dao.notification.facts.recipient.MailLink;
 import com.rechain.dao.notification.news.feed.Notification;
 import com.rechain.dao.notification.news.feed.NotificationEvent;
@@ -45,7 +46,7 @@ final class NotificationRules {
         };
     }
 
-    /** Whether the present text of the comment mentions the reader. */
+    /** Whether the current text of the comment mentions the reader. */
     boolean isMentioned() {
         return facts.comment(
                 news,
@@ -54,7 +55,7 @@ final class NotificationRules {
 
     private boolean isInvited() {
         UUID linkId = news.linkId();
-        // An account that had no confirmed address at the time got no link.
+        // An account that had no confirmed mail address at the time got no link.
         return linkId == null
                 ? reader().invited()
                 : facts.links().get(linkId) instanceof MailLink.Open;
@@ -66,7 +67,8 @@ final class NotificationRules {
                 && proposal.isOpenAt(facts.now())
                 && reader().isMember()
                 && (news.isWithdrawal()
-                        || (proposal.byToken() && news.kind() == NotificationKind.VOTE_OPENED)
+                        || (proposal.kind().sends(VoteMessage.OPENING_WITHOUT_BALLOT_CHECK)
+                                && news.kind() == NotificationKind.VOTE_OPENED)
                         || facts.missingVoters().apply(proposal.id()).contains(person.id()));
     }
 

@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Writes the mails that confirm a ballot which was cast with a personal link. */
 @ApplicationScoped
-class BallotMailComposer {
+class BallotMailComposer implements BatchComposer {
     private final Phrases phrases;
     private final MailRenderer writer;
     private final MailButtons buttons;
@@ -64,8 +64,13 @@ class BallotMailComposer {
             @Nullable String timeZone,
             Map<UUID, String> paths) {}
 
-    /** Returns the function that writes each of these mails. */
-    Function<ClaimedMail, ComposeOutcome> writerOf(List<ClaimedMail> mails) {
+    @Override
+    public String mailKind() {
+        return ClaimedMail.LINK_BALLOT;
+    }
+
+    @Override
+    public Function<ClaimedMail, ComposeOutcome> writerOf(List<ClaimedMail> mails) {
         Supplier<Map<UUID, Contact>> voters =
                 BatchLookup.once(() ->
                         contacts.of(mails.stream().map(BallotMailComposer::voterId).toList()));

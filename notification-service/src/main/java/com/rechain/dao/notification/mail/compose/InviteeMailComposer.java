@@ -27,7 +27,7 @@ import java.util.function.Supplier;
  * invitation.
  */
 @ApplicationScoped
-class InviteeMailComposer {
+class InviteeMailComposer implements BatchComposer {
     private final InviteeMailCheck check;
     private final MailFactsReader facts;
     private final MailItems items;
@@ -53,8 +53,13 @@ class InviteeMailComposer {
         this.clock = clock;
     }
 
-    /** Returns the function that writes each of these mails. */
-    Function<ClaimedMail, ComposeOutcome> writerOf(List<ClaimedMail> mails) {
+    @Override
+    public String mailKind() {
+        return InviteeMails.KIND;
+    }
+
+    @Override
+    public Function<ClaimedMail, ComposeOutcome> writerOf(List<ClaimedMail> mails) {
         Function<ClaimedMail, Optional<InviteeNews>> current = check.newsOf(mails);
         Supplier<MailFacts> known =
                 BatchLookup.once(

@@ -4,11 +4,12 @@ import com.rechain.dao.notification.mail.check.BatchLookup;
 import com.rechain.dao.notification.mail.check.PresentFacts;
 import com.rechain.dao.notification.mail.check.PresentFactsReader;
 import com.rechain.dao.notification.mail.queue.ClaimedMail;
-import com.rechain.dao.notification.mail.queue.InviteeMails;
-import com.rechain.dao.notification.mail.queue.MeetingMails;
 import com.rechain.dao.notification.mail.render.MailFacts;
+import io.quarkus.arc.All;
 import jakarta.enterprise.context.ApplicationScoped;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
@@ -18,26 +19,20 @@ public class MailComposer {
     private final MailFactsReader facts;
     private final PresentFactsReader present;
     private final NotificationMailComposer notifications;
-    private final BallotMailComposer ballots;
     private final RequestedMailComposer requested;
-    private final InviteeMailComposer invitees;
-    private final MeetingMailComposer meetings;
+    private final List<BatchComposer> composers;
 
     MailComposer(
             MailFactsReader facts,
             PresentFactsReader present,
             NotificationMailComposer notifications,
-            BallotMailComposer ballots,
             RequestedMailComposer requested,
-            InviteeMailComposer invitees,
-            MeetingMailComposer meetings) {
+            @All List<BatchComposer> composers) {
         this.facts = facts;
         this.present = present;
         this.notifications = notifications;
-        this.ballots = ballots;
         this.requested = requested;
-        this.invitees = invitees;
-        this.meetings = meetings;
+        this.composers = composers;
     }
 
     /**
@@ -53,23 +48,17 @@ public class MailComposer {
                 BatchLookup.once(() ->
                         present.read(news.get().all(), news.get().proposals(), news.get().links()));
         Function<ClaimedMail, ComposeOutcome> request = requested.writerOf(mails);
-        Function<ClaimedMail, ComposeOutcome> ballot =
-                ballots.writerOf(mails.stream().filter(ClaimedMail::confirmsBallot).toList());
-        Function<ClaimedMail, ComposeOutcome> invitee =
-                invitees.writerOf(mails.stream().filter(InviteeMails::isOne).toList());
-        Function<ClaimedMail, ComposeOutcome> meeting =
-                meetings.writerOf(mails.stream().filter(MeetingMails::isOne).toList());
-        return mail -> {
-            if (MeetingMails.isOne(mail)) {
-                return meeting.apply(mail);
-            }
-            if (InviteeMails.isOne(mail)) {
-                return invitee.apply(mail);
-            }
-            if (mail.isAboutNotifications()) {
-                return notifications.write(mail, news.get(), now.get());
-            }
-            return mail.confirmsBallot() ? ballot.apply(mail) : request.apply(mail);
-        };
+        Map<String, Function<ClaimedMail, ComposeOutcome>> writers = new HashMap<>();
+        for (BatchComposer composer : composers) {
+            String kind = composer.mailKind();
+            writers.put(
+                    kind,
+                    composer.writerOf(
+                            mails.stream().filter(mail -> mail.kind().equals(kind)).toList()));
+        }
+        return mail ->
+                mail.isAboutNotifications()
+                        ? notifications.write(mail, news.get(), now.get())
+                        : writers.getOrDefault(mail.kind(), request).apply(mail);
     }
 }

@@ -128,7 +128,7 @@ public class RequestedMailComposer {
                 code == null ? null : code.replaceAll("(\\d{4})(?=\\d)", "$1 "));
     }
 
-    String unsubscribeUrl(MailInvitee reader, Language language) {
+    public String unsubscribeUrl(MailInvitee reader, Language language) {
         UUID accountId = reader.accountId();
         UUID readerId = accountId == null ? reader.mailboxId() : accountId;
         return unsubscribe.url(

@@ -3,29 +3,29 @@ package com.rechain.dao.notification.mail.meeting;
 /** The mails about a meeting. */
 public enum MeetingMailKind {
     NOTICE,
-    /** A postal meeting ends soon. */
+    /** The postal deadline is near. */
     REMINDER,
     /** The postal deadline was extended. */
     EXTENDED,
     CANCELED,
-    /** The results, and each ballot in the reader's name. */
+    /** The results, and each ballot cast in the reader's name. */
     RESULTS,
     LINK_USED,
     CODE_USED,
     /** The whole notice again, after a correction or a postponement. */
     CORRECTED,
     ADDENDUM,
-    /** To the holder of a proxy. */
+    /** Tells the proxy holder that a member has given them a proxy. */
     PROXY_GIVEN,
     PROXY_ENDED,
-    /** To a member whose proxy an officer has entered. */
+    /** Tells a member that an officer has entered a proxy in their name. */
     PROXY_ENTERED;
 
     public boolean hasAgenda() {
         return this == NOTICE || this == CORRECTED;
     }
 
-    /** Whether a reader who has turned off such mail is left out. */
+    /** Whether the mail is skipped for a reader who has turned such mails off. */
     public boolean followsPreferences(boolean isInvitee) {
         return isInvitee ? !hasAgenda() && this != CANCELED : this == REMINDER;
     }

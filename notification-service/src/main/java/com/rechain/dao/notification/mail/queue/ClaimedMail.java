@@ -66,8 +66,4 @@ public record ClaimedMail(
     public boolean isForWallet() {
         return accountId != null && accountId.version() == 8;
     }
-
-    public boolean confirmsBallot() {
-        return kind.equals(LINK_BALLOT);
-    }
 }

@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
  */
 @ApplicationScoped
 public class InviteeMails {
-    private static final String KIND = "INVITEE_NEWS";
+    public static final String KIND = "INVITEE_NEWS";
     private static final String ADD =
             "INSERT IGNORE INTO mail (id, kind, details, urgent, state, tries, due_at, give_up_at, created_at) VALUES ";
 

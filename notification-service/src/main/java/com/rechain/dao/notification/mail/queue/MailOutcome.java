@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  * @param remark why it was not sent; empty if it was
  * @param nextTry null if it is not tried again
  */
-record MailOutcome(ClaimedMail mail, String name, String remark, @Nullable Instant nextTry) {
+public record MailOutcome(ClaimedMail mail, String name, String remark, @Nullable Instant nextTry) {
     private static final int LONGEST_REMARK = 300;
 
     /**
@@ -47,6 +47,12 @@ record MailOutcome(ClaimedMail mail, String name, String remark, @Nullable Insta
 
     boolean pausesQueue() {
         return name.equals("PAUSED");
+    }
+
+    /** Whether the mail has ended, or has failed often enough to report the delay. */
+    public boolean isWorthReporting() {
+        return nextTry == null
+                || (countsAsTry() && mail.tries() >= InvitationMailReports.DELAYED_AFTER_TRIES);
     }
 
     boolean countsAsTry() {

@@ -4,6 +4,7 @@ import com.rechain.dao.notification.mail.MailConfig;
 import com.rechain.dao.platform.storage.sql.Primary;
 import com.rechain.dao.platform.storage.sql.Sql;
 import io.micrometer.core.instrument.MeterRegistry;
+import io.quarkus.arc.All;
 import io.quarkus.scheduler.Scheduled;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.transaction.Transactional;
@@ -33,7 +34,7 @@ public class MailQueue {
     private final MailRows rows;
     private final MailRateLimit gate;
     private final InvitationMailReports reports;
-    private final MeetingMails meetings;
+    private final List<MailOutcomeListener> listeners;
     private final MailConfig config;
     private final MeterRegistry metrics;
     private final Clock clock;
@@ -46,7 +47,7 @@ public class MailQueue {
             MailRows rows,
             MailRateLimit gate,
             InvitationMailReports reports,
-            MeetingMails meetings,
+            @All List<MailOutcomeListener> listeners,
             MailConfig config,
             MeterRegistry metrics,
             Clock clock) {
@@ -54,7 +55,7 @@ public class MailQueue {
         this.rows = rows;
         this.gate = gate;
         this.reports = reports;
-        this.meetings = meetings;
+        this.listeners = listeners;
         this.config = config;
         this.metrics = metrics;
         this.clock = clock;
@@ -75,7 +76,7 @@ public class MailQueue {
                 .isPresent();
     }
 
-    /** Queues a mail that is no notification, in the current transaction. */
+    /** Queues a mail that is not a notification, in the current transaction. */
     @Transactional(Transactional.TxType.MANDATORY)
     public void request(MailRequest mail) {
         Instant now = clock.instant();
@@ -134,7 +135,9 @@ public class MailQueue {
                                             .toList();
                             rows.store(connection, outcomes, now);
                             reports.add(connection, outcomes);
-                            meetings.record(connection, outcomes, now);
+                            for (MailOutcomeListener listener : listeners) {
+                                listener.onOutcomes(connection, outcomes, now);
+                            }
                             reports.addPaused(connection, verdict.failures(), now);
                             return outcomes;
                         })

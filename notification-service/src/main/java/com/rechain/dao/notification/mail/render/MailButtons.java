@@ -1,6 +1,7 @@
 package com.rechain.dao.notification.mail.render;
 
 import com.rechain.dao.notification.facts.copy.SpaceName;
+import com.rechain.dao.notification.facts.kind.VoteMessage;
 import com.rechain.dao.notification.facts.recipient.MailLink;
 import com.rechain.dao.notification.mail.MailConfig;
 import com.rechain.dao.notification.mail.phrase.Language;
@@ -71,7 +72,7 @@ public class MailButtons {
         if (proposalId == null
                 || !hasPersonalLink(notification.news())
                 || !offersPersonalLinks()
-                || facts.isByToken(proposalId)) {
+                || !facts.voteKind(proposalId).sends(VoteMessage.BALLOT_LINK)) {
             return Optional.empty();
         }
         return Optional.ofNullable(

@@ -3,6 +3,7 @@ package com.rechain.dao.notification.mail.render;
 import com.rechain.dao.notification.facts.client.VotingServiceApi.ResultResponse;
 import com.rechain.dao.notification.facts.copy.KnownProposal;
 import com.rechain.dao.notification.facts.copy.SpaceName;
+import com.rechain.dao.notification.facts.kind.VoteKind;
 import com.rechain.dao.notification.facts.recipient.MailLink;
 import com.rechain.dao.notification.mail.queue.ClaimedMail;
 import com.rechain.dao.notification.news.feed.Notification;
@@ -17,10 +18,10 @@ import org.jspecify.annotations.Nullable;
 /**
  * The data that a batch of notification mails shows, read once for all of them.
  *
- * @param notifications by the mail that they are in
+ * @param notifications by mail id
  * @param people the readers, and the people whom the news names
- * @param timeZones by the space whose votes end in them
- * @param links by which the readers can answer
+ * @param timeZones the time zone of each space
+ * @param links the links with which readers can answer, by id
  * @param results looks up the result of a proposal
  * @param ballotPaths looks up the personal links to a proposal, by reader
  */
@@ -49,10 +50,10 @@ public record MailFacts(
         return id == null ? null : proposals.get(id);
     }
 
-    /** Whether the holders of a token vote on the proposal. Only their wallets can, and no link. */
-    boolean isByToken(@Nullable UUID proposalId) {
+    /** The kind of the vote; the ordinary one if the notification has no known proposal. */
+    VoteKind voteKind(@Nullable UUID proposalId) {
         KnownProposal proposal = proposal(proposalId);
-        return proposal != null && proposal.byToken();
+        return proposal == null ? VoteKind.ORDINARY : proposal.kind();
     }
 
     /** The time zone for the times of a space: the reader's own, or else that of the space. */

@@ -95,9 +95,8 @@ public class MailItems {
     private String key(NotificationEvent news, String part, MailFacts facts) {
         Variant variant = news.variant();
         String key = news.kind() + (variant == null ? "" : "." + variant) + "." + part;
-        return facts.isByToken(news.proposalId()) && phrases.has("token." + key)
-                ? "token." + key
-                : "news." + key;
+        String ofKind = facts.voteKind(news.proposalId()).phrasePrefix() + key;
+        return phrases.has(ofKind) ? ofKind : "news." + key;
     }
 
     private List<String> reason(NotificationEvent news, Language language) {

@@ -1,14 +1,16 @@
 package com.rechain.dao.notification.news.feed;
 
+import com.rechain.dao.notification.facts.copy.KnownProposal;
 import com.rechain.dao.notification.news.preference.NotificationKind;
 import java.util.UUID;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Something that happened and becomes a notification for each recipient.
  *
  * @param subjectId identifies what happened. A person is told of a kind and subject only once
- * @param actorId who did it; null if it was no person
+ * @param actorId who did it; null if no person did
  * @param reason what the actor wrote about it; for a withdrawal, the name of the candidate
  * @param linkId the link by which a person can answer it. It is shown in mails only
  */
@@ -42,6 +44,11 @@ public record NotificationEvent(
                 kind, subjectId, spaceId, proposalId, null, null, null, null, null, null);
     }
 
+    public static NotificationEvent ofProposal(
+            NotificationKind kind, UUID subjectId, KnownProposal proposal) {
+        return ofProposal(kind, subjectId, proposal.spaceId(), proposal.id());
+    }
+
     /** Whether a candidate has withdrawn. That concerns voters with a ballot too. */
     public boolean isWithdrawal() {
         return variant == Variant.WITHDRAWAL || variant == Variant.WITHDRAWAL_CHANGEABLE;
@@ -49,116 +56,64 @@ public record NotificationEvent(
 
     /** This event as another kind of news. */
     public NotificationEvent as(NotificationKind other) {
-        return new NotificationEvent(
-                other,
-                subjectId,
-                spaceId,
-                proposalId,
-                commentId,
-                actorId,
-                variant,
-                reason,
-                linkId,
-                change);
+        return with(copy -> copy.kind = other);
     }
 
     /** This event under another subject. */
     public NotificationEvent about(UUID subject) {
-        return new NotificationEvent(
-                kind,
-                subject,
-                spaceId,
-                proposalId,
-                commentId,
-                actorId,
-                variant,
-                reason,
-                linkId,
-                change);
+        return with(copy -> copy.subjectId = subject);
     }
 
     public NotificationEvent by(@Nullable UUID actor) {
-        return new NotificationEvent(
-                kind,
-                subjectId,
-                spaceId,
-                proposalId,
-                commentId,
-                actor,
-                variant,
-                reason,
-                linkId,
-                change);
+        return with(copy -> copy.actorId = actor);
     }
 
     public NotificationEvent of(@Nullable Variant exactly) {
-        return new NotificationEvent(
-                kind,
-                subjectId,
-                spaceId,
-                proposalId,
-                commentId,
-                actorId,
-                exactly,
-                reason,
-                linkId,
-                change);
+        return with(copy -> copy.variant = exactly);
     }
 
     public NotificationEvent onComment(UUID comment) {
-        return new NotificationEvent(
-                kind,
-                subjectId,
-                spaceId,
-                proposalId,
-                comment,
-                actorId,
-                variant,
-                reason,
-                linkId,
-                change);
+        return with(copy -> copy.commentId = comment);
     }
 
     public NotificationEvent because(@Nullable String why) {
-        return new NotificationEvent(
-                kind,
-                subjectId,
-                spaceId,
-                proposalId,
-                commentId,
-                actorId,
-                variant,
-                why,
-                linkId,
-                change);
+        return with(copy -> copy.reason = why);
     }
 
     public NotificationEvent answeredBy(@Nullable UUID link) {
-        return new NotificationEvent(
-                kind,
-                subjectId,
-                spaceId,
-                proposalId,
-                commentId,
-                actorId,
-                variant,
-                reason,
-                link,
-                change);
+        return with(copy -> copy.linkId = link);
     }
 
     public NotificationEvent from(String before, String after) {
+        return with(copy -> copy.change = new ChangedValue(before, after));
+    }
+
+    private NotificationEvent with(Consumer<Copy> edit) {
+        Copy copy = new Copy();
+        edit.accept(copy);
         return new NotificationEvent(
-                kind,
-                subjectId,
+                copy.kind,
+                copy.subjectId,
                 spaceId,
                 proposalId,
-                commentId,
-                actorId,
-                variant,
-                reason,
-                linkId,
-                new ChangedValue(before, after));
+                copy.commentId,
+                copy.actorId,
+                copy.variant,
+                copy.reason,
+                copy.linkId,
+                copy.change);
+    }
+
+    /** The fields that can be replaced, with the values of this event. */
+    private final class Copy {
+        NotificationKind kind = kind();
+        UUID subjectId = subjectId();
+        @Nullable UUID commentId = commentId();
+        @Nullable UUID actorId = actorId();
+        @Nullable Variant variant = variant();
+        @Nullable String reason = reason();
+        @Nullable UUID linkId = linkId();
+        @Nullable ChangedValue change = change();
     }
 
     private static String shortened(String text) {

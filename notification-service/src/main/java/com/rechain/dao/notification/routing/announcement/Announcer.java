@@ -5,8 +5,9 @@ import com.rechain.dao.notification.facts.backfill.SpaceBackfill;
 import com.rechain.dao.notification.facts.copy.KnownProposal;
 import com.rechain.dao.notification.facts.copy.Proposals;
 import com.rechain.dao.notification.facts.copy.ReminderTime;
+import com.rechain.dao.notification.facts.kind.VoteMessage;
+import com.rechain.dao.notification.facts.recipient.Audiences;
 import com.rechain.dao.notification.facts.recipient.Electorates;
-import com.rechain.dao.notification.facts.recipient.Followers;
 import com.rechain.dao.notification.facts.recipient.MentionedPeople;
 import com.rechain.dao.notification.facts.recipient.RecipientPage;
 import com.rechain.dao.notification.news.preference.NotificationKind;
@@ -15,12 +16,10 @@ import com.rechain.dao.notification.news.preference.Timing;
 import com.rechain.dao.platform.storage.replica.monitor.ReplicaPace;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.time.Clock;
-import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Notifies the recipients of one announcement, page by page. Before each page it checks that the
@@ -34,7 +33,7 @@ public class Announcer {
     private final Proposals proposals;
     private final SpaceBackfill spaces;
     private final Electorates electorates;
-    private final Followers followers;
+    private final Audiences audiences;
     private final MentionedPeople mentioned;
     private final Preferences preferences;
     private final NotificationConfig.Announcements config;
@@ -46,7 +45,7 @@ public class Announcer {
             Proposals proposals,
             SpaceBackfill spaces,
             Electorates electorates,
-            Followers followers,
+            Audiences audiences,
             MentionedPeople mentioned,
             Preferences preferences,
             NotificationConfig config,
@@ -56,7 +55,7 @@ public class Announcer {
         this.proposals = proposals;
         this.spaces = spaces;
         this.electorates = electorates;
-        this.followers = followers;
+        this.audiences = audiences;
         this.mentioned = mentioned;
         this.preferences = preferences;
         this.config = config.announcements();
@@ -65,8 +64,8 @@ public class Announcer {
     }
 
     /**
-     * Tells the announcements that have waited longest. Returns whether more may be due. If another
-     * service does not respond, the announcement is continued when its lease has ended.
+     * Delivers the oldest announcements. Returns whether more may be due. If another service does
+     * not respond, the announcement is continued when its lease has ended.
      */
     public boolean tellSome() {
         List<Announcement> due = announcements.due(AT_ONCE);
@@ -102,12 +101,14 @@ public class Announcer {
         UUID after = announcement.toldUntil();
         return switch (announcement.news().kind()) {
             case VOTE_OPENED ->
-                    announcement.news().isWithdrawal() || proposal.byToken()
-                            ? electorate(proposal, after)
+                    announcement.news().isWithdrawal()
+                                    || proposal.kind()
+                                            .sends(VoteMessage.OPENING_WITHOUT_BALLOT_CHECK)
+                            ? audiences.of(proposal).all(proposal, after, config.page())
                             : electorates.withoutBallot(
                                     proposal.id(), proposal.spaceId(), after, config.page());
             case VOTE_ENDS_SOON -> toRemind(announcement, proposal);
-            case RESULT -> electorate(proposal, after);
+            case RESULT -> audiences.of(proposal).all(proposal, after, config.page());
             case MENTION ->
                     new RecipientPage(
                             mentioned.in(proposal.spaceId(), announcement.handles()), null);
@@ -125,9 +126,10 @@ public class Announcer {
         };
     }
 
-    /** Before its usual time, the planned reminder is only for those who read it in a summary. */
+    /** A planned reminder that runs early goes only to people who get a daily summary. */
     private RecipientPage toRemind(Announcement announcement, KnownProposal proposal) {
-        RecipientPage page = electorates.missing(proposal, announcement.toldUntil(), config.page());
+        RecipientPage page =
+                audiences.of(proposal).missing(proposal, announcement.toldUntil(), config.page());
         if (announcement.news().actorId() != null
                 || ReminderTime.ahead(proposal, clock.instant()).isEmpty()) {
             return page;
@@ -142,16 +144,5 @@ public class Announcer {
                         .sorted()
                         .toList();
         return new RecipientPage(readers, page.next());
-    }
-
-    private RecipientPage electorate(KnownProposal proposal, @Nullable UUID after) {
-        if (proposal.byToken()) {
-            return followers.all(proposal.spaceId(), after, config.page());
-        }
-        Instant startedAt = proposal.startedAt();
-        return startedAt == null
-                ? new RecipientPage(List.of(), null)
-                : electorates.all(
-                        proposal.id(), proposal.spaceId(), startedAt, after, config.page());
     }
 }

@@ -9,8 +9,8 @@ public sealed interface RemindOutcome {
     /** Voting has not begun, or is over. */
     record NotOpen() implements RemindOutcome {}
 
-    /** The vote belongs to a meeting. */
-    record OfMeeting() implements RemindOutcome {}
+    /** This kind of vote has no reminders. */
+    record NoReminders() implements RemindOutcome {}
 
     /** The last reminder was only a short time ago. */
     record TooSoon(Duration retryAfter) implements RemindOutcome {}

@@ -3,6 +3,7 @@ package com.rechain.dao.notification.routing.announcement;
 import com.rechain.dao.notification.facts.copy.KnownProposal;
 import com.rechain.dao.notification.facts.copy.Proposals;
 import com.rechain.dao.notification.facts.copy.ReminderTime;
+import com.rechain.dao.notification.facts.kind.VoteMessage;
 import com.rechain.dao.notification.news.feed.NotificationEvent;
 import com.rechain.dao.notification.news.preference.NotificationKind;
 import com.rechain.dao.platform.id.Ids;
@@ -15,7 +16,7 @@ import java.util.List;
 import java.util.UUID;
 
 /**
- * Reminds those who have not voted, before the end or when an admin asks for it. Whether a vote
+ * Reminds voters without a ballot, before the end or when an admin asks for it. Whether a vote
  * needs its planned reminder is decided when it is due: the end may have moved since the vote
  * began, or the vote may be over.
  */
@@ -58,8 +59,8 @@ public class Reminders {
      */
     @Transactional
     public RemindOutcome remindNow(KnownProposal proposal, UUID adminId) {
-        if (proposal.isOfMeeting()) {
-            return new RemindOutcome.OfMeeting();
+        if (!proposal.kind().sends(VoteMessage.REMINDER)) {
+            return new RemindOutcome.NoReminders();
         }
         Instant now = clock.instant();
         if (!proposal.isOpenAt(now)) {
@@ -69,13 +70,12 @@ public class Reminders {
             Instant last = proposals.remindedAt(proposal.id()).orElse(now);
             return new RemindOutcome.TooSoon(Duration.between(now, last.plus(PAUSE)));
         }
-        // A subject of its own, because people are told of each subject only once.
+        // It needs a new subject id, because a person gets one notification for each subject.
         announcements.add(reminder(Ids.next(), proposal).by(adminId));
         return new RemindOutcome.Announced();
     }
 
     private static NotificationEvent reminder(UUID subjectId, KnownProposal proposal) {
-        return NotificationEvent.ofProposal(
-                NotificationKind.VOTE_ENDS_SOON, subjectId, proposal.spaceId(), proposal.id());
+        return NotificationEvent.ofProposal(NotificationKind.VOTE_ENDS_SOON, subjectId, proposal);
     }
 }

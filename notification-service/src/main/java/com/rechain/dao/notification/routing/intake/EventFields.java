@@ -4,11 +4,11 @@ import com.rechain.dao.platform.background.event.PoisonEventException;
 import org.jspecify.annotations.Nullable;
 
 /** Reads the fields of events. */
-final class EventFields {
+public final class EventFields {
     private EventFields() {}
 
     /** The value of a field that the event must have. */
-    static <T> T required(@Nullable T value, String field) {
+    public static <T> T required(@Nullable T value, String field) {
         if (value == null) {
             throw new PoisonEventException("it has no " + field);
         }

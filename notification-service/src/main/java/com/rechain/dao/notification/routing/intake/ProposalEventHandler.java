@@ -8,6 +8,7 @@ import com.rechain.dao.notification.facts.copy.KnownProposal;
 import com.rechain.dao.notification.facts.copy.Members;
 import com.rechain.dao.notification.facts.copy.Proposals;
 import com.rechain.dao.notification.facts.copy.VotePhase;
+import com.rechain.dao.notification.facts.kind.VoteMessage;
 import com.rechain.dao.notification.news.feed.NotificationEvent;
 import com.rechain.dao.notification.news.feed.Notifications;
 import com.rechain.dao.notification.news.feed.Variant;
@@ -24,6 +25,7 @@ import java.time.Clock;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
@@ -90,12 +92,7 @@ public class ProposalEventHandler implements EventHandler {
             @Nullable String detail,
             @Nullable MeetingPart meeting,
             @Nullable JsonNode rules,
-            @Nullable Boolean rehearsal) {
-
-        boolean isOfRehearsal() {
-            return Boolean.TRUE.equals(rehearsal) || (meeting != null && meeting.rehearsal());
-        }
-    }
+            @Nullable Boolean rehearsal) {}
 
     @Override
     public Set<String> types() {
@@ -118,10 +115,19 @@ public class ProposalEventHandler implements EventHandler {
         if (!event.type().equals(PUBLISHED)) {
             return false;
         }
+        return read(event).map(facts -> addUnlessWebhooksWantIt(event, facts)).orElse(true);
+    }
+
+    /** Empty for the vote of a rehearsal, which this service neither stores nor announces. */
+    private Optional<ProposalFacts> read(Event event) {
         ProposalFacts facts = payloads.read(event, ProposalFacts.class);
-        if (facts.isOfRehearsal()) {
-            return true;
-        }
+        MeetingPart meeting = facts.meeting();
+        return Boolean.TRUE.equals(facts.rehearsal()) || (meeting != null && meeting.rehearsal())
+                ? Optional.empty()
+                : Optional.of(facts);
+    }
+
+    private boolean addUnlessWebhooksWantIt(Event event, ProposalFacts facts) {
         if (webhooks.isWanted(event, required(facts.spaceId(), "spaceId"))) {
             return false;
         }
@@ -147,10 +153,10 @@ public class ProposalEventHandler implements EventHandler {
 
     @Override
     public void handle(Event event) {
-        ProposalFacts facts = payloads.read(event, ProposalFacts.class);
-        if (facts.isOfRehearsal()) {
-            return;
-        }
+        read(event).ifPresent(facts -> apply(event, facts));
+    }
+
+    private void apply(Event event, ProposalFacts facts) {
         UUID id = required(facts.proposalId(), "proposalId");
         UUID spaceId = required(facts.spaceId(), "spaceId");
         if (event.type().equals(PUBLISHED)) {
@@ -165,22 +171,26 @@ public class ProposalEventHandler implements EventHandler {
         switch (event.type()) {
             case STARTED -> {
                 proposals.open(proposal, required(facts.startedAt(), "startedAt"), clock.instant());
-                announce(proposal, NotificationKind.VOTE_OPENED, null);
+                announce(proposal, VoteMessage.OPENING, NotificationKind.VOTE_OPENED, null);
             }
             case EXTENDED -> proposals.moveEnd(proposal, required(facts.endsAt(), "endsAt"));
             case CONCLUDED -> {
                 proposals.close(proposal.id());
-                announce(proposal, NotificationKind.RESULT, outcome(facts));
+                announce(proposal, VoteMessage.RESULT, NotificationKind.RESULT, outcome(facts));
             }
             case CANCELED -> {
                 proposals.close(proposal.id());
-                if (proposal.isOfMeeting()) {
+                if (!proposal.kind().sends(VoteMessage.RESULT)) {
                     return;
                 }
                 if (proposal.phase() == VotePhase.OPEN) {
-                    announce(proposal, NotificationKind.RESULT, Variant.CANCELED);
+                    announce(
+                            proposal,
+                            VoteMessage.RESULT,
+                            NotificationKind.RESULT,
+                            Variant.CANCELED);
                 }
-                // The platform is no moderator.
+                // A cancellation by the platform is a failed vote, not an act of moderation.
                 if (new UUID(0, 0).equals(facts.canceledBy())) {
                     tellAuthorOfFailure(proposal, facts.reason());
                 } else {
@@ -202,13 +212,14 @@ public class ProposalEventHandler implements EventHandler {
     }
 
     private void announce(
-            KnownProposal proposal, NotificationKind kind, @Nullable Variant variant) {
-        if (proposal.isOfMeeting()) {
+            KnownProposal proposal,
+            VoteMessage message,
+            NotificationKind kind,
+            @Nullable Variant variant) {
+        if (!proposal.kind().sends(message)) {
             return;
         }
-        announcements.add(
-                NotificationEvent.ofProposal(kind, proposal.id(), proposal.spaceId(), proposal.id())
-                        .of(variant));
+        announcements.add(NotificationEvent.ofProposal(kind, proposal.id(), proposal).of(variant));
     }
 
     private void tellAuthor(
@@ -218,11 +229,7 @@ public class ProposalEventHandler implements EventHandler {
             @Nullable UUID actor,
             @Nullable String reason) {
         notifications.tell(
-                NotificationEvent.ofProposal(
-                                NotificationKind.MODERATION,
-                                event.id(),
-                                proposal.spaceId(),
-                                proposal.id())
+                NotificationEvent.ofProposal(NotificationKind.MODERATION, event.id(), proposal)
                         .of(variant)
                         .by(actor)
                         .because(reason),
@@ -232,11 +239,7 @@ public class ProposalEventHandler implements EventHandler {
     /** Uses the subject of the announcement, so that an author who could vote is told once. */
     private void tellAuthorOfFailure(KnownProposal proposal, @Nullable String reason) {
         notifications.tell(
-                NotificationEvent.ofProposal(
-                                NotificationKind.RESULT,
-                                proposal.id(),
-                                proposal.spaceId(),
-                                proposal.id())
+                NotificationEvent.ofProposal(NotificationKind.RESULT, proposal.id(), proposal)
                         .of(Variant.CANCELED)
                         .because(reason),
                 List.of(proposal.authorId()));
@@ -247,10 +250,7 @@ public class ProposalEventHandler implements EventHandler {
         people.add(proposal.authorId());
         notifications.tell(
                 NotificationEvent.ofProposal(
-                                NotificationKind.EXECUTION_FAILED,
-                                event.id(),
-                                proposal.spaceId(),
-                                proposal.id())
+                                NotificationKind.EXECUTION_FAILED, event.id(), proposal)
                         .because(detail),
                 people);
     }

@@ -4,6 +4,7 @@ import static com.rechain.dao.notification.routing.intake.EventFields.required;
 
 import com.rechain.dao.notification.facts.copy.KnownProposal;
 import com.rechain.dao.notification.facts.copy.Proposals;
+import com.rechain.dao.notification.facts.kind.VoteMessage;
 import com.rechain.dao.notification.news.feed.NotificationEvent;
 import com.rechain.dao.notification.news.feed.Variant;
 import com.rechain.dao.notification.news.preference.NotificationKind;
@@ -11,7 +12,6 @@ import com.rechain.dao.notification.routing.announcement.Announcements;
 import com.rechain.dao.platform.background.event.Event;
 import com.rechain.dao.platform.background.event.EventHandler;
 import com.rechain.dao.platform.background.event.EventPayloads;
-import com.rechain.dao.platform.domain.meeting.MeetingForm;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
@@ -53,9 +53,7 @@ public class WithdrawalEventHandler implements EventHandler {
         proposals
                 .find(required(facts.proposalId(), "proposalId"))
                 .filter(proposal -> hadBegun(proposal, at))
-                // In a live meeting, the chair tells the voters.
-                .filter(proposal ->
-                        !proposal.isOfMeeting() || proposal.meetingForm() == MeetingForm.POSTAL)
+                .filter(proposal -> proposal.kind().sends(VoteMessage.WITHDRAWAL))
                 .ifPresent(proposal -> announcements.add(news(proposal, facts)));
     }
 
@@ -67,8 +65,7 @@ public class WithdrawalEventHandler implements EventHandler {
     private static NotificationEvent news(KnownProposal proposal, WithdrawalFacts facts) {
         String candidacy = proposal.id() + " withdrawal " + required(facts.choice(), "choice");
         UUID subject = UUID.nameUUIDFromBytes(candidacy.getBytes(StandardCharsets.UTF_8));
-        return NotificationEvent.ofProposal(
-                        NotificationKind.VOTE_OPENED, subject, proposal.spaceId(), proposal.id())
+        return NotificationEvent.ofProposal(NotificationKind.VOTE_OPENED, subject, proposal)
                 .of(facts.changeable() ? Variant.WITHDRAWAL_CHANGEABLE : Variant.WITHDRAWAL)
                 .because(required(facts.candidate(), "candidate"));
     }

@@ -2,9 +2,9 @@ package com.rechain.dao.notification.routing.meeting;
 
 import com.rechain.dao.notification.NotificationConfig;
 import com.rechain.dao.notification.mail.meeting.MeetingMailKind;
+import com.rechain.dao.notification.mail.meeting.MeetingMails;
 import com.rechain.dao.notification.mail.meeting.NoticeDeliveryView;
 import com.rechain.dao.notification.mail.meeting.NoticeRows;
-import com.rechain.dao.notification.mail.queue.MeetingMails;
 import com.rechain.dao.platform.domain.meeting.MeetingEvent;
 import com.rechain.dao.platform.domain.userservice.ElectorateApi.RegisterPage;
 import com.rechain.dao.platform.storage.sql.Columns;

@@ -23,7 +23,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.eclipse.microprofile.rest.client.inject.RestClient;
 
-/** Finds the people who came into the register after the notice, and so need a letter. */
+/** Finds the members and invitees who were added after the notice, and so need a letter. */
 @ApplicationScoped
 class Newcomers {
     private final ElectorateApi users;
@@ -41,33 +41,33 @@ class Newcomers {
      * read only until that list is full.
      */
     NoticeDeliveryView addTo(NoticeDeliveryView delivery, Meeting meeting) {
-        int room = NoticeDeliveryView.MAX_UNREACHED - delivery.unreached().size();
-        if (!delivery.complete() || room == 0 || !letsNewcomersVote(meeting)) {
+        int remaining = NoticeDeliveryView.MAX_UNREACHED - delivery.unreached().size();
+        if (!delivery.complete() || remaining == 0 || !letsNewcomersVote(meeting)) {
             return delivery;
         }
         Set<UUID> invited = noticedAsInvitees(meeting);
         Stream<Unreached> added =
-                pages(meeting.spaceId())
+                registerPages(meeting.spaceId())
                         .flatMap(page -> withoutNotice(meeting, page.items()))
                         .filter(person -> !invited.contains(person.id()))
                         .map(person -> new Unreached(person.id(), NoticeState.ADDED_LATER))
-                        .limit(room);
+                        .limit(remaining);
         return delivery.withUnreached(Stream.concat(delivery.unreached().stream(), added).toList());
     }
 
-    /** A postal meeting freezes all its electorates at its start. */
+    /** People added after the start of a postal meeting cannot vote in it. */
     private boolean letsNewcomersVote(Meeting meeting) {
         return meeting.state() == MeetingState.NOTICED
                 && (meeting.details().form() != MeetingForm.POSTAL
                         || clock.instant().isBefore(meeting.details().startsAt()));
     }
 
-    /** The members whose notice is stored under the id of their invitation. */
+    /** Members who got the notice as invitees. It is stored under the id of their invitation. */
     private Set<UUID> noticedAsInvitees(Meeting meeting) {
         List<Acceptance> accepted =
                 users.acceptances(meeting.spaceId(), meeting.steps().getFirst().at().toString());
         Set<UUID> noticed =
-                noticed(meeting, accepted.stream().map(Acceptance::invitationId).toList());
+                idsWithNotice(meeting, accepted.stream().map(Acceptance::invitationId).toList());
         return accepted.stream()
                 .filter(one -> noticed.contains(one.invitationId()))
                 .map(Acceptance::userId)
@@ -75,7 +75,7 @@ class Newcomers {
     }
 
     @SuppressWarnings("NullAway") // Null ends the iteration.
-    private Stream<RegisterPage> pages(UUID spaceId) {
+    private Stream<RegisterPage> registerPages(UUID spaceId) {
         return Stream.iterate(
                 users.register(spaceId, null),
                 Objects::nonNull,
@@ -83,11 +83,11 @@ class Newcomers {
     }
 
     private Stream<RegisterEntry> withoutNotice(Meeting meeting, List<RegisterEntry> people) {
-        Set<UUID> noticed = noticed(meeting, people.stream().map(RegisterEntry::id).toList());
+        Set<UUID> noticed = idsWithNotice(meeting, people.stream().map(RegisterEntry::id).toList());
         return people.stream().filter(person -> !noticed.contains(person.id()));
     }
 
-    private Set<UUID> noticed(Meeting meeting, List<UUID> ids) {
+    private Set<UUID> idsWithNotice(Meeting meeting, List<UUID> ids) {
         return Set.copyOf(
                 BulkCalls.of(
                         ids,

@@ -5,8 +5,9 @@ import com.rechain.dao.notification.facts.client.VotingServiceApi;
 import com.rechain.dao.notification.facts.client.VotingServiceApi.TurnoutResponse;
 import com.rechain.dao.notification.facts.copy.KnownProposal;
 import com.rechain.dao.notification.facts.copy.Proposals;
+import com.rechain.dao.notification.facts.kind.VoteMessage;
+import com.rechain.dao.notification.facts.recipient.Audiences;
 import com.rechain.dao.notification.facts.recipient.Contacts;
-import com.rechain.dao.notification.facts.recipient.Electorates;
 import com.rechain.dao.notification.facts.recipient.RecipientPage;
 import com.rechain.dao.notification.routing.announcement.Reminders;
 import com.rechain.dao.notification.routing.reminder.MissingVoterPage.MissingVoter;
@@ -38,7 +39,7 @@ class TurnoutReads {
     private final Proposals proposals;
     private final ProposalBackfill backfill;
     private final Clock clock;
-    private final Electorates electorates;
+    private final Audiences audiences;
 
     TurnoutReads(
             @RestClient VotingServiceApi votes,
@@ -46,13 +47,13 @@ class TurnoutReads {
             Proposals proposals,
             ProposalBackfill backfill,
             Clock clock,
-            Electorates electorates) {
+            Audiences audiences) {
         this.votes = votes;
         this.contacts = contacts;
         this.proposals = proposals;
         this.backfill = backfill;
         this.clock = clock;
-        this.electorates = electorates;
+        this.audiences = audiences;
     }
 
     /** The proposal if it is published, also if its event has not arrived yet. */
@@ -69,14 +70,10 @@ class TurnoutReads {
 
     /** A page of voters without a ballot, sorted by id; empty until voting begins. */
     Optional<MissingVoterPage> missing(
-            KnownProposal proposal, boolean withAddresses, int limit, @Nullable String cursor) {
+            KnownProposal proposal, boolean withMailAddresses, int limit, @Nullable String cursor) {
         UUID after = Cursor.after(cursor);
-        // A lookup of followers does not tell whether the electorate is frozen.
-        if (proposal.byToken() && onceBegun(() -> votes.turnout(proposal.id())).isEmpty()) {
-            return Optional.empty();
-        }
-        return onceBegun(() -> electorates.missing(proposal, after, limit))
-                .map(page -> named(page, withAddresses));
+        return onceBegun(() -> audiences.of(proposal).missingOnceFrozen(proposal, after, limit))
+                .map(page -> named(page, withMailAddresses));
     }
 
     private TurnoutView view(KnownProposal proposal, TurnoutResponse turnout) {
@@ -89,14 +86,16 @@ class TurnoutReads {
                 turnout.totalWeight(),
                 turnout.castWeight(),
                 last.orElse(null),
-                proposal.isOpenAt(next) && !proposal.isOfMeeting() ? next : null);
+                proposal.isOpenAt(next) && proposal.kind().sends(VoteMessage.REMINDER)
+                        ? next
+                        : null);
     }
 
-    private MissingVoterPage named(RecipientPage page, boolean withAddresses) {
+    private MissingVoterPage named(RecipientPage page, boolean withMailAddresses) {
         Map<UUID, Contact> people = contacts.of(page.ids());
         List<MissingVoter> all = new ArrayList<>();
         page.ids().forEach(id -> all.add(voter(id, people.get(id))));
-        page.invitees().forEach((id, person) -> all.add(invitee(id, person, withAddresses)));
+        page.invitees().forEach((id, person) -> all.add(invitee(id, person, withMailAddresses)));
         all.sort(Comparator.comparing(one -> one.voterId().toString()));
         UUID next = page.next();
         return new MissingVoterPage(all, next == null ? null : Cursor.encode(next));

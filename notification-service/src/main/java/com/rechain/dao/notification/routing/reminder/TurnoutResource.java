@@ -161,7 +161,7 @@ public class TurnoutResource {
                     ProblemResponses.of(
                             PlatformProblem.STATE_CONFLICT.with(
                                     "People can be reminded only while voting is open."));
-            case RemindOutcome.OfMeeting _ ->
+            case RemindOutcome.NoReminders _ ->
                     ProblemResponses.of(
                             PlatformProblem.STATE_CONFLICT.with(
                                     "The votes of a meeting have no reminders of their own."));

@@ -8,12 +8,12 @@ import com.rechain.dao.notification.facts.copy.KnownProposal;
 import com.rechain.dao.notification.facts.copy.Proposals;
 import com.rechain.dao.notification.facts.copy.SpaceName;
 import com.rechain.dao.notification.facts.copy.Spaces;
+import com.rechain.dao.notification.facts.kind.VoteMessage;
 import com.rechain.dao.notification.mail.MailConfig;
 import com.rechain.dao.notification.mail.phrase.Language;
 import com.rechain.dao.notification.mail.phrase.Phrases;
 import com.rechain.dao.notification.mail.voteresult.ResultText;
 import com.rechain.dao.notification.webhook.WebhookEvents;
-import com.rechain.dao.platform.domain.meeting.MeetingForm;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.io.UncheckedIOException;
 import java.util.List;
@@ -23,7 +23,7 @@ import java.util.Set;
 import java.util.UUID;
 import org.eclipse.microprofile.config.inject.ConfigProperty;
 
-/** Words the events of a space for a chat: a title, the end or the outcome, and a link. */
+/** Builds the chat message for an event of a space: a title, the end or the outcome, and a link. */
 @ApplicationScoped
 public class ChatMessages {
     private static final Set<String> WITH_END =
@@ -93,7 +93,8 @@ public class ChatMessages {
                 phrases.text(language, "chat." + event, values),
                 link,
                 phrases.failure(language, data.path("reason").asText("")).orElse(""),
-                proposal.filter(known -> WITH_END.contains(event) && endsByTheClock(known))
+                proposal.filter(known -> known.kind().sends(VoteMessage.END_TIME))
+                        .filter(_ -> WITH_END.contains(event))
                         .map(known ->
                                 new ChatMessage.End(
                                         phrases.text(language, "chat.end"), known.endsAt()))
@@ -112,11 +113,6 @@ public class ChatMessages {
                                 link,
                                 "",
                                 null));
-    }
-
-    /** In a live meeting, the chair closes the vote. */
-    private static boolean endsByTheClock(KnownProposal proposal) {
-        return !proposal.isOfMeeting() || proposal.meetingForm() == MeetingForm.POSTAL;
     }
 
     private JsonNode parse(String body) {

@@ -3,6 +3,7 @@ package com.rechain.dao.notification.mail.queue;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.rechain.dao.notification.mail.MailConfig;
+import com.rechain.dao.notification.mail.meeting.MeetingMails;
 import com.rechain.dao.notification.mail.meeting.NoticeState;
 import com.rechain.dao.platform.id.Ids;
 import com.rechain.dao.test.fake.TestSettings;

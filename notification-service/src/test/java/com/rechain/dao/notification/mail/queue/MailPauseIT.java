@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.rechain.dao.notification.mail.MailConfig;
+import com.rechain.dao.notification.mail.meeting.MeetingMails;
 import com.rechain.dao.notification.support.SmtpServer;
 import com.rechain.dao.notification.support.SmtpServerResource;
 import com.rechain.dao.platform.storage.sql.Primary;
@@ -225,7 +226,14 @@ class MailPauseIT {
         MeterRegistry metrics = new SimpleMeterRegistry();
         MailQueue other =
                 new MailQueue(
-                        primary, rows, gate, reports, meetings, config, metrics, Clock.systemUTC());
+                        primary,
+                        rows,
+                        gate,
+                        reports,
+                        List.of(meetings),
+                        config,
+                        metrics,
+                        Clock.systemUTC());
         other.measure();
         double value = metrics.get("dao.mail.paused").gauge().value();
         Reference.reachabilityFence(other);

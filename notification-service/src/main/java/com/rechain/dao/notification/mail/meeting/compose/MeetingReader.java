@@ -1,4 +1,4 @@
-package com.rechain.dao.notification.mail.check;
+package com.rechain.dao.notification.mail.meeting.compose;
 
 import com.rechain.dao.notification.facts.recipient.MailLink;
 import com.rechain.dao.platform.domain.userservice.Contact;
@@ -8,8 +8,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * A member or an invitee to whom a mail about a meeting can be sent.
  *
- * @param contact has an address
- * @param invitation the link that an invitee accepts by; null for a member
+ * @param contact has a mail address
+ * @param invitation the link with which an invitee accepts; null for a member
  */
 public record MeetingReader(Contact contact, MailLink.@Nullable Open invitation) {
     /** Null for a member. */

@@ -1,9 +1,10 @@
-package com.rechain.dao.notification.mail.check;
+package com.rechain.dao.notification.mail.meeting.compose;
 
 import com.rechain.dao.notification.facts.client.VotingServiceApi;
 import com.rechain.dao.notification.facts.recipient.Contacts;
 import com.rechain.dao.notification.facts.recipient.Electorates;
 import com.rechain.dao.notification.facts.recipient.MailLink;
+import com.rechain.dao.notification.mail.check.InvitationCheck;
 import com.rechain.dao.notification.mail.meeting.MeetingMail;
 import com.rechain.dao.notification.mail.meeting.MeetingMailKind;
 import com.rechain.dao.notification.news.preference.ChosenPreferences;
@@ -39,11 +40,11 @@ import java.util.stream.Stream;
 import org.eclipse.microprofile.rest.client.inject.RestClient;
 
 /**
- * Decides who gets a mail about a meeting: it is still true, and its reader is still a member or
- * invited.
+ * Decides who gets a mail about a meeting. The mail must still be true, and its reader must still
+ * be a member or an invitee.
  */
 @ApplicationScoped
-public class MeetingMailCheck {
+class MeetingMailCheck {
     private final ElectorateApi users;
     private final VotingServiceApi votes;
     private final Electorates electorates;
@@ -70,10 +71,10 @@ public class MeetingMailCheck {
     }
 
     /**
-     * The readers of those mails of one kind that are to be sent, by recipient. Throws if a service
-     * does not respond.
+     * The readers who should still get these mails, by recipient id. Throws if a service does not
+     * respond.
      */
-    public Map<UUID, MeetingReader> readers(
+    Map<UUID, MeetingReader> readers(
             Meeting meeting, MeetingMailKind kind, List<MeetingMail> mails) {
         if (kind.asksToTakePart() && isOver(meeting)) {
             return Map.of();

@@ -1,4 +1,4 @@
-package com.rechain.dao.notification.mail.compose;
+package com.rechain.dao.notification.mail.meeting.compose;
 
 import com.rechain.dao.notification.facts.client.MeetingBallotsApi.NamedBallot;
 import com.rechain.dao.notification.facts.client.VotingServiceApi.ResultResponse;
@@ -13,7 +13,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 
-/** Words each vote of a meeting, with the ballots in the reader's name. */
+/** Describes the result of each vote of a meeting, with the ballots cast in the reader's name. */
 record MeetingResultsText(MeetingMailText mail) {
 
     List<Item> sections() {
@@ -22,7 +22,7 @@ record MeetingResultsText(MeetingMailText mail) {
                 .toList();
     }
 
-    /** A second round follows its first, and repeats only an earlier second round. */
+    /** Whether a later vote replaces this one. A second round does not replace a first round. */
     private static boolean isRepeated(MeetingItem item, MeetingVote vote) {
         List<MeetingVote> votes =
                 item.amendments().stream()
@@ -108,7 +108,7 @@ record MeetingResultsText(MeetingMailText mail) {
 
     private String ballot(NamedBallot ballot) {
         String choice = Objects.requireNonNullElse(ballot.choice(), "");
-        String holder = mail.nameOf(ballot.holderId());
+        String proxyHolder = mail.nameOf(ballot.holderId());
         return mail.phrases()
                 .text(
                         mail.language(),
@@ -117,7 +117,7 @@ record MeetingResultsText(MeetingMailText mail) {
                                 "time",
                                 mail.time(ballot.castAt()),
                                 "holder",
-                                holder,
+                                proxyHolder,
                                 "choice",
                                 mail.phrases().has("side." + choice)
                                         ? mail.text("side." + choice)

@@ -1,14 +1,16 @@
-package com.rechain.dao.notification.mail.compose;
+package com.rechain.dao.notification.mail.meeting.compose;
 
 import com.rechain.dao.notification.facts.recipient.Contacts;
 import com.rechain.dao.notification.facts.recipient.MailLink;
 import com.rechain.dao.notification.mail.check.BatchLookup;
-import com.rechain.dao.notification.mail.check.MeetingMailCheck;
-import com.rechain.dao.notification.mail.check.MeetingReader;
+import com.rechain.dao.notification.mail.compose.BatchComposer;
+import com.rechain.dao.notification.mail.compose.ComposeOutcome;
+import com.rechain.dao.notification.mail.compose.RequestedMailComposer;
 import com.rechain.dao.notification.mail.meeting.MeetingFacts;
 import com.rechain.dao.notification.mail.meeting.MeetingFactsReader;
 import com.rechain.dao.notification.mail.meeting.MeetingMail;
 import com.rechain.dao.notification.mail.meeting.MeetingMailKind;
+import com.rechain.dao.notification.mail.meeting.MeetingMails;
 import com.rechain.dao.notification.mail.phrase.Language;
 import com.rechain.dao.notification.mail.phrase.Phrases;
 import com.rechain.dao.notification.mail.queue.ClaimedMail;
@@ -33,7 +35,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Writes the mails about meetings, each with its reader's link to the whole meeting. */
 @ApplicationScoped
-class MeetingMailComposer {
+class MeetingMailComposer implements BatchComposer {
     private final MeetingMailCheck check;
     private final MeetingFactsReader facts;
     private final Contacts contacts;
@@ -75,8 +77,13 @@ class MeetingMailComposer {
     private record Batch(
             MeetingFacts facts, Map<UUID, MeetingReader> readers, Map<UUID, String> paths) {}
 
-    /** Returns the function that writes each of these mails. */
-    Function<ClaimedMail, ComposeOutcome> writerOf(List<ClaimedMail> claimed) {
+    @Override
+    public String mailKind() {
+        return MeetingMails.KIND;
+    }
+
+    @Override
+    public Function<ClaimedMail, ComposeOutcome> writerOf(List<ClaimedMail> claimed) {
         Function<Topic, Batch> batches = BatchLookup.byId(topic -> read(topic, claimed));
         return one -> {
             MeetingMail mail = MeetingMail.of(one.values());

@@ -1,8 +1,11 @@
-package com.rechain.dao.notification.facts.recipient;
+package com.rechain.dao.notification.facts.token;
 
 import com.rechain.dao.notification.facts.client.VotingServiceApi;
 import com.rechain.dao.notification.facts.copy.KnownProposal;
 import com.rechain.dao.notification.facts.copy.Members;
+import com.rechain.dao.notification.facts.kind.VoteKind;
+import com.rechain.dao.notification.facts.recipient.Audience;
+import com.rechain.dao.notification.facts.recipient.RecipientPage;
 import com.rechain.dao.platform.domain.userservice.BulkCalls;
 import com.rechain.dao.platform.domain.userservice.IdsRequest;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -14,10 +17,10 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Pages the followers of a token space. They are told of its votes in place of the electorate,
- * which can have a million holders without an account.
+ * which can have a million token holders without an account.
  */
 @ApplicationScoped
-public class Followers {
+class Followers implements Audience {
     private static final int ASKED_AT_ONCE = 1_000;
 
     private final Members members;
@@ -28,20 +31,32 @@ public class Followers {
         this.votes = votes;
     }
 
-    /** All followers. One whose account is no wallet may still vote with a wallet. */
-    public RecipientPage all(UUID spaceId, @Nullable UUID after, int limit) {
-        return page(members.active(spaceId, after, limit + 1), limit, null);
+    @Override
+    public boolean appliesTo(VoteKind kind) {
+        return kind == VoteKind.TOKEN;
     }
 
-    /**
-     * The followers who can vote, have not, and are not represented by a delegate's ballot. Only
-     * the last page can be empty. Throws if voting-service does not respond.
-     */
-    RecipientPage missing(KnownProposal proposal, @Nullable UUID after, int limit) {
+    /** Includes followers whose account is not a wallet, because they may still vote with one. */
+    @Override
+    public RecipientPage all(KnownProposal proposal, @Nullable UUID after, int limit) {
+        return page(members.active(proposal.spaceId(), after, limit + 1), limit, null);
+    }
+
+    /** A lookup of followers does not fail before the electorate is frozen; the turnout does. */
+    @Override
+    public RecipientPage missingOnceFrozen(
+            KnownProposal proposal, @Nullable UUID after, int limit) {
+        votes.turnout(proposal.id());
+        return missing(proposal, after, limit);
+    }
+
+    /** Only the last page can be empty. */
+    @Override
+    public RecipientPage missing(KnownProposal proposal, @Nullable UUID after, int limit) {
         UUID next = after;
         List<UUID> missing;
         do {
-            RecipientPage asked = all(proposal.spaceId(), next, ASKED_AT_ONCE);
+            RecipientPage asked = all(proposal, next, ASKED_AT_ONCE);
             Set<UUID> found =
                     Set.copyOf(
                             BulkCalls.of(

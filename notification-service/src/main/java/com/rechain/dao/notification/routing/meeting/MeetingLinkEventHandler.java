@@ -1,10 +1,10 @@
-package com.rechain.dao.notification.routing.intake;
+package com.rechain.dao.notification.routing.meeting;
 
 import static com.rechain.dao.notification.routing.intake.EventFields.required;
 
 import com.rechain.dao.notification.mail.meeting.MeetingMail;
 import com.rechain.dao.notification.mail.meeting.MeetingMailKind;
-import com.rechain.dao.notification.mail.queue.MeetingMails;
+import com.rechain.dao.notification.mail.meeting.MeetingMails;
 import com.rechain.dao.platform.background.event.Event;
 import com.rechain.dao.platform.background.event.EventHandler;
 import com.rechain.dao.platform.background.event.EventPayloads;
@@ -15,8 +15,9 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Queues the security notice that the code of a member's letter was used for the first time.
- * Whoever has printed it could use it too. The link of a mail has reached only its reader.
+ * Queues the security notice that the code of a member's letter was used for the first time. The
+ * person who printed the letter could have used the code. A mailed link needs no such notice,
+ * because only its reader has seen it.
  */
 @ApplicationScoped
 public class MeetingLinkEventHandler implements EventHandler {

@@ -1,10 +1,10 @@
-package com.rechain.dao.notification.routing.intake;
+package com.rechain.dao.notification.routing.meeting;
 
 import static com.rechain.dao.notification.routing.intake.EventFields.required;
 
 import com.rechain.dao.notification.mail.meeting.MeetingMail;
 import com.rechain.dao.notification.mail.meeting.MeetingMailKind;
-import com.rechain.dao.notification.mail.queue.MeetingMails;
+import com.rechain.dao.notification.mail.meeting.MeetingMails;
 import com.rechain.dao.platform.background.event.Event;
 import com.rechain.dao.platform.background.event.EventHandler;
 import com.rechain.dao.platform.background.event.EventPayloads;
@@ -14,7 +14,10 @@ import java.util.Set;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
-/** Tells the holder of a meeting's proxy of it, and its giver if an officer has entered it. */
+/**
+ * Mails the proxy holder when a proxy is given or ends. If an officer entered the proxy, it also
+ * mails the member who gave it.
+ */
 @ApplicationScoped
 public class ProxyEventHandler implements EventHandler {
 

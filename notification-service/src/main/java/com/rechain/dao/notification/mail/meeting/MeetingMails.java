@@ -1,11 +1,9 @@
-package com.rechain.dao.notification.mail.queue;
+package com.rechain.dao.notification.mail.meeting;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.rechain.dao.notification.mail.MailConfig;
-import com.rechain.dao.notification.mail.meeting.MeetingMail;
-import com.rechain.dao.notification.mail.meeting.MeetingMailKind;
-import com.rechain.dao.notification.mail.meeting.NoticeRows;
-import com.rechain.dao.notification.mail.meeting.NoticeState;
+import com.rechain.dao.notification.mail.queue.MailOutcome;
+import com.rechain.dao.notification.mail.queue.MailOutcomeListener;
 import com.rechain.dao.platform.domain.userservice.ElectorateApi.RegisterEntry;
 import com.rechain.dao.platform.encoding.UncheckedJson;
 import com.rechain.dao.platform.storage.sql.Primary;
@@ -25,9 +23,9 @@ import java.util.Optional;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
-/** Queues the mails about a meeting, and notes what becomes of its notice. */
+/** Queues the mails about a meeting, and records whether its notice was delivered. */
 @ApplicationScoped
-public class MeetingMails {
+public class MeetingMails implements MailOutcomeListener {
     /** The kind of these mails in the queue. */
     public static final String KIND = "MEETING";
 
@@ -48,11 +46,9 @@ public class MeetingMails {
 
     private record NoticeChange(UUID meetingId, NoticeState state) {}
 
-    public static boolean isOne(ClaimedMail mail) {
-        return mail.kind().equals(KIND);
-    }
-
-    /** Queues a mail for each of the people who has an address, once for each {@code mailingId}. */
+    /**
+     * Queues a mail for each of the people with a mail address, once for each {@code mailingId}.
+     */
     @Transactional(Transactional.TxType.MANDATORY)
     public void add(
             UUID mailingId, MeetingMailKind kind, UUID meetingId, List<RegisterEntry> people) {
@@ -96,12 +92,15 @@ public class MeetingMails {
     }
 
     /** Stores the outcomes of notices. Other mails cost no statement. */
-    void record(Connection connection, List<MailOutcome> outcomes, Instant now)
+    @Override
+    public void onOutcomes(Connection connection, List<MailOutcome> outcomes, Instant now)
             throws SQLException {
         Map<NoticeChange, List<UUID>> changes = new HashMap<>();
         for (MailOutcome outcome : outcomes) {
             MeetingMail mail =
-                    isOne(outcome.mail()) ? MeetingMail.of(outcome.mail().values()) : null;
+                    outcome.mail().kind().equals(KIND)
+                            ? MeetingMail.of(outcome.mail().values())
+                            : null;
             if (mail != null && mail.kind() == MeetingMailKind.NOTICE) {
                 state(outcome, config.enabled())
                         .ifPresent(state ->
@@ -122,14 +121,11 @@ public class MeetingMails {
     }
 
     /** The state of a notice after a try; empty if it stays the same. */
-    static Optional<NoticeState> state(MailOutcome outcome, boolean mailEnabled) {
+    public static Optional<NoticeState> state(MailOutcome outcome, boolean mailEnabled) {
         if (!mailEnabled) {
             return Optional.of(NoticeState.TURNED_OFF);
         }
-        boolean isLate =
-                outcome.countsAsTry()
-                        && outcome.mail().tries() >= InvitationMailReports.DELAYED_AFTER_TRIES;
-        return outcome.nextTry() == null || isLate
+        return outcome.isWorthReporting()
                 ? Optional.of(NoticeState.valueOf(outcome.name()))
                 : Optional.empty();
     }

@@ -1,4 +1,4 @@
-package com.rechain.dao.notification.mail.compose;
+package com.rechain.dao.notification.mail.meeting.compose;
 
 import com.rechain.dao.notification.mail.meeting.ItemWording;
 import com.rechain.dao.notification.mail.phrase.Phrases;
@@ -8,13 +8,13 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Words the agenda of a notice: all titles, and then the wording, candidates and documents of each
+ * Builds the agenda of a notice: all titles, and then the wording, candidates and documents of each
  * item.
  */
 record MeetingAgendaText(MeetingMailText mail) {
     private static final List<String> SIDES = List.of("For", "Against", "Abstain");
 
-    /** The items as they were in the notice, also if the mail is late. */
+    /** The items as they were in the notice, even if the mail is sent late. */
     List<Item> sections() {
         List<MeetingItem> noticed =
                 mail.facts().meeting().items().stream().filter(MeetingItem::inNotice).toList();

@@ -1,6 +1,5 @@
-package com.rechain.dao.notification.mail.compose;
+package com.rechain.dao.notification.mail.meeting.compose;
 
-import com.rechain.dao.notification.mail.check.MeetingReader;
 import com.rechain.dao.notification.mail.meeting.MeetingFacts;
 import com.rechain.dao.notification.mail.meeting.MeetingMail;
 import com.rechain.dao.notification.mail.meeting.MeetingMailKind;
@@ -31,19 +30,19 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Words a mail about a meeting for one reader. */
-record MeetingMailText(
+/** Builds the text of a mail about a meeting for one reader. */
+public record MeetingMailText(
         Phrases phrases,
         LocalTimes times,
         MailButtons buttons,
         MeetingFacts facts,
         MeetingReader reader) {
     /**
-     * It greets by name, since two members can share an address.
+     * The mail greets its reader by name, because two members can share a mail address.
      *
      * @param personalPath null if the reader has to sign in
      */
-    MailContent content(MeetingMail mail, @Nullable String personalPath) {
+    public MailContent content(MeetingMail mail, @Nullable String personalPath) {
         MeetingMailKind kind = mail.kind();
         String title =
                 text(
@@ -83,7 +82,10 @@ record MeetingMailText(
         return isPostal() && kind.asksToTakePart() ? "button.vote" : "button.meeting";
     }
 
-    /** The latest step of a kind when the mail was queued. Clocks may differ, so else the first. */
+    /**
+     * The latest step of this kind before the mail was queued. Falls back to the first one, because
+     * clocks may differ.
+     */
     private Optional<MeetingStep> step(StepKind kind, MeetingMail mail) {
         return facts.meeting().steps().reversed().stream()
                 .filter(step -> step.kind() == kind && !step.at().isAfter(mail.at()))

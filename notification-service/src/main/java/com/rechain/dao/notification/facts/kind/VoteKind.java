@@ -1,0 +1,41 @@
+package com.rechain.dao.notification.facts.kind;
+
+import static com.rechain.dao.notification.facts.kind.VoteMessage.BALLOT_LINK;
+import static com.rechain.dao.notification.facts.kind.VoteMessage.END_TIME;
+import static com.rechain.dao.notification.facts.kind.VoteMessage.OPENING;
+import static com.rechain.dao.notification.facts.kind.VoteMessage.OPENING_WITHOUT_BALLOT_CHECK;
+import static com.rechain.dao.notification.facts.kind.VoteMessage.REMINDER;
+import static com.rechain.dao.notification.facts.kind.VoteMessage.RESULT;
+import static com.rechain.dao.notification.facts.kind.VoteMessage.WITHDRAWAL;
+
+import java.util.Set;
+
+/** The table of what is sent about each kind of vote, and in which words. */
+public enum VoteKind {
+    ORDINARY("news.", OPENING, REMINDER, RESULT, WITHDRAWAL, END_TIME, BALLOT_LINK),
+    /** Only wallets can vote, so a link cannot. A follower may vote with any wallet. */
+    TOKEN("token.", OPENING, OPENING_WITHOUT_BALLOT_CHECK, REMINDER, RESULT, WITHDRAWAL, END_TIME),
+    /** The meeting's own mails announce the opening, the reminder and the results. */
+    POSTAL_MEETING("news.", WITHDRAWAL, END_TIME, BALLOT_LINK),
+    /** The chair also announces withdrawals, and decides when the vote ends. */
+    LIVE_MEETING("news.", BALLOT_LINK);
+
+    private final String phrasePrefix;
+
+    @SuppressWarnings("ImmutableEnumChecker") // Set.of is immutable.
+    private final Set<VoteMessage> messages;
+
+    VoteKind(String phrasePrefix, VoteMessage... messages) {
+        this.phrasePrefix = phrasePrefix;
+        this.messages = Set.of(messages);
+    }
+
+    public boolean sends(VoteMessage message) {
+        return messages.contains(message);
+    }
+
+    /** The prefix of the phrases that replace those under {@code news.} in mails. */
+    public String phrasePrefix() {
+        return phrasePrefix;
+    }
+}

@@ -1,0 +1,19 @@
+package com.rechain.dao.notification.facts.kind;
+
+/** A notification about a vote, or a part of one, that only some kinds of votes send. */
+public enum VoteMessage {
+    /** Voting has begun. */
+    OPENING,
+    /** The opening goes to the whole audience, not only to voters without a ballot. */
+    OPENING_WITHOUT_BALLOT_CHECK,
+    /** The planned reminder, and those that admins ask for. */
+    REMINDER,
+    /** The vote has a result, or was canceled. */
+    RESULT,
+    /** A candidate has withdrawn. */
+    WITHDRAWAL,
+    /** The planned end of the vote, in chat messages. */
+    END_TIME,
+    /** The personal link in mails, which lets the reader vote without signing in. */
+    BALLOT_LINK
+}

@@ -1,0 +1,14 @@
+package com.rechain.dao.notification.mail.compose;
+
+import com.rechain.dao.notification.mail.queue.ClaimedMail;
+import java.util.List;
+import java.util.function.Function;
+
+/** Composes all mails of one kind in a batch, so that they share their lookups. */
+public interface BatchComposer {
+    /** The {@link ClaimedMail#kind} of its mails. */
+    String mailKind();
+
+    /** Returns the function that writes each of these mails. */
+    Function<ClaimedMail, ComposeOutcome> writerOf(List<ClaimedMail> mails);
+}
