@@ -38,7 +38,7 @@ class MailIT {
 
     @BeforeEach
     void aSpace() {
-        events.spaceCreated(space, owner, "Hafen & <i>Co");
+        events.spaces().spaceCreated(space, owner, "Hafen & <i>Co");
         users.people().reach(owner, "de", "Olga");
     }
 
@@ -46,7 +46,7 @@ class MailIT {
     void aMailIsInTheReadersLanguageAndEscapesWhatPeopleWrote() {
         String address = users.people().reach(ada, "de", "Ada");
 
-        events.invited(space, ada, owner, "Komm <b>an Bord");
+        events.spaces().invited(space, ada, owner, "Komm <b>an Bord");
 
         Mail mail = onlyMailTo(address);
         assertThat(mail.getSubject()).isEqualTo("Einladung: Hafen & <i>Co");
@@ -63,7 +63,7 @@ class MailIT {
         UUID open = UUID.randomUUID();
         users.links().link(open, "OPEN");
 
-        events.invited(space, ada, owner, "Come aboard", open);
+        events.spaces().invited(space, ada, owner, "Come aboard", open);
 
         Mail mail = onlyMailTo(address);
         assertThat(mail.getText()).contains("-- \nHarbour & Sons\n");
@@ -79,8 +79,8 @@ class MailIT {
         users.links().link(open, "OPEN");
         String address = users.people().reach(ada, "en", "Ada");
 
-        events.invited(space, ada, owner, "Answered", answered);
-        events.invited(space, ada, owner, "Come aboard", open);
+        events.spaces().invited(space, ada, owner, "Answered", answered);
+        events.spaces().invited(space, ada, owner, "Come aboard", open);
 
         assertThat(onlyMailTo(address).getText())
                 .contains("See the invitation", "https://dao.example/links/token-" + open)
@@ -92,7 +92,7 @@ class MailIT {
         String address = users.people().reach(ada, "de", "Ada");
 
         users.people().standing(ada, Map.of());
-        events.refused(space, ada, owner);
+        events.spaces().refused(space, ada, owner);
 
         assertThat(onlyMailTo(address).getSubject())
                 .isEqualTo("Ihre Beitrittsanfrage wurde abgelehnt: Hafen & <i>Co");
@@ -102,7 +102,7 @@ class MailIT {
     void arabicIsWrittenFromRightToLeft() {
         String address = users.people().reach(ada, "ar-EG", "Ada");
 
-        events.invited(space, ada, owner, "");
+        events.spaces().invited(space, ada, owner, "");
 
         Mail mail = onlyMailTo(address);
         assertThat(mail.getHtml()).contains("lang=\"ar\" dir=\"rtl\"");
@@ -112,7 +112,7 @@ class MailIT {
     @Test
     void oneClickUnsubscribesFromSuchMailsAndFromNothingElse() {
         String address = users.people().reach(ada, "en", "Ada");
-        events.invited(space, ada, owner, "First");
+        events.spaces().invited(space, ada, owner, "First");
         Mail mail = onlyMailTo(address);
         assertThat(mail.getHeaders().get("List-Unsubscribe-Post"))
                 .containsExactly("List-Unsubscribe=One-Click");
@@ -135,7 +135,7 @@ class MailIT {
                 .statusCode(200)
                 .header("Cache-Control", equalTo("private, no-store"))
                 .body("kind", equalTo("INVITED"));
-        events.invited(space, ada, owner, "Second");
+        events.spaces().invited(space, ada, owner, "Second");
         awaitMailsTo(address, 2);
 
         RestAssured.given()
@@ -143,8 +143,8 @@ class MailIT {
                 .post(path)
                 .then()
                 .statusCode(200);
-        events.invited(space, ada, owner, "Third");
-        events.delegated(space, owner, List.of(ada));
+        events.spaces().invited(space, ada, owner, "Third");
+        events.spaces().delegated(space, owner, List.of(ada));
 
         awaitMailsTo(address, 3);
         assertThat(mailbox.getMailsSentTo(address).getLast().getSubject())
@@ -155,7 +155,7 @@ class MailIT {
     @Test
     void thePageCanEndAllNotificationMails() {
         String address = users.people().reach(ada, "fr", "Ada");
-        events.invited(space, ada, owner, "Bonjour");
+        events.spaces().invited(space, ada, owner, "Bonjour");
         String url = onlyMailTo(address).getHeaders().get("List-Unsubscribe").getFirst();
         String path = url.replace("<https://dao.example", "").replace(">", "");
 
@@ -188,9 +188,9 @@ class MailIT {
         String address = open + "@people.example";
         String useless = used + "@people.example";
 
-        events.mailRequested("RESET_PASSWORD", used, useless, "es");
-        events.mailRequested("RESET_PASSWORD", open, address, "es");
-        events.mailRequested("PASSWORD_CHANGED", null, used + "@other.example", "en");
+        events.accounts().mailRequested("RESET_PASSWORD", used, useless, "es");
+        events.accounts().mailRequested("RESET_PASSWORD", open, address, "es");
+        events.accounts().mailRequested("PASSWORD_CHANGED", null, used + "@other.example", "en");
 
         Mail mail = onlyMailTo(address);
         assertThat(mail.getSubject()).isEqualTo("Elige una contraseña nueva");
@@ -210,7 +210,7 @@ class MailIT {
         UUID link = UUID.randomUUID();
         users.links().signInLink(link, "01234567");
 
-        events.mailRequested("SIGN_IN", link, link + "@people.example", locale);
+        events.accounts().mailRequested("SIGN_IN", link, link + "@people.example", locale);
 
         Mail mail = SentMails.saved("sign-in-" + locale, onlyMailTo(link + "@people.example"));
         assertThat(mail.getText())
@@ -225,7 +225,7 @@ class MailIT {
         UUID link = UUID.randomUUID();
         users.links().link(link, "OPEN");
 
-        events.mailRequested("ACCEPT_INVITATION", link, link + "@people.example", "en");
+        events.accounts().mailRequested("ACCEPT_INVITATION", link, link + "@people.example", "en");
 
         assertThat(SentMails.saved("invitation-en", onlyMailTo(link + "@people.example")).getText())
                 .contains("Hello Ada <b>,", "no password")
@@ -237,17 +237,17 @@ class MailIT {
         String address = users.people().reach(ada, "en", "Ada");
         SentMails sent = new SentMails(mailbox);
 
-        events.invited(space, ada, owner, "");
+        events.spaces().invited(space, ada, owner, "");
         assertThat(sent.await(address, "Invitation").getText())
                 .contains("See the invitation:\nhttps://dao.example/spaces\n");
-        events.delegated(space, owner, List.of(ada));
+        events.spaces().delegated(space, owner, List.of(ada));
         assertThat(sent.await(address, "proxy").getText())
                 .contains(
                         "https://dao.example/s/space-"
                                 + space.toString().substring(24)
                                 + "/vote\n");
         users.people().standing(ada, Map.of());
-        events.refused(space, ada, owner);
+        events.spaces().refused(space, ada, owner);
         assertThat(sent.await(address, "refused").getText())
                 .contains("See my spaces:\nhttps://dao.example/spaces\n");
     }
@@ -257,8 +257,8 @@ class MailIT {
         users.people().withoutAddress(ada);
         String address = users.people().reach(owner, "en", "Olga");
 
-        events.invited(space, ada, owner, "Come aboard");
-        events.invited(space, owner, ada, "And you");
+        events.spaces().invited(space, ada, owner, "Come aboard");
+        events.spaces().invited(space, owner, ada, "And you");
 
         onlyMailTo(address);
         new Inbox(ada).awaitOne("INVITED");

@@ -40,14 +40,14 @@ class SmtpIT {
 
     @BeforeEach
     void aSpace() {
-        events.spaceCreated(space, owner, "Café");
+        events.spaces().spaceCreated(space, owner, "Café");
     }
 
     @Test
     void aMailHasTextAndHtmlAndCanBeUnsubscribed() throws MessagingException, IOException {
         String address = users.people().reach(ada, "fr", "Zoé");
 
-        events.invited(space, ada, owner, "Bienvenue à bord");
+        events.spaces().invited(space, ada, owner, "Bienvenue à bord");
 
         MimeMessage mail = onlyMailTo(address);
         assertThat(mail.getSubject()).isEqualTo("Invitation\u00a0: Café");
@@ -73,10 +73,10 @@ class SmtpIT {
             })
     void theNameOfASpaceStaysTextInTheHeaders(String name) throws MessagingException {
         UUID other = UUID.randomUUID();
-        events.spaceCreated(other, owner, name);
+        events.spaces().spaceCreated(other, owner, name);
         String address = users.people().reach(ada, "en", "Ada");
 
-        events.invited(other, ada, owner, "");
+        events.spaces().invited(other, ada, owner, "");
 
         MimeMessage mail = onlyMailTo(address);
         assertThat(mail.getSubject()).contains(name);
@@ -95,14 +95,14 @@ class SmtpIT {
         users.people().reach(ada, "en", "Ada");
         smtp.stop();
         try {
-            events.invited(space, ada, owner, "Come aboard", toAccount);
+            events.spaces().invited(space, ada, owner, "Come aboard", toAccount);
             Awaitility.await()
                     .atMost(LIMIT)
                     .until(() -> users.links().reports(toAccount).contains("DELAYED"));
         } finally {
             smtp.listen();
         }
-        events.mailRequested("ACCEPT_INVITATION", toAddress, "no address", "en");
+        events.accounts().mailRequested("ACCEPT_INVITATION", toAddress, "no address", "en");
 
         Awaitility.await()
                 .atMost(LIMIT)
@@ -117,7 +117,7 @@ class SmtpIT {
         String address = users.people().reach(ada, "en", "Ada");
         smtp.stop();
         try {
-            events.invited(space, ada, owner, "Come aboard");
+            events.spaces().invited(space, ada, owner, "Come aboard");
             new Inbox(ada).awaitOne("INVITED");
         } finally {
             smtp.listen();
@@ -125,7 +125,7 @@ class SmtpIT {
 
         onlyMailTo(address);
         // A second mail shows that there was time for a double of the first one.
-        events.invited(space, ada, owner, "Still there?");
+        events.spaces().invited(space, ada, owner, "Still there?");
         Awaitility.await().atMost(LIMIT).until(() -> smtp.receivedFor(address).size() >= 2);
         assertThat(smtp.receivedFor(address)).hasSize(2);
     }

@@ -55,10 +55,10 @@ class VoteMailIT {
         sent = new SentMails(mailbox);
         space = users.aSpace();
         ada = space.aMember(1);
-        events.spaceCreated(space.id(), author, "Harbour");
-        events.endsVotesIn(space.id(), 1, "Europe/Berlin");
+        events.spaces().spaceCreated(space.id(), author, "Harbour");
+        events.spaces().endsVotesIn(space.id(), 1, "Europe/Berlin");
         // The next event of the space shows that these have been applied.
-        events.joined(space.id(), author);
+        events.spaces().joined(space.id(), author);
         new Inbox(author).awaitOne("JOINED");
     }
 
@@ -83,7 +83,7 @@ class VoteMailIT {
                 .doesNotContain(PERSONAL);
         assertThat(users.links().ballotLinkCalls(id)).containsExactly(2);
 
-        events.concluded(id, space.id(), "DEFEATED");
+        events.proposals().concluded(id, space.id(), "DEFEATED");
 
         assertThat(sent.await(adas, "Rejected").getText())
                 .contains("See the result:\n" + personalLink(id))
@@ -95,10 +95,10 @@ class VoteMailIT {
     void aChangeOfWeightOrRoleIsMailedWithALinkToTheLog(String locale, String before, String role) {
         String address = users.people().reach(ada, locale, "Ada");
 
-        events.changed(space.id(), ada, author, "MEMBER", "7700");
+        events.spaces().changed(space.id(), ada, author, "MEMBER", "7700");
         assertThat(sent.await(address, "77").getText()).contains(before, "/log?show=mine\n");
 
-        events.changed(space.id(), ada, author, "GUARDIAN", "125050");
+        events.spaces().changed(space.id(), ada, author, "GUARDIAN", "125050");
         assertThat(sent.await(address, role).getText()).contains("/log?show=mine\n");
     }
 
@@ -122,7 +122,7 @@ class VoteMailIT {
         voting.answer(id, "result", ELECTION);
         open(id, "The board of 2027", List.of());
 
-        events.concluded(id, space.id(), "SUCCEEDED");
+        events.proposals().concluded(id, space.id(), "SUCCEEDED");
 
         Mail mail = SentMails.saved("result-" + locale, sent.await(address, subject));
         assertThat(mail.getSubject()).contains("ليلى حداد", "Friederike <b>");
@@ -144,7 +144,7 @@ class VoteMailIT {
         open(id, "A new roof", List.of(ada));
 
         users.links().ballotLinks(id, 200);
-        events.votedByLink(id, space.id(), ada, Instant.parse("2026-12-24T10:12:00Z"));
+        events.proposals().votedByLink(id, space.id(), ada, Instant.parse("2026-12-24T10:12:00Z"));
 
         Mail mail = SentMails.saved("ballot-" + locale, sent.await(address, subject));
         assertThat(mail.getText()).contains("A new roof", "Harbour", time, personalLink(id));
@@ -159,9 +159,9 @@ class VoteMailIT {
         voting.answer(id, "result", ELECTION);
         users.links().ballotLinks(roof, 200);
         new Inbox(ada).wantsMail("DAILY", NotificationKind.values());
-        events.delegated(space.id(), author, List.of(ada));
+        events.spaces().delegated(space.id(), author, List.of(ada));
         open(id, "The new board", List.of());
-        events.concluded(id, space.id(), "SUCCEEDED");
+        events.proposals().concluded(id, space.id(), "SUCCEEDED");
         new Inbox(ada).awaitOne("RESULT");
         open(roof, "A new roof", List.of(ada));
         new Inbox(ada).awaitOne("VOTE_OPENED");
@@ -183,8 +183,8 @@ class VoteMailIT {
 
     private void open(UUID proposalId, String title, List<UUID> voters) {
         voting.missingVoters(proposalId, voters);
-        events.published(proposalId, space.id(), author, title, Events.inHours(12));
-        events.started(proposalId, space.id(), Events.now());
+        events.proposals().published(proposalId, space.id(), author, title, Events.inHours(12));
+        events.proposals().started(proposalId, space.id(), Events.now());
     }
 
     private String personalLink(UUID proposalId) {

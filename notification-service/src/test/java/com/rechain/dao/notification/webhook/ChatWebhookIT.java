@@ -69,13 +69,14 @@ class ChatWebhookIT {
         Instant end = Events.inHours(12);
         voting.answer(proposal, "result", RESULT);
 
-        events.published(
-                proposal,
-                space.id(),
-                admin.userId(),
-                "Roof @everyone <!channel> <@1> " + "*&".repeat(80),
-                end);
-        events.concluded(proposal, space.id(), "SUCCEEDED");
+        events.proposals()
+                .published(
+                        proposal,
+                        space.id(),
+                        admin.userId(),
+                        "Roof @everyone <!channel> <@1> " + "*&".repeat(80),
+                        end);
+        events.proposals().concluded(proposal, space.id(), "SUCCEEDED");
 
         assertThat(chat.await("Test message from").text()).contains("https://dao.example/s/");
         FakeChat.Post published = chat.await("New proposal: Roof");
@@ -141,8 +142,8 @@ class ChatWebhookIT {
         post(Map.of("format", "SLACK", "events", List.of("proposal.canceled.v1"))).statusCode(201);
         String cause = new Phrases().text(Language.EN, "failure.nodes");
 
-        events.publishedByToken(proposal, space.id(), admin.userId(), "A grant");
-        events.canceled(proposal, space.id(), new UUID(0, 0), cause);
+        events.proposals().publishedByToken(proposal, space.id(), admin.userId(), "A grant");
+        events.proposals().canceled(proposal, space.id(), new UUID(0, 0), cause);
 
         assertThat(chat.await("Canceled: A grant").text()).contains(cause);
     }
@@ -166,7 +167,7 @@ class ChatWebhookIT {
                                 .extract()
                                 .path("id");
 
-        events.concluded(proposal, space.id(), "DEFEATED");
+        events.proposals().concluded(proposal, space.id(), "DEFEATED");
 
         awaitNewest("FAILED").body("items.event", contains("proposal.concluded.v1"));
     }

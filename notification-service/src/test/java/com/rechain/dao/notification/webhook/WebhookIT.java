@@ -57,10 +57,10 @@ class WebhookIT {
     @Test
     void chosenEventsArriveSignedAndOnce() throws GeneralSecurityException {
         add("proposal.started.v1");
-        UUID started = events.started(proposal, space.id(), Events.now());
-        events.started(started, proposal, space.id(), Events.now());
-        events.concluded(proposal, space.id(), "SUCCEEDED");
-        events.started(proposal, space.id(), Events.now());
+        UUID started = events.proposals().started(proposal, space.id(), Events.now());
+        events.proposals().started(started, proposal, space.id(), Events.now());
+        events.proposals().concluded(proposal, space.id(), "SUCCEEDED");
+        events.proposals().started(proposal, space.id(), Events.now());
 
         Awaitility.await().atMost(LIMIT).until(() -> receiver.received().size() >= 2);
         assertThat(receiver.received()).hasSize(2);
@@ -77,7 +77,7 @@ class WebhookIT {
     void aFailedDeliveryIsLoggedAndCanBeSentAgain() {
         String webhook = add("proposal.started.v1");
         receiver.answersWith(500);
-        events.started(proposal, space.id(), Events.now());
+        events.proposals().started(proposal, space.id(), Events.now());
 
         Awaitility.await()
                 .atMost(LIMIT)
@@ -116,8 +116,8 @@ class WebhookIT {
         admin = new Inbox(removed);
         String paused = add("membership.changed.v1");
 
-        events.excluded(space.id(), removed);
-        events.membership(space.id(), removed, "ADMIN", "ACTIVE");
+        events.spaces().excluded(space.id(), removed);
+        events.spaces().membership(space.id(), removed, "ADMIN", "ACTIVE");
 
         Awaitility.await()
                 .atMost(LIMIT)
@@ -131,7 +131,7 @@ class WebhookIT {
         String webhook = add("proposal.started.v1");
         receiver.answersWith(410);
 
-        events.started(proposal, space.id(), Events.now());
+        events.proposals().started(proposal, space.id(), Events.now());
 
         Awaitility.await()
                 .atMost(LIMIT)
@@ -201,9 +201,9 @@ class WebhookIT {
         List<String> silent = List.of(add("proposal.published.v1"), add("proposal.canceled.v1"));
         String last = add("proposal.started.v1");
 
-        events.rehearsed(proposal, space.id(), UUID.randomUUID());
+        events.meetings().rehearsed(proposal, space.id(), UUID.randomUUID());
         // Events of one proposal keep their order, so this one shows that all have arrived.
-        events.started(proposal, space.id(), Events.now());
+        events.proposals().started(proposal, space.id(), Events.now());
 
         Awaitility.await()
                 .atMost(LIMIT)

@@ -57,12 +57,12 @@ class BackfillIT {
     void aVoteThatBeginsAfterTheInstallationIsToldFromItsStartToItsResult() {
         proposals.vote(id, space.id(), author, TITLE, null, Events.inHours(12));
 
-        events.started(id, space.id(), Events.now());
+        events.proposals().started(id, space.id(), Events.now());
         for (UUID voter : voters) {
             assertThat(new Inbox(voter).awaitOne("VOTE_OPENED"))
                     .containsEntry("proposalTitle", TITLE);
         }
-        events.concluded(id, space.id(), "SUCCEEDED");
+        events.proposals().concluded(id, space.id(), "SUCCEEDED");
         voters.forEach(voter -> new Inbox(voter).awaitOne("RESULT"));
 
         assertThat(new Inbox(gone).of("VOTE_OPENED")).isEmpty();
@@ -79,7 +79,7 @@ class BackfillIT {
 
         voters.forEach(voter -> new Inbox(voter).awaitOne("VOTE_ENDS_SOON"));
         readRunningVotes();
-        events.concluded(id, space.id(), "DEFEATED");
+        events.proposals().concluded(id, space.id(), "DEFEATED");
         for (UUID voter : voters) {
             new Inbox(voter).awaitOne("RESULT");
             assertThat(new Inbox(voter).of("VOTE_ENDS_SOON")).hasSize(1);
@@ -93,8 +93,13 @@ class BackfillIT {
         users.links().link(link, "OPEN");
         String address = link + "@people.example";
 
-        events.mailRequested(
-                "CONFIRM_ADDRESS", link, address, "en", Events.now().minus(Duration.ofDays(400)));
+        events.accounts()
+                .mailRequested(
+                        "CONFIRM_ADDRESS",
+                        link,
+                        address,
+                        "en",
+                        Events.now().minus(Duration.ofDays(400)));
 
         Awaitility.await()
                 .atMost(Duration.ofSeconds(60))
@@ -105,8 +110,8 @@ class BackfillIT {
     void thoseWhoRunTheSpaceAreToldOfWhatIsNewAndNotOfWhatIsOld() {
         proposals.vote(id, space.id(), author, TITLE, null, Events.inHours(12));
 
-        events.reported(id, space.id(), gone, Events.now().minus(Duration.ofDays(400)));
-        events.reported(id, space.id(), author, Events.now());
+        events.comments().reported(id, space.id(), gone, Events.now().minus(Duration.ofDays(400)));
+        events.comments().reported(id, space.id(), author, Events.now());
 
         // Events of one proposal stay in order, so the old one has been looked at before.
         assertThat(new Inbox(owner).awaitOne("MODERATION"))
@@ -120,7 +125,7 @@ class BackfillIT {
         space.delegate(author, before, "SPACE", 5_000);
         space.delegate(author, still, "SPACE", 5_000);
 
-        events.delegated(space.id(), author, List.of(still, voters.get(2)));
+        events.spaces().delegated(space.id(), author, List.of(still, voters.get(2)));
 
         assertThat(new Inbox(before).awaitOne("DELEGATION")).containsEntry("variant", "TAKEN_BACK");
         assertThat(new Inbox(voters.get(2)).awaitOne("DELEGATION"))

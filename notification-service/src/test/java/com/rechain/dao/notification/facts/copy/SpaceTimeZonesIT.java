@@ -21,11 +21,11 @@ class SpaceTimeZonesIT {
     @Test
     void theNewestVersionOfTheSettingsCounts() {
         Events events = new Events();
-        events.endsVotesIn(space, 2, "Asia/Tokyo");
-        events.endsVotesIn(space, 1, "Europe/Vienna");
+        events.spaces().endsVotesIn(space, 2, "Asia/Tokyo");
+        events.spaces().endsVotesIn(space, 1, "Europe/Vienna");
         awaitZone("Asia/Tokyo");
 
-        events.endsVotesIn(space, 3, "America/Lima");
+        events.spaces().endsVotesIn(space, 3, "America/Lima");
         awaitZone("America/Lima");
 
         clocks.store(space, 1, "Europe/Vienna");

@@ -49,7 +49,7 @@ class InvitationCheckIT {
         inbox = new Inbox(ada);
         address = users.people().reach(ada, "en", "Ada");
         sent = new SentMails(mailbox);
-        events.spaceCreated(space, owner, "Harbour");
+        events.spaces().spaceCreated(space, owner, "Harbour");
     }
 
     @Test
@@ -86,7 +86,7 @@ class InvitationCheckIT {
         UUID byHandle = UUID.randomUUID();
         users.links().invitationLink(byHandle, space, ada, mailboxId);
 
-        events.invited(space, ada, owner, "", byHandle);
+        events.spaces().invited(space, ada, owner, "", byHandle);
         UUID byAddress = invitesAddress(ada);
 
         awaitUnsubscribed(byHandle);
@@ -108,7 +108,7 @@ class InvitationCheckIT {
     private UUID invitesAddress(UUID accountId) {
         UUID link = UUID.randomUUID();
         users.links().invitationLink(link, space, accountId, mailboxId);
-        events.mailRequested("ACCEPT_INVITATION", link, address, "en");
+        events.accounts().mailRequested("ACCEPT_INVITATION", link, address, "en");
         return link;
     }
 

@@ -57,12 +57,12 @@ class NotificationCheckIT {
         inbox = new Inbox(ada);
         address = users.people().reach(ada, "en", "Ada");
         sent = new SentMails(mailbox);
-        events.spaceCreated(space, owner, "Harbour");
+        events.spaces().spaceCreated(space, owner, "Harbour");
         later = new LaterEvents(space);
         inbox.wantsMail("DAILY", NotificationKind.values());
-        events.membership(space, ada, "ADMIN", "ACTIVE");
+        events.spaces().membership(space, ada, "ADMIN", "ACTIVE");
         // The next event of the space shows that these have been applied.
-        events.joined(space, owner);
+        events.spaces().joined(space, owner);
         new Inbox(owner).awaitOne("JOINED");
     }
 
@@ -72,10 +72,10 @@ class NotificationCheckIT {
         inbox.awaitOne("VOTE_OPENED");
 
         users.people().standing(ada, Map.of("banned", true));
-        events.membership(space, ada, "ADMIN", "LEFT");
+        events.spaces().membership(space, ada, "ADMIN", "LEFT");
         later.banned(ada, owner);
         later.renamed("Merger talks");
-        events.invited(space, owner, ada, "");
+        events.spaces().invited(space, owner, ada, "");
         new Inbox(owner).awaitOne("INVITED");
 
         assertThat(summary("You were banned from Harbour"))
@@ -105,9 +105,9 @@ class NotificationCheckIT {
         later.requested(admitted, "Settled");
         later.requested(waiting, "Withdrawn");
         later.requested(waiting, "Still open");
-        events.delegated(space, owner, List.of(ada));
-        events.delegated(space, owner, List.of());
-        events.executionFailed(proposal, space, "HTTP 500");
+        events.spaces().delegated(space, owner, List.of(ada));
+        events.spaces().delegated(space, owner, List.of());
+        events.proposals().executionFailed(proposal, space, "HTTP 500");
         later.executed(proposal);
         later.replied(proposal, UUID.randomUUID(), ada, List.of());
         inbox.await("DELEGATION", 2);
@@ -133,8 +133,8 @@ class NotificationCheckIT {
 
     @Test
     void whatWasUnsubscribedMeanwhileIsLeftOut() {
-        events.invited(space, ada, owner, "Come aboard");
-        events.delegated(space, owner, List.of(ada));
+        events.spaces().invited(space, ada, owner, "Come aboard");
+        events.spaces().delegated(space, owner, List.of(ada));
         inbox.awaitOne("DELEGATION");
 
         inbox.wantsMail("NEVER", NotificationKind.INVITED);
@@ -168,7 +168,7 @@ class NotificationCheckIT {
         List<String> addresses =
                 delegates.stream().map(id -> users.people().reach(id, "en", "Ben")).toList();
 
-        events.delegated(space, owner, delegates);
+        events.spaces().delegated(space, owner, delegates);
 
         addresses.forEach(one -> sent.await(one, "has given you a proxy"));
         assertThat(users.people().standingRequests(space)).isEqualTo(1);
@@ -177,9 +177,9 @@ class NotificationCheckIT {
     @Test
     void aPersonWhoIsAdmittedAgainIsToldAgain() {
         later.admitted(ada, owner);
-        events.membership(space, ada, "MEMBER", "LEFT");
+        events.spaces().membership(space, ada, "MEMBER", "LEFT");
         later.admitted(ada, owner);
-        events.invited(space, ada, owner, "");
+        events.spaces().invited(space, ada, owner, "");
 
         inbox.awaitOne("INVITED");
         assertThat(inbox.of("JOINED")).hasSize(2);
@@ -225,8 +225,8 @@ class NotificationCheckIT {
     private UUID opens(String title, List<UUID> voters) {
         UUID id = UUID.randomUUID();
         voting.missingVoters(id, voters);
-        events.published(id, space, owner, title, Events.inHours(12));
-        events.started(id, space, Events.now());
+        events.proposals().published(id, space, owner, title, Events.inHours(12));
+        events.proposals().started(id, space, Events.now());
         return id;
     }
 

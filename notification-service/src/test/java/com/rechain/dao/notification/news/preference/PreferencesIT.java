@@ -45,8 +45,8 @@ class PreferencesIT {
     void aSpaceCanBeAnExceptionFromTheRule() {
         UUID quiet = UUID.randomUUID();
         UUID usual = UUID.randomUUID();
-        events.spaceCreated(quiet, owner, "Quiet");
-        events.spaceCreated(usual, owner, "Usual");
+        events.spaces().spaceCreated(quiet, owner, "Quiet");
+        events.spaces().spaceCreated(usual, owner, "Usual");
         put(
                         "\"0\"",
                         List.of(
@@ -55,8 +55,8 @@ class PreferencesIT {
                 .statusCode(200)
                 .header("ETag", "\"1\"");
 
-        events.invited(quiet, ada.userId(), owner, "First");
-        events.invited(usual, ada.userId(), owner, "Second");
+        events.spaces().invited(quiet, ada.userId(), owner, "First");
+        events.spaces().invited(usual, ada.userId(), owner, "Second");
 
         assertThat(ada.awaitOne("INVITED")).containsEntry("reason", "Second");
     }
@@ -65,11 +65,11 @@ class PreferencesIT {
     void aDailySummaryIsNotShownOrMailedAtOnce() {
         UUID space = UUID.randomUUID();
         String address = users.people().reach(ada.userId(), "en", "Ada");
-        events.spaceCreated(space, owner, "Harbour");
+        events.spaces().spaceCreated(space, owner, "Harbour");
         put("*", List.of(preference("INVITED", null, "DAILY", "DAILY"))).statusCode(200);
 
-        events.invited(space, ada.userId(), owner, "Later");
-        events.delegated(space, owner, List.of(ada.userId()));
+        events.spaces().invited(space, ada.userId(), owner, "Later");
+        events.spaces().delegated(space, owner, List.of(ada.userId()));
 
         // The second one is told at once, and comes after the first one.
         ada.awaitOne("DELEGATION");

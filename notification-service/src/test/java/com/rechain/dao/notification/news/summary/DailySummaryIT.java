@@ -46,13 +46,13 @@ class DailySummaryIT {
     @BeforeEach
     void aPersonInVienna() {
         address = users.people().reach(ada.userId(), "en", "Ada");
-        events.spaceCreated(space, owner, "Harbour");
+        events.spaces().spaceCreated(space, owner, "Harbour");
     }
 
     @Test
     void itComesAtTheHourAndInTheTimeZoneOfThePerson() {
         prefers(hour);
-        events.invited(space, ada.userId(), owner, "Come aboard");
+        events.spaces().invited(space, ada.userId(), owner, "Come aboard");
 
         ZonedDateTime due = awaitPlan(hour).atZone(VIENNA);
         assertThat(due.getMinute()).isZero();
@@ -64,10 +64,10 @@ class DailySummaryIT {
     @Test
     void everythingThatWaitsIsToldTogetherAndOnce() {
         prefers(hour);
-        events.invited(space, ada.userId(), owner, "First");
-        events.invited(space, ada.userId(), owner, "Second");
+        events.spaces().invited(space, ada.userId(), owner, "First");
+        events.spaces().invited(space, ada.userId(), owner, "Second");
         // This one is told at once, and its event comes after the others.
-        events.delegated(space, owner, List.of(ada.userId()));
+        events.spaces().delegated(space, owner, List.of(ada.userId()));
         ada.awaitOne("DELEGATION");
         awaitPlan(hour);
         assertThat(ada.of("INVITED")).isEmpty();

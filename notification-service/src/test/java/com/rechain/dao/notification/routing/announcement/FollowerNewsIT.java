@@ -44,10 +44,10 @@ class FollowerNewsIT {
     void aTokenVote() {
         space = users.aSpace();
         admin = new Inbox(space.aMember("ADMIN", 0));
-        events.spaceCreated(space.id(), admin.userId(), "Harbour");
-        events.joined(space.id(), admin.userId());
+        events.spaces().spaceCreated(space.id(), admin.userId(), "Harbour");
+        events.spaces().joined(space.id(), admin.userId());
         admin.awaitOne("JOINED");
-        events.publishedByToken(id, space.id(), admin.userId(), "A grant");
+        events.proposals().publishedByToken(id, space.id(), admin.userId(), "A grant");
         voting.answer(
                 id,
                 "turnout",
@@ -72,7 +72,7 @@ class FollowerNewsIT {
         UUID[] followers = {admin.userId(), holder, withoutMail, withoutTokens, represented};
         SentMails sent = new SentMails(mailbox);
 
-        events.started(id, space.id(), Events.now());
+        events.proposals().started(id, space.id(), Events.now());
         assertThat(told("VOTE_OPENED")).containsExactlyInAnyOrder(followers);
         for (String address : List.of(holders, others)) {
             assertThat(sent.await(address, "Voting is open: A grant").getText())
@@ -85,7 +85,7 @@ class FollowerNewsIT {
         assertThat(sent.await(holders, "You have not voted").getText())
                 .contains("/p/" + id + "#vote\n");
 
-        events.concluded(id, space.id(), "DEFEATED");
+        events.proposals().concluded(id, space.id(), "DEFEATED");
         assertThat(told("RESULT")).containsExactlyInAnyOrder(followers);
         assertThat(sent.await(others, "Rejected").getText()).contains("/p/" + id + "\n");
         assertThat(users.links().ballotLinkCalls(id)).isEmpty();
@@ -93,7 +93,7 @@ class FollowerNewsIT {
 
     @Test
     void adminsPageThroughTheMissingFollowersPastManyWithoutAVote() {
-        events.started(id, space.id(), Events.now());
+        events.proposals().started(id, space.id(), Events.now());
         told("VOTE_OPENED");
         List<UUID> many = IntStream.rangeClosed(1, 1_003).mapToObj(i -> new UUID(1, i)).toList();
         members.add(
@@ -113,7 +113,9 @@ class FollowerNewsIT {
     void theAuthorLearnsInTheirLanguageWhyTheVoteFailed() {
         String address = users.people().reach(admin.userId(), "de", "Ada");
 
-        events.canceled(id, space.id(), new UUID(0, 0), phrases.text(Language.EN, "failure.nodes"));
+        events.proposals()
+                .canceled(
+                        id, space.id(), new UUID(0, 0), phrases.text(Language.EN, "failure.nodes"));
 
         assertThat(new SentMails(mailbox).await(address, "A grant").getText())
                 .contains(phrases.text(Language.DE, "failure.nodes"));

@@ -45,14 +45,16 @@ class ToldOnceIT {
         Random random = new Random(seed);
         boolean canceled = random.nextBoolean();
         start(1 + random.nextInt(9));
-        UUID started = events.started(id, space.id(), Events.now());
+        UUID started = events.proposals().started(id, space.id(), Events.now());
 
         for (int step = 0; step < STEPS; step++) {
             switch (random.nextInt(5)) {
                 // Kafka delivers the event again.
-                case 0 -> events.started(started, id, space.id(), Events.now());
-                case 1 -> events.started(id, space.id(), Events.now());
-                case 2 -> events.extended(id, space.id(), Events.inHours(40 + random.nextInt(9)));
+                case 0 -> events.proposals().started(started, id, space.id(), Events.now());
+                case 1 -> events.proposals().started(id, space.id(), Events.now());
+                case 2 ->
+                        events.proposals()
+                                .extended(id, space.id(), Events.inHours(40 + random.nextInt(9)));
                 case 3 -> claimAndDie(false);
                 default -> claimAndDie(true);
             }
@@ -81,15 +83,16 @@ class ToldOnceIT {
         space = users.aSpace();
         voters.forEach(voter -> space.add(voter, "MEMBER", BigInteger.ONE));
         voting.missingVoters(id, voters);
-        events.spaceCreated(space.id(), author, "Harbour");
-        events.published(id, space.id(), author, "Paint the boathouse", Events.inHours(30));
+        events.spaces().spaceCreated(space.id(), author, "Harbour");
+        events.proposals()
+                .published(id, space.id(), author, "Paint the boathouse", Events.inHours(30));
     }
 
     private void end(boolean canceled) {
         if (canceled) {
-            events.canceled(id, space.id(), author, "It is painted.");
+            events.proposals().canceled(id, space.id(), author, "It is painted.");
         } else {
-            events.concluded(id, space.id(), "SUCCEEDED");
+            events.proposals().concluded(id, space.id(), "SUCCEEDED");
         }
     }
 

@@ -49,19 +49,19 @@ class VoteNewsIT {
         space = users.aSpace();
         voters.forEach(voter -> space.add(voter, "MEMBER", BigInteger.ONE));
         voting.missingVoters(id, voters);
-        events.spaceCreated(space.id(), author, space.name());
+        events.spaces().spaceCreated(space.id(), author, space.name());
     }
 
     @Test
     void everyVoterIsToldOnceThatAVoteBegins() {
-        events.published(id, space.id(), author, TITLE, Events.inHours(12));
-        UUID started = events.started(id, space.id(), Events.now());
+        events.proposals().published(id, space.id(), author, TITLE, Events.inHours(12));
+        UUID started = events.proposals().started(id, space.id(), Events.now());
         voters.forEach(voter -> new Inbox(voter).awaitOne("VOTE_OPENED"));
 
         // Kafka delivers the event again, and another one with the same meaning.
-        events.started(started, id, space.id(), Events.now());
-        events.started(id, space.id(), Events.now());
-        events.concluded(id, space.id(), "SUCCEEDED");
+        events.proposals().started(started, id, space.id(), Events.now());
+        events.proposals().started(id, space.id(), Events.now());
+        events.proposals().concluded(id, space.id(), "SUCCEEDED");
 
         for (UUID voter : voters) {
             assertThat(new Inbox(voter).awaitOne("RESULT"))
@@ -77,15 +77,15 @@ class VoteNewsIT {
     void thoseWhoHaveVotedAreToldOnceOfEachWithdrawalSinceTheStart() {
         voting.missingVoters(id, List.of());
         String address = users.people().reach(voters.getFirst(), "en", "Ada");
-        events.published(id, space.id(), author, TITLE, Events.inHours(12));
-        events.started(id, space.id(), Events.now());
+        events.proposals().published(id, space.id(), author, TITLE, Events.inHours(12));
+        events.proposals().started(id, space.id(), Events.now());
 
-        events.withdrawn(id, space.id(), 1, "Early", Events.inHours(-1));
-        events.withdrawn(id, space.id(), 2, "Noor", Events.now());
+        events.proposals().withdrawn(id, space.id(), 1, "Early", Events.inHours(-1));
+        events.proposals().withdrawn(id, space.id(), 2, "Noor", Events.now());
         assertThat(new SentMails(mailbox).await(address, "Noor has withdrawn").getText())
                 .contains("change your ballot");
-        events.withdrawn(id, space.id(), 2, "Noor", Events.now());
-        events.withdrawn(id, space.id(), 3, "ليلى", Events.now());
+        events.proposals().withdrawn(id, space.id(), 2, "Noor", Events.now());
+        events.proposals().withdrawn(id, space.id(), 3, "ليلى", Events.now());
 
         for (UUID voter : voters) {
             assertThat(new Inbox(voter).await("VOTE_OPENED", 2))
@@ -99,10 +99,10 @@ class VoteNewsIT {
         String address = users.people().reach(voters.getFirst(), "en", "Ada");
         String page = "https://dao.example/p/" + id;
 
-        events.published(id, space.id(), author, TITLE, Events.inHours(12));
-        events.started(id, space.id(), Events.now());
+        events.proposals().published(id, space.id(), author, TITLE, Events.inHours(12));
+        events.proposals().started(id, space.id(), Events.now());
         await().atMost(LIMIT).until(() -> mailbox.getMailsSentTo(address).size() == 1);
-        events.concluded(id, space.id(), "SUCCEEDED");
+        events.proposals().concluded(id, space.id(), "SUCCEEDED");
         await().atMost(LIMIT).until(() -> mailbox.getMailsSentTo(address).size() == 2);
 
         List<Mail> mails = mailbox.getMailsSentTo(address);
@@ -116,9 +116,9 @@ class VoteNewsIT {
     @Test
     void thoseWhoHaveNotVotedAreRemindedOnceADayBeforeTheEnd() {
         voting.missingVoters(id, voters.subList(0, 3));
-        events.published(id, space.id(), author, TITLE, Events.inHours(48));
-        events.started(id, space.id(), Events.inHours(-96));
-        events.extended(id, space.id(), Events.inHours(24).minusSeconds(1));
+        events.proposals().published(id, space.id(), author, TITLE, Events.inHours(48));
+        events.proposals().started(id, space.id(), Events.inHours(-96));
+        events.proposals().extended(id, space.id(), Events.inHours(24).minusSeconds(1));
 
         for (UUID late : voters.subList(0, 3)) {
             assertThat(new Inbox(late).awaitOne("VOTE_ENDS_SOON"))
@@ -126,7 +126,7 @@ class VoteNewsIT {
         }
         // The rules move the end, and a day before the new end nothing is due.
         Instant end = Events.inHours(72);
-        events.extended(id, space.id(), end);
+        events.proposals().extended(id, space.id(), end);
         await().atMost(LIMIT).until(() -> known().endsAt().equals(end));
         assertThat(dueAt(end)).doesNotContain(id);
         for (UUID voter : voters.subList(3, 5)) {
@@ -137,8 +137,9 @@ class VoteNewsIT {
     @Test
     void aVoteOfThreeHoursRemindsAnHourBeforeItsEnd() {
         Instant start = Events.now();
-        events.published(id, space.id(), author, TITLE, start.plus(Duration.ofHours(3)));
-        events.started(id, space.id(), start);
+        events.proposals()
+                .published(id, space.id(), author, TITLE, start.plus(Duration.ofHours(3)));
+        events.proposals().started(id, space.id(), start);
         await().atMost(LIMIT).until(() -> known().phase() == VotePhase.OPEN);
 
         assertThat(dueAt(start.plus(Duration.ofMinutes(119)))).doesNotContain(id);
@@ -149,10 +150,10 @@ class VoteNewsIT {
     void theResultGoesToTheElectorateOfTheVoteAndNotToTheMembersAtItsStart() {
         UUID lateInvitee = UUID.randomUUID();
         voting.answer(id, "voters", "{\"voters\":[\"%s\"],\"next\":null}".formatted(lateInvitee));
-        events.published(id, space.id(), author, TITLE, Events.inHours(12));
-        events.started(id, space.id(), Events.now());
+        events.proposals().published(id, space.id(), author, TITLE, Events.inHours(12));
+        events.proposals().started(id, space.id(), Events.now());
 
-        events.concluded(id, space.id(), "SUCCEEDED");
+        events.proposals().concluded(id, space.id(), "SUCCEEDED");
 
         assertThat(new Inbox(lateInvitee).awaitOne("RESULT")).containsEntry("voteOver", true);
     }
@@ -160,9 +161,9 @@ class VoteNewsIT {
     @Test
     void theReminderMovesWithTheEndOfTheVote() {
         Instant end = Events.inHours(80);
-        events.published(id, space.id(), author, TITLE, Events.inHours(30));
-        events.started(id, space.id(), Events.now());
-        events.extended(id, space.id(), end);
+        events.proposals().published(id, space.id(), author, TITLE, Events.inHours(30));
+        events.proposals().started(id, space.id(), Events.now());
+        events.proposals().extended(id, space.id(), end);
         await().atMost(LIMIT).until(() -> known().endsAt().equals(end));
 
         assertThat(dueAt(Events.inHours(50))).doesNotContain(id);
@@ -174,10 +175,11 @@ class VoteNewsIT {
     void aVoteThatIsCanceledMeanwhileIsNotAnnounced() {
         voting.goAway();
         try {
-            events.published(id, space.id(), author, TITLE, Events.inHours(30));
-            events.started(id, space.id(), Events.now());
+            events.proposals().published(id, space.id(), author, TITLE, Events.inHours(30));
+            events.proposals().started(id, space.id(), Events.now());
             await().atMost(LIMIT).until(() -> known().phase() == VotePhase.OPEN);
-            events.canceled(id, space.id(), voters.getFirst(), "The roof is already paid for.");
+            events.proposals()
+                    .canceled(id, space.id(), voters.getFirst(), "The roof is already paid for.");
             await().atMost(LIMIT).until(() -> known().phase() == VotePhase.OVER);
         } finally {
             voting.comeBack();
@@ -196,13 +198,13 @@ class VoteNewsIT {
     @Test
     void whoHasLeftTheSpaceIsToldNothingMore() {
         UUID gone = voters.getFirst();
-        events.membership(space.id(), gone, "MEMBER", "LEFT");
+        events.spaces().membership(space.id(), gone, "MEMBER", "LEFT");
         // The next event of the space shows that this one has been applied.
-        events.joined(space.id(), voters.get(1));
+        events.spaces().joined(space.id(), voters.get(1));
         new Inbox(voters.get(1)).awaitOne("JOINED");
 
-        events.published(id, space.id(), author, TITLE, Events.inHours(12));
-        events.started(id, space.id(), Events.now());
+        events.proposals().published(id, space.id(), author, TITLE, Events.inHours(12));
+        events.proposals().started(id, space.id(), Events.now());
 
         voters.subList(1, 5).forEach(voter -> new Inbox(voter).awaitOne("VOTE_OPENED"));
         assertThat(new Inbox(gone).of("VOTE_OPENED")).isEmpty();

@@ -31,12 +31,12 @@ class PersonalNewsIT {
     @BeforeEach
     void aSpace() {
         space = users.aSpace();
-        events.spaceCreated(space.id(), owner, "Harbour");
+        events.spaces().spaceCreated(space.id(), owner, "Harbour");
     }
 
     @Test
     void anInvitationIsTold() {
-        events.invited(space.id(), ada, owner, "Come aboard");
+        events.spaces().invited(space.id(), ada, owner, "Come aboard");
 
         assertThat(new Inbox(ada).awaitOne("INVITED"))
                 .containsEntry("spaceId", space.id().toString())
@@ -46,9 +46,9 @@ class PersonalNewsIT {
 
     @Test
     void aMemberIsToldWhatAnotherHasChanged() {
-        events.changed(space.id(), ada, ada, "ADMIN", "1");
-        events.changed(space.id(), ada, owner, "MEMBER", "125050");
-        events.changed(space.id(), ada, owner, "MEMBER", "500");
+        events.spaces().changed(space.id(), ada, ada, "ADMIN", "1");
+        events.spaces().changed(space.id(), ada, owner, "MEMBER", "125050");
+        events.spaces().changed(space.id(), ada, owner, "MEMBER", "500");
 
         assertThat(new Inbox(ada).awaitOne("MEMBERSHIP_CHANGED"))
                 .containsEntry("variant", "WEIGHT")
@@ -58,8 +58,8 @@ class PersonalNewsIT {
 
     @Test
     void whoIsRefusedIsToldEachTime() {
-        events.refused(space.id(), ada, owner);
-        events.refused(space.id(), ada, owner);
+        events.spaces().refused(space.id(), ada, owner);
+        events.spaces().refused(space.id(), ada, owner);
 
         assertThat(new Inbox(ada).await("MODERATION", 2).getFirst())
                 .containsEntry("variant", "REFUSED")
@@ -68,10 +68,10 @@ class PersonalNewsIT {
 
     @Test
     void newMembersAreToldOnceAndFoundersNotAtAll() {
-        events.membership(space.id(), owner, "OWNER", "ACTIVE");
-        events.joined(space.id(), ada);
-        events.membership(space.id(), ada, "AUTHOR", "ACTIVE");
-        events.joined(space.id(), ben);
+        events.spaces().membership(space.id(), owner, "OWNER", "ACTIVE");
+        events.spaces().joined(space.id(), ada);
+        events.spaces().membership(space.id(), ada, "AUTHOR", "ACTIVE");
+        events.spaces().joined(space.id(), ben);
 
         new Inbox(ben).awaitOne("JOINED");
         assertThat(new Inbox(ada).of("JOINED")).hasSize(1);
@@ -80,19 +80,19 @@ class PersonalNewsIT {
 
     @Test
     void delegatesAreToldWhoGivesThemWeightAndWhoTakesItBack() {
-        events.delegated(space.id(), ada, List.of(ben));
+        events.spaces().delegated(space.id(), ada, List.of(ben));
         assertThat(new Inbox(ben).awaitOne("DELEGATION"))
                 .containsEntry("variant", "GIVEN")
                 .containsEntry("actorId", ada.toString());
 
-        events.delegated(space.id(), ada, List.of(ben, owner));
-        events.delegated(space.id(), ada, List.of());
+        events.spaces().delegated(space.id(), ada, List.of(ben, owner));
+        events.spaces().delegated(space.id(), ada, List.of());
         assertThat(new Inbox(ben).await("DELEGATION", 2).getFirst())
                 .containsEntry("variant", "TAKEN_BACK");
 
         // Leaving ends a delegation without an event of its own.
-        events.delegated(space.id(), ada, List.of(ben));
-        events.membership(space.id(), ada, "MEMBER", "LEFT");
+        events.spaces().delegated(space.id(), ada, List.of(ben));
+        events.spaces().membership(space.id(), ada, "MEMBER", "LEFT");
         assertThat(new Inbox(ben).await("DELEGATION", 4).getFirst())
                 .containsEntry("variant", "TAKEN_BACK");
     }
@@ -106,10 +106,16 @@ class PersonalNewsIT {
         users.people().name(carl, "carl");
         users.people().name(parent, "parent");
         users.people().name(stranger, "stranger");
-        events.published(proposal, space.id(), owner, "Paint the boathouse", Events.inHours(5));
+        events.proposals()
+                .published(proposal, space.id(), owner, "Paint the boathouse", Events.inHours(5));
 
-        events.commented(
-                proposal, space.id(), ada, parent, List.of("carl", "parent", "stranger", "nobody"));
+        events.comments()
+                .commented(
+                        proposal,
+                        space.id(),
+                        ada,
+                        parent,
+                        List.of("carl", "parent", "stranger", "nobody"));
 
         assertThat(new Inbox(carl).awaitOne("MENTION"))
                 .containsEntry("proposalTitle", "Paint the boathouse");
@@ -121,12 +127,13 @@ class PersonalNewsIT {
     @Test
     void adminsAndTheAuthorAreToldOfAFailedAction() {
         UUID proposal = UUID.randomUUID();
-        events.published(proposal, space.id(), ada, "Paint the boathouse", Events.inHours(5));
+        events.proposals()
+                .published(proposal, space.id(), ada, "Paint the boathouse", Events.inHours(5));
         // The owner is known from another topic.
-        events.joined(space.id(), ada);
+        events.spaces().joined(space.id(), ada);
         new Inbox(ada).awaitOne("JOINED");
 
-        events.executionFailed(proposal, space.id(), "HTTP 500");
+        events.proposals().executionFailed(proposal, space.id(), "HTTP 500");
 
         assertThat(new Inbox(ada).awaitOne("EXECUTION_FAILED")).containsEntry("reason", "HTTP 500");
         new Inbox(owner).awaitOne("EXECUTION_FAILED");
@@ -135,10 +142,11 @@ class PersonalNewsIT {
     @Test
     void aTrusteeIsAskedToOpenTheResultAndTheAuthorLearnsThatItWasNotOpened() {
         UUID proposal = UUID.randomUUID();
-        events.published(proposal, space.id(), ada, "Elect the board", Events.inHours(5));
+        events.proposals()
+                .published(proposal, space.id(), ada, "Elect the board", Events.inHours(5));
 
-        events.askedToOpen(proposal, space.id(), ben);
-        events.canceled(proposal, space.id(), new UUID(0, 0), "Too few trustees.");
+        events.proposals().askedToOpen(proposal, space.id(), ben);
+        events.proposals().canceled(proposal, space.id(), new UUID(0, 0), "Too few trustees.");
 
         assertThat(new Inbox(ben).awaitOne("TRUSTEE"))
                 .containsEntry("variant", "OPEN")
@@ -152,7 +160,7 @@ class PersonalNewsIT {
     @Test
     void notificationsAreReadPageByPageAndMarkedAsRead() {
         for (int i = 0; i < 3; i++) {
-            events.invited(space.id(), ada, owner, "Number " + i);
+            events.spaces().invited(space.id(), ada, owner, "Number " + i);
         }
         List<Map<String, Object>> all = new Inbox(ada).await("INVITED", 3);
 
@@ -191,7 +199,7 @@ class PersonalNewsIT {
 
     @Test
     void nobodyReadsTheNotificationsOfOthers() {
-        events.invited(space.id(), ada, owner, "Come aboard");
+        events.spaces().invited(space.id(), ada, owner, "Come aboard");
         Object id = new Inbox(ada).awaitOne("INVITED").get("id");
 
         new Inbox(ben)

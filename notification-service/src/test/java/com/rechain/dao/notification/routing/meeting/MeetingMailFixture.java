@@ -71,7 +71,7 @@ abstract class MeetingMailFixture {
     Instant extendTo(Instant end) {
         meeting.json().withObjectProperty("details").put("endsAt", end.toString());
         meeting.changed();
-        events.ofMeeting(MeetingEvent.EXTENDED, meeting);
+        events.meetings().ofMeeting(MeetingEvent.EXTENDED, meeting);
         return end;
     }
 

@@ -26,7 +26,7 @@ class MeetingMailIT extends MeetingMailFixture {
     void bothSidesAreToldOfAProxyThatAnOfficerHasEntered() {
         UUID ada = member("Ada", 1);
 
-        events.proxyEntered(meeting.id(), space.id(), ada, chair);
+        events.meetings().proxyEntered(meeting.id(), space.id(), ada, chair);
 
         assertThat(mailTo(chair, "You hold a proxy").getText()).contains("You vote for Ada");
         assertThat(mailTo(ada, "Your proxy was entered").getText()).contains("Cem votes for you.");
@@ -41,7 +41,7 @@ class MeetingMailIT extends MeetingMailFixture {
         new Inbox(quiet).wantsMail("NEVER", NotificationKind.VOTE_ENDS_SOON);
         voting.missingVoters(meeting.open(item("Oars")), List.of(none, quiet));
         voting.missingVoters(meeting.open(item("Sails")), List.of(none, half, quiet));
-        events.ofMeeting(MeetingEvent.NOTICED, meeting);
+        events.meetings().ofMeeting(MeetingEvent.NOTICED, meeting);
 
         Instant end = extendTo(Events.inHours(240));
         assertThat(mailTo(quiet, "More time").getAttachments()).hasSize(1);
@@ -61,8 +61,8 @@ class MeetingMailIT extends MeetingMailFixture {
     void aMeetingThatIsCalledOffSendsItsReasonAndNoLateNotice() {
         meeting.json().put("state", "CANCELED").put("cancelReason", "The hall is flooded.");
 
-        events.ofMeeting(MeetingEvent.NOTICED, meeting);
-        events.ofMeeting(MeetingEvent.CANCELED, meeting);
+        events.meetings().ofMeeting(MeetingEvent.NOTICED, meeting);
+        events.meetings().ofMeeting(MeetingEvent.CANCELED, meeting);
 
         assertThat(mailTo(chair, "Called off").getText()).contains("The hall is flooded.");
         awaitEmptyQueue();
@@ -95,7 +95,7 @@ class MeetingMailIT extends MeetingMailFixture {
 """
                         .formatted(vote, chair, ada, Events.now()));
 
-        events.ofMeeting(MeetingEvent.FINISHED, meeting);
+        events.meetings().ofMeeting(MeetingEvent.FINISHED, meeting);
 
         assertThat(SentMails.saved("meeting-results", mailTo(chair, "Results")).getText())
                 .contains("Accepted.", "entered for you: For")
@@ -110,9 +110,9 @@ class MeetingMailIT extends MeetingMailFixture {
         UUID finn = space.aMember(1);
         users.people().withoutAddress(finn);
 
-        events.meetingLinkUsed(meeting.id(), space.id(), finn, true);
-        events.meetingLinkUsed(meeting.id(), space.id(), chair, false);
-        events.meetingLinkUsed(meeting.id(), space.id(), chair, true);
+        events.meetings().meetingLinkUsed(meeting.id(), space.id(), finn, true);
+        events.meetings().meetingLinkUsed(meeting.id(), space.id(), chair, false);
+        events.meetings().meetingLinkUsed(meeting.id(), space.id(), chair, true);
 
         mailTo(chair, "Your code was used");
         awaitEmptyQueue();
@@ -133,7 +133,7 @@ class MeetingMailIT extends MeetingMailFixture {
                 .put("text", "Read Lind for Lint.");
         meeting.changed();
 
-        events.stepOfMeeting("ADDENDUM", meeting);
+        events.meetings().stepOfMeeting("ADDENDUM", meeting);
 
         assertThat(mailTo(chair, "Addendum to the minutes").getText())
                 .contains("Read Lind for Lint.", "/m/" + meeting.id());
@@ -144,12 +144,12 @@ class MeetingMailIT extends MeetingMailFixture {
     void anItemTellsNoOne(boolean isCanceled) {
         UUID id = UUID.randomUUID();
         voting.missingVoters(id, List.of(chair));
-        events.publishedInMeeting(id, space.id(), chair);
-        events.started(id, space.id(), Events.now());
-        events.withdrawn(id, space.id(), 1, "Noor", Events.now());
+        events.meetings().publishedInMeeting(id, space.id(), chair);
+        events.proposals().started(id, space.id(), Events.now());
+        events.proposals().withdrawn(id, space.id(), 1, "Noor", Events.now());
         // Events of one proposal keep their order, so the trustee's shows that all have arrived.
         UUID trustee = UUID.randomUUID();
-        events.askedToOpen(id, space.id(), trustee);
+        events.proposals().askedToOpen(id, space.id(), trustee);
         new Inbox(trustee).awaitOne("TRUSTEE");
         assertThat(exists("announcement WHERE proposal_id = ?", id)).isFalse();
         assertThat(exists("proposal WHERE id = ? AND remind_at IS NULL", id)).isTrue();
@@ -160,9 +160,9 @@ class MeetingMailIT extends MeetingMailFixture {
                 .statusCode(409);
 
         if (isCanceled) {
-            events.canceled(id, space.id(), trustee, "A mistake.");
+            events.proposals().canceled(id, space.id(), trustee, "A mistake.");
         } else {
-            events.concluded(id, space.id(), "DEFEATED");
+            events.proposals().concluded(id, space.id(), "DEFEATED");
         }
 
         await().atMost(LIMIT)

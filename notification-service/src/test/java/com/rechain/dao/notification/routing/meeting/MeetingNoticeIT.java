@@ -35,8 +35,8 @@ class MeetingNoticeIT extends MeetingMailFixture {
         users.links().invitationLink(link, space.id(), ada, UUID.randomUUID());
         item("<b>New oars</b>");
 
-        events.ofMeeting(MeetingEvent.NOTICED, meeting);
-        events.ofMeeting(MeetingEvent.NOTICED, meeting);
+        events.meetings().ofMeeting(MeetingEvent.NOTICED, meeting);
+        events.meetings().ofMeeting(MeetingEvent.NOTICED, meeting);
 
         Mail notice = SentMails.saved("meeting-notice", mailTo(ada, "Notice of meeting"));
         assertThat(notice.getHtml())
@@ -96,7 +96,7 @@ class MeetingNoticeIT extends MeetingMailFixture {
     void eachCorrectionIsMailedWithItsCalendarEntry() {
         for (String title : List.of("Spring meeting", "Autumn meeting")) {
             meeting.correct(title, Instant.now().plus(Duration.ofDays(30)));
-            events.stepOfMeeting("CORRECTED", meeting);
+            events.meetings().stepOfMeeting("CORRECTED", meeting);
 
             assertThat(mailTo(chair, "New date: " + title).getAttachments()).hasSize(1);
         }
@@ -105,7 +105,7 @@ class MeetingNoticeIT extends MeetingMailFixture {
     @Test
     void peopleWhoComeAfterTheNoticeNeedALetterIfTheyCanVote() {
         UUID ines = space.invitations().invite(1);
-        events.ofMeeting(MeetingEvent.NOTICED, meeting);
+        events.meetings().ofMeeting(MeetingEvent.NOTICED, meeting);
         mailTo(chair, "Notice");
         awaitEmptyQueue();
 
@@ -130,7 +130,7 @@ class MeetingNoticeIT extends MeetingMailFixture {
         users.people().withoutTimeZone(chair);
         meeting = agenda.meetings().notice(space.id(), "HALL", chair, member("Ada", 1));
 
-        events.ofMeeting(MeetingEvent.NOTICED, meeting);
+        events.meetings().ofMeeting(MeetingEvent.NOTICED, meeting);
 
         assertThat(mailTo(chair, "Notice").getText()).contains("(Vienna time)");
     }

@@ -52,8 +52,9 @@ class InviteeMailIT {
                         .formatted(UUID.randomUUID(), invitation);
         voting.answer(id, "missing-voters", page);
         voting.answer(id, "voters", page);
-        events.published(id, space.id(), admin.userId(), "A new roof", Events.inHours(48));
-        events.started(id, space.id(), Events.now());
+        events.proposals()
+                .published(id, space.id(), admin.userId(), "A new roof", Events.inHours(48));
+        events.proposals().started(id, space.id(), Events.now());
         sent.await(address, "Vote now: A new roof");
     }
 
@@ -68,7 +69,7 @@ class InviteeMailIT {
 
         admin.request().post("/api/v1/proposals/{id}/turnout/reminders", id).then().statusCode(202);
         sent.await(address, "You have not voted yet");
-        events.concluded(id, space.id(), "DEFEATED");
+        events.proposals().concluded(id, space.id(), "DEFEATED");
         sent.await(address, "Rejected");
 
         assertThat(mailbox.getMailsSentTo(address))
@@ -83,14 +84,14 @@ class InviteeMailIT {
         UUID ines = UUID.randomUUID();
         space.invitations().accept(invitation, ines);
 
-        events.concluded(id, space.id(), "DEFEATED");
+        events.proposals().concluded(id, space.id(), "DEFEATED");
 
         new Inbox(ines).awaitOne("RESULT");
     }
 
     @Test
     void anInviteeIsToldOfAWithdrawal() {
-        events.withdrawn(id, space.id(), 2, "Noor", Events.now());
+        events.proposals().withdrawn(id, space.id(), 2, "Noor", Events.now());
 
         assertThat(sent.await(address, "Noor has withdrawn").getText())
                 .contains("/link?proposal=" + id + "#token-" + link);
@@ -112,7 +113,7 @@ class InviteeMailIT {
                 UUID.nameUUIDFromBytes(
                         ("RESULT " + id + " " + invitation).getBytes(StandardCharsets.UTF_8));
 
-        events.concluded(id, space.id(), "DEFEATED");
+        events.proposals().concluded(id, space.id(), "DEFEATED");
 
         Sql ended = Sql.of("SELECT 1 FROM mail WHERE id = ? AND ended_at IS NOT NULL").with(result);
         await().atMost(Duration.ofSeconds(60))

@@ -59,8 +59,9 @@ class TurnoutIT {
                 id,
                 "turnout",
                 "{\"voters\":4,\"totalWeight\":\"9\",\"ballots\":1,\"castWeight\":\"5\"}");
-        events.published(id, space.id(), admin.userId(), "A new roof", Events.inHours(48));
-        events.started(id, space.id(), Events.now());
+        events.proposals()
+                .published(id, space.id(), admin.userId(), "A new roof", Events.inHours(48));
+        events.proposals().started(id, space.id(), Events.now());
         new Inbox(ada).awaitOne("VOTE_OPENED");
     }
 
@@ -105,8 +106,9 @@ class TurnoutIT {
         String address = users.people().reach(dieter, "en", "Dieter");
         voting.missingVoters(vote, List.of(ada, dieter));
         voting.represented(dieter);
-        events.published(vote, space.id(), admin.userId(), "A new door", Events.inHours(48));
-        events.started(vote, space.id(), Events.now());
+        events.proposals()
+                .published(vote, space.id(), admin.userId(), "A new door", Events.inHours(48));
+        events.proposals().started(vote, space.id(), Events.now());
         new SentMails(mailbox).await(address, "Vote now");
 
         admin.request().post(TURNOUT + "/reminders", vote).then().statusCode(202);
@@ -210,7 +212,7 @@ class TurnoutIT {
     void beforeAndAfterTheVoteThereAreNoReminders() {
         UUID scheduled = UUID.randomUUID();
         proposals.vote(scheduled, space.id(), ada, "Later", null, Events.inHours(99));
-        events.concluded(id, space.id(), "DEFEATED");
+        events.proposals().concluded(id, space.id(), "DEFEATED");
         new Inbox(ada).awaitOne("RESULT");
 
         admin.request().get(TURNOUT, scheduled).then().statusCode(409);

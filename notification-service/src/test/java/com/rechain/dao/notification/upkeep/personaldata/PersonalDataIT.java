@@ -42,12 +42,12 @@ class PersonalDataIT {
     @BeforeEach
     void aSpace() {
         space = users.aSpace();
-        events.spaceCreated(space.id(), owner, "Harbour");
+        events.spaces().spaceCreated(space.id(), owner, "Harbour");
     }
 
     @Test
     void myNotificationsMailsAndSettingsAreThere() {
-        events.invited(space.id(), ada, owner, "Come aboard");
+        events.spaces().invited(space.id(), ada, owner, "Come aboard");
         new Inbox(ada).awaitOne("INVITED");
         UUID mail = mailTo(address);
 
@@ -62,9 +62,9 @@ class PersonalDataIT {
 
     @Test
     void webhooksShowTheirAddressOnlyToThoseWhoManageTheSpace() {
-        events.joined(space.id(), ada);
+        events.spaces().joined(space.id(), ada);
         new Inbox(ada).awaitOne("JOINED");
-        events.membership(space.id(), ada, "ADMIN", "ACTIVE");
+        events.spaces().membership(space.id(), ada, "ADMIN", "ACTIVE");
         primary.call(connection ->
                 Sql.of(
                                 "INSERT INTO webhook (id, space_id, url, events, active, version,"
@@ -78,7 +78,7 @@ class PersonalDataIT {
                         assertThat(data().getList("webhooks.url"))
                                 .containsExactly("https://example.org/secret"));
 
-        events.membership(space.id(), ada, "ADMIN", "LEFT");
+        events.spaces().membership(space.id(), ada, "ADMIN", "LEFT");
         await().atMost(LIMIT)
                 .untilAsserted(() ->
                         assertThat(data().getList("webhooks.url")).hasSize(1).containsOnlyNulls());
@@ -87,8 +87,8 @@ class PersonalDataIT {
     @Test
     void aClosedAccountLeavesNothingHereThatIdentifiesIt() {
         UUID guest = UUID.randomUUID();
-        events.invited(space.id(), ada, owner, "Hello " + name);
-        events.invited(space.id(), guest, ada, "It is me, " + name);
+        events.spaces().invited(space.id(), ada, owner, "Hello " + name);
+        events.spaces().invited(space.id(), guest, ada, "It is me, " + name);
         new Inbox(ada).awaitOne("INVITED");
         new Inbox(guest).awaitOne("INVITED");
         mailTo(address);
@@ -107,7 +107,7 @@ class PersonalDataIT {
                 .anyMatch(place -> place.startsWith("mail.address"))
                 .anyMatch(place -> place.startsWith("notification.reason"));
 
-        events.accountClosed(ada);
+        events.accounts().accountClosed(ada);
 
         await().atMost(LIMIT).untilAsserted(() -> assertThat(found()).isEmpty());
         JsonPath data = data();
