@@ -9,7 +9,7 @@
  *
  * <p>{@code operator} uses {@code spaces}, {@code spaces} uses {@code identity}, both use {@code
  * chain}, and never the other way round. A lower part calls a higher one only through an interface
- * of its own, such as {@link com.rechain.dao.user.identity.account.AccountClosingStep}.
+ * of its own, such as {@link com.rechain.dao.user.identity.account.extension.AccountClosingStep}.
  *
  * <p>Every change commits together with its event.
  */

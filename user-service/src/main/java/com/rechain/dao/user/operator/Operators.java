@@ -1,7 +1,7 @@
 package com.rechain.dao.user.operator;
 
 import com.rechain.dao.platform.problem.ProblemException;
-import com.rechain.dao.user.identity.account.AccountClosingStep;
+import com.rechain.dao.user.identity.account.extension.AccountClosingStep;
 import com.rechain.dao.user.operator.OperatorOutcome.AlreadyOperator;
 import com.rechain.dao.user.operator.OperatorOutcome.Appointed;
 import com.rechain.dao.user.operator.OperatorOutcome.Dismissed;

@@ -14,6 +14,10 @@
  * com.rechain.dao.user.spaces.voting.delegation.export}. When a proposal has passed, {@link
  * com.rechain.dao.user.spaces.governance.execution} changes the roles and {@link
  * com.rechain.dao.user.spaces.governance.settings settings} that it has decided.
+ *
+ * <p>{@link com.rechain.dao.user.spaces.core.kind} decides whether weights come from members or
+ * from an ERC-20 token. The code for token spaces is in {@code token}, and that for meetings in
+ * {@code meeting}. No other package imports these two.
  */
 @NullMarked
 package com.rechain.dao.user.spaces;

@@ -17,7 +17,7 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.stream.Collectors;
 
-/** The SQL of the table {@code chain_token}. */
+/** Reads and writes {@code chain_token}, which has the ERC-20 tokens that the platform tracks. */
 public final class TokenRows {
     private static final String INSERT =
             """
@@ -25,7 +25,7 @@ public final class TokenRows {
               (id, chain_id, contract, name, symbol, decimals, total_supply, has_delegates, seen_block, state, asked_at)
             VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, 'SCANNING', ?)\
             """;
-    private static final String CONCLUDE =
+    private static final String SET_STATE =
             "UPDATE chain_token SET state = ?, total_supply = ?, refusal = ?, refusal_detail = ? WHERE id = ?";
 
     private TokenRows() {}
@@ -48,7 +48,7 @@ public final class TokenRows {
                 .first(connection, TokenRows::read);
     }
 
-    /** Adds a token; returns false if another request was first. */
+    /** Inserts a token; returns false if a concurrent request has inserted it already. */
     public static boolean insert(Connection connection, Token token) throws SQLException {
         TokenFacts facts = token.facts();
         return Sql.of(INSERT)
@@ -66,10 +66,7 @@ public final class TokenRows {
                 == 1;
     }
 
-    /**
-     * Notes that a person wants the token, which postpones its deletion. Returns false if it is
-     * unknown.
-     */
+    /** Records a request for the token, which postpones its deletion; false if it is unknown. */
     public static boolean markAsked(
             Connection connection, long chainId, Address contract, Instant now)
             throws SQLException {
@@ -100,12 +97,12 @@ public final class TokenRows {
 
     public static int markReady(Connection connection, UUID id, BigInteger supply)
             throws SQLException {
-        return Sql.of(CONCLUDE).with(Token.State.READY, supply, null, null, id).update(connection);
+        return Sql.of(SET_STATE).with(Token.State.READY, supply, null, null, id).update(connection);
     }
 
     public static int markRefused(Connection connection, Token token, TokenProblem why)
             throws SQLException {
-        return Sql.of(CONCLUDE)
+        return Sql.of(SET_STATE)
                 .with(
                         Token.State.REFUSED,
                         token.facts().totalSupply(),
@@ -115,14 +112,15 @@ public final class TokenRows {
                 .update(connection);
     }
 
-    public static List<UUID> askedBefore(Connection connection, Instant limit) throws SQLException {
-        return Sql.of("SELECT id FROM chain_token WHERE asked_at < ?").with(limit).ids(connection);
+    public static List<UUID> askedBefore(Connection connection, Instant cutoff)
+            throws SQLException {
+        return Sql.of("SELECT id FROM chain_token WHERE asked_at < ?").with(cutoff).ids(connection);
     }
 
-    /** Hides a token before its deletion; returns false if it was asked for since {@code limit}. */
-    public static boolean hide(Connection connection, UUID id, Instant limit) throws SQLException {
+    /** Hides a token before it is deleted; false if it was requested since {@code cutoff}. */
+    public static boolean hide(Connection connection, UUID id, Instant cutoff) throws SQLException {
         return Sql.of("UPDATE chain_token SET contract = NULL WHERE id = ? AND asked_at < ?")
-                        .with(id, limit)
+                        .with(id, cutoff)
                         .update(connection)
                 == 1;
     }
@@ -131,12 +129,12 @@ public final class TokenRows {
         return Sql.of("DELETE FROM chain_token WHERE id = ?").with(id).update(connection);
     }
 
-    /** Fits a text from a contract or node into a column. */
-    static String truncateLine(String text, int most) {
+    /** Cleans a text from a contract or node, and cuts it to the length of its column. */
+    static String truncateLine(String text, int maxLength) {
         return WrittenText.cleanLine(text)
                 .codePoints()
                 .mapToObj(Character::toString)
-                .limit(most)
+                .limit(maxLength)
                 .collect(Collectors.joining())
                 .strip();
     }

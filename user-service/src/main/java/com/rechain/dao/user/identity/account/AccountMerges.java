@@ -1,5 +1,6 @@
 package com.rechain.dao.user.identity.account;
 
+import com.rechain.dao.user.identity.account.extension.AccountMergeStep;
 import com.rechain.dao.user.identity.account.lookup.AccountView;
 import io.quarkus.arc.All;
 import jakarta.enterprise.context.ApplicationScoped;

@@ -6,6 +6,7 @@ import com.rechain.dao.platform.cache.response.EntityTag;
 import com.rechain.dao.platform.id.Ids;
 import com.rechain.dao.user.identity.account.CloseOutcome.Blocked;
 import com.rechain.dao.user.identity.account.CloseOutcome.Closed;
+import com.rechain.dao.user.identity.account.extension.AccountClosingStep;
 import com.rechain.dao.user.identity.account.lookup.AccountView;
 import com.rechain.dao.user.identity.account.lookup.PublicAccountView;
 import com.rechain.dao.user.shared.picture.UsedPictures;

@@ -1,5 +1,6 @@
 package com.rechain.dao.user.identity.account;
 
+import com.rechain.dao.user.identity.account.extension.AddressListener;
 import com.rechain.dao.user.shared.text.Handle;
 import com.rechain.dao.user.shared.text.email.EmailAddress;
 import jakarta.enterprise.context.ApplicationScoped;

@@ -1,7 +1,7 @@
 /**
  * The accounts of people: changing the profile, and suspending or closing an account. Other
- * features implement {@link com.rechain.dao.user.identity.account.AccountClosingStep} to remove
- * what depends on it.
+ * features implement {@link com.rechain.dao.user.identity.account.extension.AccountClosingStep} to
+ * remove what depends on it.
  */
 @NullMarked
 package com.rechain.dao.user.identity.account;

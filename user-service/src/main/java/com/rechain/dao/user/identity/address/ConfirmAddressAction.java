@@ -1,7 +1,7 @@
 package com.rechain.dao.user.identity.address;
 
 import com.rechain.dao.user.identity.account.AddressOwnership;
-import com.rechain.dao.user.identity.account.ProvedAddresses;
+import com.rechain.dao.user.identity.account.extension.ProvedAddresses;
 import com.rechain.dao.user.identity.account.lookup.WalletView;
 import com.rechain.dao.user.identity.link.LinkKind;
 import com.rechain.dao.user.identity.link.MailLink;

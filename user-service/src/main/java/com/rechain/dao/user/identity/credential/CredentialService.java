@@ -1,7 +1,7 @@
 package com.rechain.dao.user.identity.credential;
 
-import com.rechain.dao.user.identity.account.AccountClosingStep;
-import com.rechain.dao.user.identity.account.AccountMergeStep;
+import com.rechain.dao.user.identity.account.extension.AccountClosingStep;
+import com.rechain.dao.user.identity.account.extension.AccountMergeStep;
 import com.rechain.dao.user.identity.credential.method.SignInMethod;
 import com.rechain.dao.user.identity.password.PasswordHash;
 import jakarta.enterprise.context.ApplicationScoped;

@@ -1,8 +1,8 @@
 package com.rechain.dao.user.identity.link;
 
 import com.rechain.dao.platform.id.Ids;
-import com.rechain.dao.user.identity.account.AccountClosingStep;
-import com.rechain.dao.user.identity.account.AccountMergeStep;
+import com.rechain.dao.user.identity.account.extension.AccountClosingStep;
+import com.rechain.dao.user.identity.account.extension.AccountMergeStep;
 import com.rechain.dao.user.identity.mail.MailRequested;
 import com.rechain.dao.user.identity.mail.Mails;
 import jakarta.enterprise.context.ApplicationScoped;

@@ -7,6 +7,7 @@ import com.rechain.dao.platform.http.paging.PageLimit;
 import com.rechain.dao.platform.http.problem.ProblemResponses;
 import com.rechain.dao.platform.openapi.Problems;
 import com.rechain.dao.platform.problem.PlatformProblem;
+import com.rechain.dao.user.identity.login.password.PasswordConfirmation;
 import com.rechain.dao.user.identity.login.throttle.LoginThrottle;
 import com.rechain.dao.user.identity.programtoken.CreateTokenOutcome.Throttled;
 import com.rechain.dao.user.identity.programtoken.CreateTokenOutcome.TooManyTokens;
@@ -84,10 +85,7 @@ public class ProgramTokenResource {
                             .entity(token)
                             .header(HttpHeaders.CACHE_CONTROL, "no-store")
                             .build();
-            case WrongPassword() ->
-                    ProblemResponses.of(
-                            UserProblem.WRONG_PASSWORD.with(
-                                    "currentPassword is not the password of your account."));
+            case WrongPassword() -> PasswordConfirmation.wrongPassword();
             case TooManyTokens() ->
                     ProblemResponses.of(
                             UserProblem.TOO_MANY_PROGRAM_TOKENS.with(

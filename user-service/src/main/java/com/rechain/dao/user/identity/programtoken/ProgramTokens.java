@@ -4,9 +4,8 @@ import com.rechain.dao.platform.http.auth.Caller;
 import com.rechain.dao.platform.http.paging.Cursor;
 import com.rechain.dao.platform.http.paging.Page;
 import com.rechain.dao.platform.id.Ids;
-import com.rechain.dao.user.identity.account.AccountClosingStep;
 import com.rechain.dao.user.identity.account.AccountService;
-import com.rechain.dao.user.identity.account.lookup.AccountView;
+import com.rechain.dao.user.identity.account.extension.AccountClosingStep;
 import com.rechain.dao.user.identity.login.password.PasswordConfirmation;
 import com.rechain.dao.user.identity.login.password.PasswordVerdict;
 import com.rechain.dao.user.identity.mail.MailNotice;
@@ -24,7 +23,6 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
@@ -61,11 +59,7 @@ public class ProgramTokens implements AccountClosingStep {
      * keep access for a year.
      */
     public CreateTokenOutcome create(Caller caller, CreateTokenRequest request, Client client) {
-        Optional<AccountView> account = accounts.findActive(caller.userId());
-        if (account.isEmpty()) {
-            return new WrongPassword();
-        }
-        return switch (passwords.check(caller, account.get(), request.currentPassword(), client)) {
+        return switch (passwords.check(caller, request.currentPassword(), client)) {
             case PasswordVerdict.Right _ ->
                     QuarkusTransaction.requiringNew().call(() -> create(caller.userId(), request));
             case PasswordVerdict.Wrong() -> new WrongPassword();

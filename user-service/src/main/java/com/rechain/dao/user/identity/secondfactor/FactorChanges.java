@@ -1,6 +1,6 @@
 package com.rechain.dao.user.identity.secondfactor;
 
-import com.rechain.dao.user.identity.account.AccountClosingStep;
+import com.rechain.dao.user.identity.account.extension.AccountClosingStep;
 import com.rechain.dao.user.identity.credential.method.RemovalOutcome;
 import com.rechain.dao.user.identity.credential.method.RemovalOutcome.LastMethod;
 import com.rechain.dao.user.identity.credential.method.RemovalOutcome.Removed;

@@ -1,11 +1,10 @@
 package com.rechain.dao.user.identity.wallet;
 
 import com.rechain.dao.user.identity.session.SessionConfig;
+import com.rechain.dao.user.shared.web.StrictCookie;
 import jakarta.inject.Singleton;
-import jakarta.ws.rs.core.Cookie;
 import jakarta.ws.rs.core.HttpHeaders;
 import jakarta.ws.rs.core.NewCookie;
-import jakarta.ws.rs.core.NewCookie.SameSite;
 import java.security.SecureRandom;
 import java.util.regex.Pattern;
 
@@ -17,13 +16,11 @@ import java.util.regex.Pattern;
 class BrowserCookie {
     private static final Pattern FORM = Pattern.compile("[0-9a-f]{32}");
 
-    private final boolean secure;
-    private final String name;
+    private final StrictCookie cookie;
     private final SecureRandom random = new SecureRandom();
 
     BrowserCookie(SessionConfig config) {
-        secure = config.secureCookie();
-        name = secure ? "__Host-dao_wallet" : "dao_wallet";
+        cookie = StrictCookie.hostOnly("dao_wallet", "/", config.secureCookie());
     }
 
     /**
@@ -31,21 +28,14 @@ class BrowserCookie {
      * message that waits for its signers.
      */
     String idOf(HttpHeaders headers) {
-        Cookie cookie = headers.getCookies().get(name);
-        if (cookie != null && FORM.matcher(cookie.getValue()).matches()) {
-            return cookie.getValue();
+        String id = cookie.read(headers);
+        if (FORM.matcher(id).matches()) {
+            return id;
         }
         return "%016x%016x".formatted(random.nextLong(), random.nextLong());
     }
 
     NewCookie of(String id) {
-        return new NewCookie.Builder(name)
-                .value(id)
-                .path("/")
-                .maxAge(Math.toIntExact(SignInMessages.VALID_FOR.toSeconds()))
-                .secure(secure)
-                .httpOnly(true)
-                .sameSite(SameSite.STRICT)
-                .build();
+        return cookie.set(id, SignInMessages.VALID_FOR);
     }
 }

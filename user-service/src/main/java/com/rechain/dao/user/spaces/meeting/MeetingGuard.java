@@ -17,8 +17,8 @@ import java.util.UUID;
 import java.util.function.BiPredicate;
 
 /**
- * Checks what the caller is to a meeting. Each method calls proposal-service, so call it outside a
- * transaction. It throws {@code not-found} or {@code forbidden}.
+ * Checks the caller's role in a meeting, and throws {@code not-found} or {@code forbidden}. Each
+ * method calls proposal-service, so call it outside a transaction.
  */
 @ApplicationScoped
 public class MeetingGuard {

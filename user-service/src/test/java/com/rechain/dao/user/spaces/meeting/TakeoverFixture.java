@@ -8,7 +8,7 @@ import static org.hamcrest.Matchers.hasSize;
 
 import com.rechain.dao.platform.storage.sql.Primary;
 import com.rechain.dao.test.fake.FakeProposalService;
-import com.rechain.dao.user.identity.account.ProvedAddresses;
+import com.rechain.dao.user.identity.account.extension.ProvedAddresses;
 import com.rechain.dao.user.identity.link.LinkKind;
 import com.rechain.dao.user.spaces.members.invitation.answer.InvitationAnswers;
 import com.rechain.dao.user.support.InternalApi;

@@ -1,17 +1,16 @@
 package com.rechain.dao.user.identity.address.change;
 
 import com.rechain.dao.platform.http.auth.CurrentCaller;
-import com.rechain.dao.platform.http.problem.ProblemResponses;
 import com.rechain.dao.platform.openapi.Problems;
 import com.rechain.dao.user.identity.address.change.ChangeOutcome.Requested;
 import com.rechain.dao.user.identity.address.change.ChangeOutcome.TooManyMails;
 import com.rechain.dao.user.identity.address.change.ChangeOutcome.TooManyPasswords;
 import com.rechain.dao.user.identity.address.change.ChangeOutcome.WrongPassword;
+import com.rechain.dao.user.identity.login.password.PasswordConfirmation;
 import com.rechain.dao.user.identity.login.throttle.LoginThrottle;
 import com.rechain.dao.user.identity.login.throttle.MailThrottle;
 import com.rechain.dao.user.shared.text.email.EmailAddress;
 import com.rechain.dao.user.shared.web.Client;
-import com.rechain.dao.user.shared.web.UserProblem;
 import io.quarkus.security.Authenticated;
 import io.smallrye.common.annotation.RunOnVirtualThread;
 import io.vertx.core.http.HttpServerRequest;
@@ -59,10 +58,7 @@ public class AddressResource {
         return switch (changes.request(
                 caller.require(), wanted, request.currentPassword(), Client.of(http))) {
             case Requested() -> Response.accepted().build();
-            case WrongPassword() ->
-                    ProblemResponses.of(
-                            UserProblem.WRONG_PASSWORD.with(
-                                    "currentPassword is not the password of your account."));
+            case WrongPassword() -> PasswordConfirmation.wrongPassword();
             case TooManyPasswords(Duration delay) -> LoginThrottle.refused(delay);
             case TooManyMails(Duration delay) -> MailThrottle.refused(delay);
         };

@@ -1,7 +1,7 @@
 package com.rechain.dao.user.identity.address.change;
 
 import com.rechain.dao.user.identity.account.AddressOwnership;
-import com.rechain.dao.user.identity.account.ProvedAddresses;
+import com.rechain.dao.user.identity.account.extension.ProvedAddresses;
 import com.rechain.dao.user.identity.account.lookup.AccountView;
 import com.rechain.dao.user.identity.address.AddressLinks;
 import com.rechain.dao.user.identity.link.LinkKind;

@@ -8,12 +8,11 @@ import com.rechain.dao.user.identity.password.HmacSha256;
 import com.rechain.dao.user.identity.session.SessionConfig;
 import com.rechain.dao.user.identity.token.TokenConfig;
 import com.rechain.dao.user.shared.web.Client;
+import com.rechain.dao.user.shared.web.StrictCookie;
 import io.quarkus.narayana.jta.QuarkusTransaction;
 import jakarta.inject.Singleton;
-import jakarta.ws.rs.core.Cookie;
 import jakarta.ws.rs.core.HttpHeaders;
 import jakarta.ws.rs.core.NewCookie;
-import jakarta.ws.rs.core.NewCookie.SameSite;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -39,7 +38,7 @@ public class KnownDevices {
     // A device that more people share forgets the one who has not signed in for longest.
     private static final int MAX_MARKS = 8;
     // Browsers keep no cookie for longer than 400 days.
-    private static final int SECONDS_KEPT = Math.toIntExact(Duration.ofDays(400).toSeconds());
+    private static final Duration KEPT = Duration.ofDays(400);
     // The holder of a new account knows that it has just been used for the first time.
     private static final Duration NEW_ACCOUNT = Duration.ofHours(1);
 
@@ -70,21 +69,22 @@ public class KnownDevices {
      */
     public NewCookie signedIn(
             AccountView account, Client client, HttpHeaders headers, String path) {
-        List<String> known = read(headers);
+        StrictCookie cookie = new StrictCookie(COOKIE, path, secure);
+        List<String> known = parse(cookie.read(headers));
         String mark = mark(account.id());
         Instant now = clock.instant();
         boolean isNew = now.isBefore(account.createdAt().plus(NEW_ACCOUNT));
         if (!known.contains(mark) && !isNew && account.noticeAddress().isPresent()) {
-            QuarkusTransaction.requiringNew().run(() -> tell(account, client, now));
+            QuarkusTransaction.requiringNew().run(() -> sendNotice(account, client, now));
         }
-        return cookie(
+        return cookie.set(
                 Stream.concat(Stream.of(mark), known.stream().filter(other -> !other.equals(mark)))
                         .limit(MAX_MARKS)
                         .collect(Collectors.joining(".")),
-                path);
+                KEPT);
     }
 
-    private void tell(AccountView account, Client client, Instant now) {
+    private void sendNotice(AccountView account, Client client, Instant now) {
         Map<String, String> values =
                 Map.of(
                         "handle", account.handle(),
@@ -99,28 +99,14 @@ public class KnownDevices {
                 values);
     }
 
-    private static List<String> read(HttpHeaders headers) {
-        Cookie cookie = headers.getCookies().get(COOKIE);
-        return cookie == null
-                ? List.of()
-                : Arrays.stream(cookie.getValue().split("\\.", MAX_MARKS + 1))
-                        .filter(mark -> mark.matches("[A-Za-z0-9_-]{22}"))
-                        .toList();
+    private static List<String> parse(String marks) {
+        return Arrays.stream(marks.split("\\.", MAX_MARKS + 1))
+                .filter(mark -> mark.matches("[A-Za-z0-9_-]{22}"))
+                .toList();
     }
 
     private String mark(UUID accountId) {
         byte[] mark = Arrays.copyOf(marks.of(Ids.toBytes(accountId)), MARK_LENGTH);
         return Base64.getUrlEncoder().withoutPadding().encodeToString(mark);
-    }
-
-    private NewCookie cookie(String value, String path) {
-        return new NewCookie.Builder(COOKIE)
-                .value(value)
-                .path(path)
-                .maxAge(SECONDS_KEPT)
-                .secure(secure)
-                .httpOnly(true)
-                .sameSite(SameSite.STRICT)
-                .build();
     }
 }

@@ -1,6 +1,8 @@
 package com.rechain.dao.user.identity.login.password;
 
 import com.rechain.dao.platform.http.auth.Caller;
+import com.rechain.dao.platform.http.problem.ProblemResponses;
+import com.rechain.dao.user.identity.account.AccountService;
 import com.rechain.dao.user.identity.account.WalletAccounts;
 import com.rechain.dao.user.identity.account.lookup.AccountView;
 import com.rechain.dao.user.identity.credential.CredentialService;
@@ -14,12 +16,14 @@ import com.rechain.dao.user.identity.password.PasswordHash;
 import com.rechain.dao.user.identity.password.PasswordHasher;
 import com.rechain.dao.user.shared.text.email.EmailAddress;
 import com.rechain.dao.user.shared.web.Client;
+import com.rechain.dao.user.shared.web.UserProblem;
 import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.ws.rs.core.Response;
 import java.time.Duration;
 import java.util.Optional;
 
 /**
- * Checks the password of a signed-in caller before a change that could lock the holder out. Wrong
+ * Checks the password of a signed-in caller before a change that could lock them out. Wrong
  * passwords count like those of sign-ins.
  */
 @ApplicationScoped
@@ -27,12 +31,31 @@ public class PasswordConfirmation {
     private final CredentialService credentials;
     private final PasswordHasher hasher;
     private final LoginThrottle throttle;
+    private final AccountService accounts;
 
     PasswordConfirmation(
-            CredentialService credentials, PasswordHasher hasher, LoginThrottle throttle) {
+            CredentialService credentials,
+            PasswordHasher hasher,
+            LoginThrottle throttle,
+            AccountService accounts) {
         this.credentials = credentials;
         this.hasher = hasher;
         this.throttle = throttle;
+        this.accounts = accounts;
+    }
+
+    /** The response to a {@link PasswordVerdict.Wrong} password. */
+    public static Response wrongPassword() {
+        return ProblemResponses.of(
+                UserProblem.WRONG_PASSWORD.with(
+                        "currentPassword is not the password of your account."));
+    }
+
+    /** Loads the caller's account first. An account that is not active has no right password. */
+    public PasswordVerdict check(Caller caller, String password, Client client) {
+        return accounts.findActive(caller.userId())
+                .map(account -> check(caller, account, password, client))
+                .orElseGet(Wrong::new);
     }
 
     /**

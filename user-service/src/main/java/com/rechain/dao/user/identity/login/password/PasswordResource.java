@@ -10,7 +10,6 @@ import com.rechain.dao.user.identity.login.password.PasswordChangeOutcome.WrongP
 import com.rechain.dao.user.identity.login.throttle.LoginThrottle;
 import com.rechain.dao.user.identity.password.policy.PasswordFlaw;
 import com.rechain.dao.user.shared.web.Client;
-import com.rechain.dao.user.shared.web.UserProblem;
 import io.quarkus.security.Authenticated;
 import io.smallrye.common.annotation.RunOnVirtualThread;
 import io.vertx.core.http.HttpServerRequest;
@@ -55,10 +54,7 @@ public class PasswordResource {
             @NotNull @Valid ChangePasswordRequest request, @Context HttpServerRequest http) {
         return switch (passwords.change(caller.require(), request, Client.of(http))) {
             case Changed() -> Response.noContent().build();
-            case WrongPassword() ->
-                    ProblemResponses.of(
-                            UserProblem.WRONG_PASSWORD.with(
-                                    "currentPassword is not the password of your account."));
+            case WrongPassword() -> PasswordConfirmation.wrongPassword();
             case Flawed(PasswordFlaw flaw) -> ProblemResponses.of(flaw.problem("newPassword"));
             case Throttled(Duration delay) -> LoginThrottle.refused(delay);
         };

@@ -3,7 +3,6 @@ package com.rechain.dao.user.identity.oidc.identity;
 import com.rechain.dao.platform.http.auth.Caller;
 import com.rechain.dao.platform.problem.Problem;
 import com.rechain.dao.user.identity.account.AccountService;
-import com.rechain.dao.user.identity.account.lookup.AccountView;
 import com.rechain.dao.user.identity.credential.method.RemovalOutcome;
 import com.rechain.dao.user.identity.credential.method.RemovalOutcome.LastMethod;
 import com.rechain.dao.user.identity.credential.method.RemovalOutcome.Removed;
@@ -76,11 +75,7 @@ public class IdentityLinking {
      */
     public LinkOutcome link(
             Caller caller, LinkIdentityRequest request, String ticket, Client client) {
-        Optional<AccountView> account = accounts.findActive(caller.userId());
-        if (account.isEmpty()) {
-            return new WrongPassword();
-        }
-        return switch (passwords.check(caller, account.get(), request.currentPassword(), client)) {
+        return switch (passwords.check(caller, request.currentPassword(), client)) {
             case PasswordVerdict.Right _ ->
                     link(caller.userId(), proofs.finish(ticket, request.code(), request.state()));
             case PasswordVerdict.Wrong() -> new WrongPassword();

@@ -1,8 +1,8 @@
 package com.rechain.dao.user.identity.oidc.identity;
 
 import com.rechain.dao.platform.id.Ids;
-import com.rechain.dao.user.identity.account.AccountClosingStep;
-import com.rechain.dao.user.identity.account.AccountMergeStep;
+import com.rechain.dao.user.identity.account.extension.AccountClosingStep;
+import com.rechain.dao.user.identity.account.extension.AccountMergeStep;
 import com.rechain.dao.user.identity.credential.method.SignInMethod;
 import com.rechain.dao.user.identity.oidc.config.OidcConfig;
 import com.rechain.dao.user.identity.oidc.config.ProviderSettings;

@@ -3,7 +3,7 @@ package com.rechain.dao.user.identity.oidc.signin;
 import com.rechain.dao.platform.problem.PlatformProblem;
 import com.rechain.dao.platform.problem.Problem;
 import com.rechain.dao.user.identity.account.AccountService;
-import com.rechain.dao.user.identity.account.ProvedAddresses;
+import com.rechain.dao.user.identity.account.extension.ProvedAddresses;
 import com.rechain.dao.user.identity.oidc.proof.IdentityProof;
 import com.rechain.dao.user.identity.oidc.proof.IdentityProofs;
 import com.rechain.dao.user.identity.oidc.provider.ProviderClaims;

@@ -2,15 +2,12 @@ package com.rechain.dao.user.identity.secondfactor.proof;
 
 import com.rechain.dao.platform.http.auth.Caller;
 import com.rechain.dao.platform.http.auth.CurrentCaller;
-import com.rechain.dao.platform.http.problem.ProblemResponses;
 import com.rechain.dao.platform.openapi.Problems;
-import com.rechain.dao.user.identity.account.AccountService;
 import com.rechain.dao.user.identity.login.password.PasswordConfirmation;
 import com.rechain.dao.user.identity.login.password.PasswordVerdict;
 import com.rechain.dao.user.identity.login.throttle.LoginThrottle;
 import com.rechain.dao.user.identity.session.SessionService;
 import com.rechain.dao.user.shared.web.Client;
-import com.rechain.dao.user.shared.web.UserProblem;
 import io.quarkus.security.Authenticated;
 import io.smallrye.common.annotation.RunOnVirtualThread;
 import io.vertx.core.http.HttpServerRequest;
@@ -34,17 +31,12 @@ import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 @Produces(MediaType.APPLICATION_JSON)
 @RunOnVirtualThread
 public class ConfirmPasswordResource {
-    private final AccountService accounts;
     private final PasswordConfirmation passwords;
     private final SessionService sessions;
     private final CurrentCaller caller;
 
     ConfirmPasswordResource(
-            AccountService accounts,
-            PasswordConfirmation passwords,
-            SessionService sessions,
-            CurrentCaller caller) {
-        this.accounts = accounts;
+            PasswordConfirmation passwords, SessionService sessions, CurrentCaller caller) {
         this.passwords = passwords;
         this.sessions = sessions;
         this.caller = caller;
@@ -63,21 +55,12 @@ public class ConfirmPasswordResource {
     public Response confirm(
             @NotNull @Valid ConfirmPasswordRequest request, @Context HttpServerRequest http) {
         Caller me = caller.require();
-        PasswordVerdict verdict =
-                accounts.findActive(me.userId())
-                        .map(account ->
-                                passwords.check(
-                                        me, account, request.currentPassword(), Client.of(http)))
-                        .orElseGet(PasswordVerdict.Wrong::new);
-        return switch (verdict) {
+        return switch (passwords.check(me, request.currentPassword(), Client.of(http))) {
             case PasswordVerdict.Right _ -> {
                 sessions.confirmPassword(me.userId(), me.sessionId());
                 yield Response.noContent().build();
             }
-            case PasswordVerdict.Wrong() ->
-                    ProblemResponses.of(
-                            UserProblem.WRONG_PASSWORD.with(
-                                    "currentPassword is not the password of your account."));
+            case PasswordVerdict.Wrong() -> PasswordConfirmation.wrongPassword();
             case PasswordVerdict.Throttled(Duration delay) -> LoginThrottle.refused(delay);
         };
     }

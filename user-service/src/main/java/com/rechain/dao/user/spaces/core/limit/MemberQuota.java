@@ -7,8 +7,8 @@ import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * Free places for members that can be taken without counting the members again. Counting takes long
- * in a large space, and each new member would have to wait for it.
+ * How many members a space may still add without a recount. Counting is slow in a large space, and
+ * each new member would have to wait for it.
  *
  * <p>After counting, this process may give away a small share of the free places for a minute.
  * Others do the same, so the shares of all must be less than what is free. Near the limit there is

@@ -3,7 +3,7 @@ package com.rechain.dao.user.spaces.core.limit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What operators allow a space now.
+ * The current limits of a space, and whether operators have closed it.
  *
  * @param closedReason why the space is closed; null if it is open
  */

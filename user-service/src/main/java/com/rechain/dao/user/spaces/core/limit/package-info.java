@@ -1,7 +1,7 @@
 /**
- * What operators of the platform allow a space: whether it is closed, and its limits. {@link
- * com.rechain.dao.user.spaces.core.limit.SpaceLimits} refuses what is beyond that. This package
- * depends on no other feature, so that all can use it.
+ * The limits that operators set for a space, and whether they have closed it. {@link
+ * com.rechain.dao.user.spaces.core.limit.SpaceLimits} enforces both. This package depends on no
+ * other feature, so that all can use it.
  */
 @NullMarked
 package com.rechain.dao.user.spaces.core.limit;

@@ -3,8 +3,8 @@ package com.rechain.dao.user.spaces.core.register;
 import java.util.UUID;
 
 /**
- * The membership of a member without an account, which the reader of an invited address can take
- * over. An address that is only shared with another member has none.
+ * The membership of a person without an account, reserved for an invited email address. The owner
+ * of that address can take it over. An address shared with another member reserves nothing.
  *
  * @param invitationId the invitation to that address, which counts as accepted by this member
  */

@@ -14,8 +14,8 @@ import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The number and the postal address of a member or an invitee. In a change, null keeps a value and
- * an empty text removes it. What is read has null for a missing value.
+ * The member number and postal address of a member or invitee. In an update, null keeps a value and
+ * an empty text removes it. In a read, null means that the value is missing.
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record MemberDetails(

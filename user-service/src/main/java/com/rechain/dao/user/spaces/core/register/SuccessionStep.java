@@ -3,7 +3,7 @@ package com.rechain.dao.user.spaces.core.register;
 import java.time.Instant;
 import java.util.UUID;
 
-/** Passes on what names a member whose membership moves to another account. */
+/** Updates the references to a member when the membership moves to another account. */
 public interface SuccessionStep {
 
     /** Runs under the lock of the roster, while {@code from} still is the member. */

@@ -1,7 +1,7 @@
 /**
- * What a space keeps about the people in its register: member numbers, postal addresses, and the
- * memberships that wait for the reader of an address. This package depends on no other feature of
- * spaces, so that all can use it.
+ * The member register of a space: member numbers, postal addresses, and memberships that are
+ * reserved for the owner of an email address. This package depends on no other feature of spaces,
+ * so that all can use it.
  */
 @NullMarked
 package com.rechain.dao.user.spaces.core.register;

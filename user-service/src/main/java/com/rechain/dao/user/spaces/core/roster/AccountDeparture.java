@@ -1,6 +1,6 @@
 package com.rechain.dao.user.spaces.core.roster;
 
-import com.rechain.dao.user.identity.account.AccountClosingStep;
+import com.rechain.dao.user.identity.account.extension.AccountClosingStep;
 import com.rechain.dao.user.spaces.core.roster.RosterChanges.Reason;
 import com.rechain.dao.user.spaces.core.weight.Weight;
 import com.rechain.dao.user.spaces.core.weight.WeightLedger;

@@ -5,8 +5,6 @@ import com.rechain.dao.platform.http.Caching;
 import com.rechain.dao.platform.http.auth.CurrentCaller;
 import com.rechain.dao.platform.http.problem.ProblemResponses;
 import com.rechain.dao.platform.problem.PlatformProblem;
-import com.rechain.dao.user.shared.web.NotFound;
-import com.rechain.dao.user.spaces.core.space.lookup.SpaceKey;
 import com.rechain.dao.user.spaces.core.space.lookup.SpaceReads;
 import com.rechain.dao.user.spaces.core.space.lookup.SpaceView;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -32,10 +30,7 @@ public class AdminOnlyLists {
     /** The page that {@code list} reads for the id of the space, if the caller may see it. */
     public Response answer(String idOrSlug, Function<UUID, ?> list) {
         UUID me = caller.require().userId();
-        SpaceView space = spaces.visible(SpaceKey.parse(idOrSlug), Optional.of(me)).orElse(null);
-        if (space == null) {
-            return ProblemResponses.of(NotFound.space());
-        }
+        SpaceView space = spaces.require(idOrSlug, Optional.of(me));
         if (roles.role(space.id(), me).filter(SpaceRole::isOwnerOrAdmin).isEmpty()) {
             return ProblemResponses.of(
                     PlatformProblem.FORBIDDEN.with(

@@ -16,7 +16,8 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tells all instances whose memberships a transaction has changed, before its request is answered.
+ * Notifies all instances of the memberships that a transaction has changed, before the response is
+ * sent.
  */
 @ApplicationScoped
 class MemberAnnouncer implements MemberChangeQuery {

@@ -2,7 +2,7 @@ package com.rechain.dao.user.spaces.core.roster;
 
 import java.util.UUID;
 
-/** Ends what depends on the role or the state of a member. */
+/** Called when a member's role or state changes, to end whatever depended on it. */
 public interface RosterListener {
     /**
      * Runs after each change of a role or state, in its transaction. It also runs before the

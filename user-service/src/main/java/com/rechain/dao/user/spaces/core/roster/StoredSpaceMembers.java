@@ -1,10 +1,10 @@
 package com.rechain.dao.user.spaces.core.roster;
 
 import com.rechain.dao.platform.domain.space.SpaceRole;
+import com.rechain.dao.user.spaces.core.kind.SpaceKinds;
 import com.rechain.dao.user.spaces.core.roster.RosterChanges.Reason;
 import com.rechain.dao.user.spaces.core.space.SpaceMembers;
 import com.rechain.dao.user.spaces.core.space.lookup.SpaceView;
-import com.rechain.dao.user.spaces.core.weight.Weight;
 import com.rechain.dao.user.spaces.core.weight.WeightLedger;
 import com.rechain.dao.user.spaces.core.weight.WeightSource;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -22,12 +22,17 @@ class StoredSpaceMembers implements SpaceMembers {
     private final MembershipRepository memberships;
     private final RosterChanges changes;
     private final WeightLedger ledger;
+    private final SpaceKinds kinds;
 
     StoredSpaceMembers(
-            MembershipRepository memberships, RosterChanges changes, WeightLedger ledger) {
+            MembershipRepository memberships,
+            RosterChanges changes,
+            WeightLedger ledger,
+            SpaceKinds kinds) {
         this.memberships = memberships;
         this.changes = changes;
         this.ledger = ledger;
+        this.kinds = kinds;
     }
 
     @Override
@@ -38,7 +43,7 @@ class StoredSpaceMembers implements SpaceMembers {
         changes.add(
                 null,
                 owner,
-                space.token() == null ? new Weight(space.scale().one()) : Weight.ZERO,
+                kinds.policy(space.kind()).founderWeight(space.scale()),
                 new Reason(founder, now, WeightSource.FOUNDED));
     }
 

@@ -108,7 +108,7 @@ public class Space {
         space.about = values.about();
         space.visibility = values.visibility();
         space.joining = values.joining();
-        space.ballotLinks = values.token() == null;
+        space.ballotLinks = values.ballotLinks();
         space.template = values.template();
         space.status = SpaceStatus.ACTIVE;
         space.joinWithoutWeight = values.joinWithoutWeight();

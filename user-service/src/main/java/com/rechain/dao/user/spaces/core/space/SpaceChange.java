@@ -6,7 +6,8 @@ import com.rechain.dao.platform.text.WrittenText;
 import com.rechain.dao.user.shared.picture.PictureChange;
 import com.rechain.dao.user.shared.picture.PictureKey;
 import com.rechain.dao.user.shared.text.PlainText;
-import com.rechain.dao.user.spaces.core.space.lookup.NotInTokenSpace;
+import com.rechain.dao.user.spaces.core.kind.SpacePolicy;
+import com.rechain.dao.user.spaces.core.kind.SpacePolicy.Feature;
 import com.rechain.dao.user.spaces.core.space.lookup.SpaceView;
 import com.rechain.dao.user.spaces.core.space.lookup.Visibility;
 import com.rechain.dao.user.spaces.core.template.Joining;
@@ -74,17 +75,16 @@ public record SpaceChange(
         weightUnit = weightUnit == null ? null : WrittenText.cleanLine(weightUnit);
     }
 
-    /** Throws {@code not-in-token-space} for a change that a token space does not allow. */
-    void requireAllowedIn(SpaceView space) {
-        if (space.token() != null) {
-            NotInTokenSpace.ACCESS.refuseIf(
-                    (visibility != null && visibility != Visibility.PUBLIC)
-                            || (joining != null && joining != Joining.OPEN));
-            NotInTokenSpace.WEIGHTS.refuseIf(Boolean.FALSE.equals(joinWithoutWeight));
-            NotInTokenSpace.BALLOT_LINKS.refuseIf(Boolean.TRUE.equals(ballotLinks));
-            NotInTokenSpace.DECIMALS.refuseIf(
-                    weightDecimals != null && weightDecimals != space.weightDecimals());
-        }
+    /** Throws if the change needs a feature that this kind of space does not support. */
+    void requireAllowedIn(SpaceView space, SpacePolicy policy) {
+        policy.requireIf(
+                visibility != null && visibility != Visibility.PUBLIC, Feature.RESTRICTED_ACCESS);
+        policy.requireIf(joining != null && joining != Joining.OPEN, Feature.RESTRICTED_ACCESS);
+        policy.requireIf(Boolean.FALSE.equals(joinWithoutWeight), Feature.MEMBER_WEIGHTS);
+        policy.requireIf(Boolean.TRUE.equals(ballotLinks), Feature.BALLOT_LINKS);
+        policy.requireIf(
+                weightDecimals != null && weightDecimals != space.weightDecimals(),
+                Feature.CUSTOM_DECIMALS);
     }
 
     /** The scale after this change. */

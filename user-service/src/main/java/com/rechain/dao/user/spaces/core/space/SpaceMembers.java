@@ -5,9 +5,8 @@ import java.time.Instant;
 import java.util.UUID;
 
 /**
- * What spaces need to know about their members. It is an interface because the package of the
- * memberships, which implements it, depends on this one. Reads the primary, in the current
- * transaction.
+ * The membership operations that spaces need. It is an interface because the package that
+ * implements it depends on this one. Reads the primary, in the current transaction.
  */
 public interface SpaceMembers {
     /** Makes the founder of a new space its first owner. */

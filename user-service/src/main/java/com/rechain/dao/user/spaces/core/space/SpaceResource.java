@@ -30,6 +30,7 @@ import com.rechain.dao.user.spaces.core.space.lookup.SpaceFilter;
 import com.rechain.dao.user.spaces.core.space.lookup.SpaceKey;
 import com.rechain.dao.user.spaces.core.space.lookup.SpaceReads;
 import com.rechain.dao.user.spaces.core.space.lookup.SpaceView;
+import io.quarkus.arc.All;
 import io.quarkus.security.Authenticated;
 import io.smallrye.common.annotation.RunOnVirtualThread;
 import jakarta.validation.Valid;
@@ -70,7 +71,7 @@ public class SpaceResource {
     private final ConditionalResponses responses;
     private final IdempotencyKeys keys;
     private final CurrentCaller caller;
-    private final Founding founding;
+    private final List<Founding> foundings;
 
     SpaceResource(
             SpaceService spaces,
@@ -80,7 +81,7 @@ public class SpaceResource {
             ConditionalResponses responses,
             IdempotencyKeys keys,
             CurrentCaller caller,
-            Founding founding) {
+            @All List<Founding> foundings) {
         this.spaces = spaces;
         this.reads = reads;
         this.directory = directory;
@@ -88,7 +89,7 @@ public class SpaceResource {
         this.responses = responses;
         this.keys = keys;
         this.caller = caller;
-        this.founding = founding;
+        this.foundings = foundings;
     }
 
     /** The form of a page of spaces, for the OpenAPI document. */
@@ -155,7 +156,7 @@ public class SpaceResource {
         UUID founder = caller.require().userId();
         IdempotentRequest once =
                 IdempotentRequest.of(founder, founder, key, "POST /spaces", request);
-        Supplier<NewSpace> values = founding.prepare(request, founder);
+        Supplier<NewSpace> values = request.kind().select(foundings).prepare(request, founder);
         return keys.once(once, () -> created(spaces.create(values.get(), founder)));
     }
 

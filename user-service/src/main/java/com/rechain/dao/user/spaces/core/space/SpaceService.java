@@ -10,6 +10,7 @@ import com.rechain.dao.user.shared.picture.UsedPictures;
 import com.rechain.dao.user.spaces.core.changelog.Change;
 import com.rechain.dao.user.spaces.core.changelog.ChangeKind;
 import com.rechain.dao.user.spaces.core.changelog.ChangeLog;
+import com.rechain.dao.user.spaces.core.kind.SpaceKinds;
 import com.rechain.dao.user.spaces.core.space.SpaceMembers.Standing;
 import com.rechain.dao.user.spaces.core.space.SpaceUpdateOutcome.NotAllowed;
 import com.rechain.dao.user.spaces.core.space.SpaceUpdateOutcome.Stale;
@@ -44,6 +45,7 @@ public class SpaceService {
     private final Outbox outbox;
     private final ChangeLog log;
     private final Clock clock;
+    private final SpaceKinds kinds;
 
     SpaceService(
             SpaceRepository spaces,
@@ -54,7 +56,8 @@ public class SpaceService {
             Invalidations invalidations,
             Outbox outbox,
             ChangeLog log,
-            Clock clock) {
+            Clock clock,
+            SpaceKinds kinds) {
         this.spaces = spaces;
         this.members = members;
         this.weights = weights;
@@ -64,6 +67,7 @@ public class SpaceService {
         this.outbox = outbox;
         this.log = log;
         this.clock = clock;
+        this.kinds = kinds;
     }
 
     /**
@@ -104,7 +108,7 @@ public class SpaceService {
         if (!new EntityTag(space.version()).isNamedBy(ifMatch)) {
             return new Stale();
         }
-        change.requireAllowedIn(space.view());
+        change.requireAllowedIn(space.view(), kinds.policy(space.view().kind()));
         WeightScale before = space.view().scale();
         WeightScale after = change.applyTo(before);
         if (!after.equals(before)) {

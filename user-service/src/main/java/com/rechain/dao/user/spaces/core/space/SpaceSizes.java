@@ -3,6 +3,8 @@ package com.rechain.dao.user.spaces.core.space;
 import com.rechain.dao.platform.storage.sql.Columns;
 import com.rechain.dao.platform.storage.sql.Primary;
 import com.rechain.dao.platform.storage.sql.Sql;
+import com.rechain.dao.user.spaces.core.kind.SpaceKind;
+import com.rechain.dao.user.spaces.core.kind.SpaceKinds;
 import io.quarkus.scheduler.Scheduled;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.sql.Connection;
@@ -12,7 +14,10 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.UUID;
 
-/** Counts the members of public spaces in the background, so that the directory need not. */
+/**
+ * Counts the members of public spaces in the background, so that the directory can read stored
+ * counts.
+ */
 @ApplicationScoped
 public class SpaceSizes {
     private static final Duration MAX_INTERVAL = Duration.ofHours(6);
@@ -29,7 +34,8 @@ public class SpaceSizes {
             FROM space s WHERE s.id = ?\
             """;
 
-    // Admins can add people without asking them. Followers of a token space have no checkpoint.
+    // Counts members who joined by their own choice, because admins can add people without asking.
+    // The second parameter skips that check for spaces whose ledger does not record joins.
     private static final String JOINED =
             """
             SELECT COUNT(*)
@@ -49,13 +55,15 @@ public class SpaceSizes {
 
     private final Primary primary;
     private final Clock clock;
+    private final SpaceKinds kinds;
 
-    SpaceSizes(Primary primary, Clock clock) {
+    SpaceSizes(Primary primary, Clock clock, SpaceKinds kinds) {
         this.primary = primary;
         this.clock = clock;
+        this.kinds = kinds;
     }
 
-    private record Size(Instant createdAt, boolean hasToken, int members) {}
+    private record Size(Instant createdAt, SpaceKind kind, int members) {}
 
     @Scheduled(
             every = "1m",
@@ -70,7 +78,7 @@ public class SpaceSizes {
         primary.call(connection -> store(connection, spaceId, clock.instant()));
     }
 
-    private static int store(Connection connection, UUID id, Instant now) throws SQLException {
+    private int store(Connection connection, UUID id, Instant now) throws SQLException {
         Size size =
                 Sql.of(MEMBERS)
                         .with(id)
@@ -79,12 +87,12 @@ public class SpaceSizes {
                                 row ->
                                         new Size(
                                                 Columns.instant(row, 1),
-                                                row.getBoolean(2),
+                                                SpaceKinds.of(row.getBoolean(2)),
                                                 row.getInt(3)))
                         .orElseThrow();
         int joined =
                 Sql.of(JOINED)
-                        .with(id, size.hasToken())
+                        .with(id, !kinds.policy(size.kind()).recordsJoinsInLedger())
                         .first(connection, row -> row.getInt(1))
                         .orElseThrow();
         Duration interval = Duration.between(size.createdAt(), now).dividedBy(10);

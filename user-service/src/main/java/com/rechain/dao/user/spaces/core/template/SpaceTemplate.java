@@ -1,5 +1,7 @@
 package com.rechain.dao.user.spaces.core.template;
 
+import com.rechain.dao.user.spaces.core.kind.SpaceKind;
+import com.rechain.dao.user.spaces.core.kind.SpaceKinds;
 import com.rechain.dao.user.spaces.core.template.TemplateTerms.Delegating;
 import com.rechain.dao.user.spaces.core.template.TemplateTerms.Quorum;
 
@@ -42,6 +44,11 @@ public enum SpaceTemplate {
 
     String summary() {
         return summary;
+    }
+
+    /** The kind of space that the template is meant for. */
+    SpaceKind kind() {
+        return SpaceKinds.of(this == TOKEN_COMMUNITY);
     }
 
     public TemplateTerms terms() {

@@ -1,7 +1,8 @@
 package com.rechain.dao.user.spaces.core.template;
 
 import com.rechain.dao.platform.http.Caching;
-import com.rechain.dao.user.chain.Chains;
+import com.rechain.dao.user.spaces.core.kind.SpaceKind;
+import com.rechain.dao.user.spaces.core.kind.SpaceKinds;
 import io.smallrye.common.annotation.RunOnVirtualThread;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.Path;
@@ -11,6 +12,7 @@ import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
 import java.util.Arrays;
 import java.util.List;
+import java.util.function.Predicate;
 import org.eclipse.microprofile.openapi.annotations.Operation;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.eclipse.microprofile.openapi.annotations.responses.APIResponseSchema;
@@ -28,11 +30,12 @@ public class TemplateResource {
 
     private final Templates all;
 
-    TemplateResource(Chains chains) {
+    TemplateResource(SpaceKinds kinds) {
+        Predicate<SpaceKind> isAvailable = kind -> kinds.policy(kind).isAvailable();
         all =
                 new Templates(
                         Arrays.stream(SpaceTemplate.values())
-                                .map(template -> TemplateView.of(template, !chains.isEmpty()))
+                                .map(template -> TemplateView.of(template, isAvailable))
                                 .toList());
     }
 

@@ -4,8 +4,8 @@ import java.time.Duration;
 import java.util.Map;
 
 /**
- * What a template chooses. The majority is that of the voting system: most of them have more than
- * one option to choose from, so a share in favour cannot be a rule for all of them.
+ * The settings that a template chooses. It leaves the majority to the voting system: most systems
+ * have several options, so no share of yes votes fits them all.
  *
  * @param days how long a vote lasts, if its author chooses nothing else
  */

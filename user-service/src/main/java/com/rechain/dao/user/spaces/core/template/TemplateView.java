@@ -1,7 +1,9 @@
 package com.rechain.dao.user.spaces.core.template;
 
+import com.rechain.dao.user.spaces.core.kind.SpaceKind;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Predicate;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
 
 /** A template as it is shown to people who found a space. */
@@ -35,7 +37,7 @@ record TemplateView(
             @Schema(examples = "People ask to join, and an owner or admin admits them.")
                     String sentence) {}
 
-    static TemplateView of(SpaceTemplate template, boolean hasChain) {
+    static TemplateView of(SpaceTemplate template, Predicate<SpaceKind> isAvailable) {
         TemplateTerms terms = template.terms();
         return new TemplateView(
                 template,
@@ -58,7 +60,7 @@ record TemplateView(
                         new Choice(
                                 Topic.TIME_ZONE,
                                 "Votes end by the clock of your own time zone, unless you name another.")),
-                hasChain || template != SpaceTemplate.TOKEN_COMMUNITY);
+                isAvailable.test(template.kind()));
     }
 
     private static String joining(Joining joining) {

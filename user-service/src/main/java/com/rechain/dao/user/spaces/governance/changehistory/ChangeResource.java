@@ -2,12 +2,9 @@ package com.rechain.dao.user.spaces.governance.changehistory;
 
 import com.rechain.dao.platform.http.auth.CurrentCaller;
 import com.rechain.dao.platform.http.paging.PageLimit;
-import com.rechain.dao.platform.http.problem.ProblemResponses;
 import com.rechain.dao.platform.openapi.Problems;
 import com.rechain.dao.user.shared.web.EnumParameters;
-import com.rechain.dao.user.shared.web.NotFound;
 import com.rechain.dao.user.spaces.core.changelog.ChangeKind;
-import com.rechain.dao.user.spaces.core.space.lookup.SpaceKey;
 import com.rechain.dao.user.spaces.core.space.lookup.SpaceReads;
 import io.smallrye.common.annotation.RunOnVirtualThread;
 import jakarta.ws.rs.GET;
@@ -64,9 +61,8 @@ public class ChangeResource {
             @QueryParam("cursor") @Nullable String cursor) {
         int size = PageLimit.of(limit);
         ChangeKind wanted = EnumParameters.of("kind", kind, ChangeKind.values());
-        return spaces.visible(SpaceKey.parse(idOrSlug), caller.userId())
-                .map(space -> new ChangeReads.Filter(space.id(), wanted, userId))
-                .map(filter -> Response.ok(changes.list(filter, size, cursor)).build())
-                .orElseGet(() -> ProblemResponses.of(NotFound.space()));
+        UUID spaceId = spaces.require(idOrSlug, caller.userId()).id();
+        ChangeReads.Filter filter = new ChangeReads.Filter(spaceId, wanted, userId);
+        return Response.ok(changes.list(filter, size, cursor)).build();
     }
 }

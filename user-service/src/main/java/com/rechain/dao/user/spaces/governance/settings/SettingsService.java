@@ -5,6 +5,8 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.rechain.dao.platform.cache.response.EntityTag;
 import com.rechain.dao.platform.domain.space.SpaceRole;
+import com.rechain.dao.platform.problem.FieldError;
+import com.rechain.dao.platform.problem.PlatformProblem;
 import com.rechain.dao.platform.problem.Problem;
 import com.rechain.dao.platform.storage.sql.Primary;
 import com.rechain.dao.user.spaces.core.changelog.Change;
@@ -18,9 +20,9 @@ import com.rechain.dao.user.spaces.core.weight.WeightLedger;
 import com.rechain.dao.user.spaces.governance.settings.content.CanonicalSettings;
 import com.rechain.dao.user.spaces.governance.settings.content.Settings;
 import com.rechain.dao.user.spaces.governance.settings.content.SettingsCheck;
-import com.rechain.dao.user.spaces.governance.settings.content.TokenSettings;
-import com.rechain.dao.user.spaces.governance.settings.content.TokenSettingsCheck;
+import com.rechain.dao.user.spaces.governance.settings.content.SettingsPolicy;
 import com.rechain.dao.user.spaces.members.membership.MembershipService;
+import io.quarkus.arc.All;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.transaction.Transactional;
 import jakarta.validation.ConstraintViolation;
@@ -47,7 +49,7 @@ public class SettingsService {
     private final Validator validator;
     private final SettingsCheck check;
     private final ChangeLog log;
-    private final TokenSettingsCheck tokens;
+    private final List<SettingsPolicy> policies;
 
     SettingsService(
             SpaceService spaces,
@@ -58,7 +60,7 @@ public class SettingsService {
             Validator validator,
             SettingsCheck check,
             ChangeLog log,
-            TokenSettingsCheck tokens) {
+            @All List<SettingsPolicy> policies) {
         this.spaces = spaces;
         this.memberships = memberships;
         this.ledger = ledger;
@@ -67,7 +69,7 @@ public class SettingsService {
         this.validator = validator;
         this.check = check;
         this.log = log;
-        this.tokens = tokens;
+        this.policies = policies;
     }
 
     /** The current settings of a space that exists. */
@@ -100,9 +102,7 @@ public class SettingsService {
         if (!new EntityTag(present.version()).isNamedBy(ifMatch)) {
             return new SettingsOutcome.Stale();
         }
-        // Programs that know nothing of tokens send the settings without one.
-        Settings whole =
-                wanted.token() == null ? wanted.withToken(present.settings().token()) : wanted;
+        Settings whole = space.kind().select(policies).fillOmitted(present.settings(), wanted);
         return checked(present, whole, valid -> store(present, valid, Author.person(editor, now)));
     }
 
@@ -159,14 +159,17 @@ public class SettingsService {
 
     private SettingsOutcome checked(
             SettingsView present, Settings wanted, Function<Settings, SettingsOutcome> use) {
-        Optional<Problem> refusal = tokens.refuse(present.settings().token(), wanted.token());
+        if (wanted.kind() != present.settings().kind()) {
+            String why = "A space gets its token when it is founded, and keeps it.";
+            return new SettingsOutcome.Refused(
+                    PlatformProblem.malformed(new FieldError("settings.token", "fixed", why)));
+        }
+        SettingsPolicy policy = wanted.kind().select(policies);
+        Optional<Problem> refusal = policy.refuseChange(present.settings(), wanted);
         if (refusal.isPresent()) {
             return new SettingsOutcome.Refused(refusal.get());
         }
-        Settings canonical =
-                wanted.token() == null
-                        ? wanted
-                        : wanted.withToken(TokenSettings.of(wanted.token().rule()));
+        Settings canonical = policy.canonical(wanted);
         return check.refuse(present.spaceId(), canonical)
                 .<SettingsOutcome>map(SettingsOutcome.Refused::new)
                 .orElseGet(() -> use.apply(canonical));

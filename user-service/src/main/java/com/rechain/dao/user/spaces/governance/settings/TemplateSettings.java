@@ -1,21 +1,18 @@
 package com.rechain.dao.user.spaces.governance.settings;
 
-import com.rechain.dao.platform.domain.space.SpaceRole;
 import com.rechain.dao.user.identity.account.AccountService;
 import com.rechain.dao.user.identity.account.lookup.AccountView;
 import com.rechain.dao.user.spaces.core.space.founding.FoundingSettings;
 import com.rechain.dao.user.spaces.core.space.founding.NewSpace;
 import com.rechain.dao.user.spaces.core.template.SpaceTemplate;
-import com.rechain.dao.user.spaces.core.template.TemplateTerms;
 import com.rechain.dao.user.spaces.governance.settings.content.Settings;
-import com.rechain.dao.user.spaces.governance.settings.content.TokenSettings;
+import com.rechain.dao.user.spaces.governance.settings.content.SettingsPolicy;
+import io.quarkus.arc.All;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.transaction.Transactional;
 import jakarta.transaction.Transactional.TxType;
 import java.time.Instant;
-import java.util.HashMap;
-import java.util.Map;
-import java.util.Objects;
+import java.util.List;
 import java.util.UUID;
 
 /** Turns a template into the first settings of a space. */
@@ -23,15 +20,17 @@ import java.util.UUID;
 class TemplateSettings implements FoundingSettings {
     private static final String UTC = "UTC";
 
-    // Anyone can follow with a new wallet, and each vote costs calls to the nodes.
-    private static final String ANY_WEIGHT = "1";
-
     private final SettingsVersions versions;
     private final AccountService accounts;
+    private final List<SettingsPolicy> policies;
 
-    TemplateSettings(SettingsVersions versions, AccountService accounts) {
+    TemplateSettings(
+            SettingsVersions versions,
+            AccountService accounts,
+            @All List<SettingsPolicy> policies) {
         this.versions = versions;
         this.accounts = accounts;
+        this.policies = policies;
     }
 
     @Override
@@ -40,29 +39,18 @@ class TemplateSettings implements FoundingSettings {
             UUID spaceId, SpaceTemplate template, NewSpace values, UUID founder, Instant now) {
         String zone = values.timeZone() == null ? timeZoneOf(founder) : values.timeZone();
         SettingsView defaults = SettingsView.defaults(spaceId);
-        versions.add(defaults, settings(template.terms(), zone, values), founder, null, now);
-    }
-
-    private static Settings settings(TemplateTerms terms, String timeZone, NewSpace values) {
-        Map<String, Object> rules = new HashMap<>(terms.rules(values.countRepresented()));
-        if (values.token() != null) {
-            // The token's own setting decides.
-            rules.remove("delegation");
-        }
         Settings usual = Settings.DEFAULT;
-        return new Settings(
-                values.token() == null ? usual.proposing() : byHolders(values),
-                usual.signOffs(),
-                usual.timelock(),
-                rules,
-                usual.onlyByProposal(),
-                new Settings.Voting(terms.duration().toSeconds(), timeZone),
-                values.token() == null ? null : TokenSettings.of(values.token()));
-    }
-
-    private static Settings.Proposing byHolders(NewSpace values) {
-        String threshold = Objects.requireNonNullElse(values.proposalThreshold(), ANY_WEIGHT);
-        return new Settings.Proposing(SpaceRole.MEMBER, SpaceRole.OWNER, threshold, null, null);
+        Settings fromTemplate =
+                new Settings(
+                        usual.proposing(),
+                        usual.signOffs(),
+                        usual.timelock(),
+                        template.terms().rules(values.countRepresented()),
+                        usual.onlyByProposal(),
+                        new Settings.Voting(template.terms().duration().toSeconds(), zone),
+                        null);
+        Settings initial = values.kind().select(policies).initial(fromTemplate, values);
+        versions.add(defaults, initial, founder, null, now);
     }
 
     private String timeZoneOf(UUID founder) {

@@ -11,17 +11,18 @@ import com.rechain.dao.user.identity.account.CloseOutcome;
 import com.rechain.dao.user.spaces.core.changelog.Change;
 import com.rechain.dao.user.spaces.core.changelog.ChangeKind;
 import com.rechain.dao.user.spaces.core.changelog.ChangeLog;
+import com.rechain.dao.user.spaces.core.kind.SpaceKinds;
+import com.rechain.dao.user.spaces.core.kind.SpacePolicy.Feature;
 import com.rechain.dao.user.spaces.core.register.KeptMemberships;
 import com.rechain.dao.user.spaces.core.roster.MemberView;
 import com.rechain.dao.user.spaces.core.roster.MembershipState;
 import com.rechain.dao.user.spaces.core.roster.Roster;
 import com.rechain.dao.user.spaces.core.roster.RosterChanges;
-import com.rechain.dao.user.spaces.core.space.lookup.NotInTokenSpace;
 import com.rechain.dao.user.spaces.core.space.lookup.SpaceKey;
 import com.rechain.dao.user.spaces.core.space.lookup.SpaceView;
 import com.rechain.dao.user.spaces.core.weight.WeightLedger;
 import com.rechain.dao.user.spaces.core.weight.WeightSource;
-import com.rechain.dao.user.spaces.imports.list.ListAccess;
+import com.rechain.dao.user.spaces.imports.list.upload.ListAccess;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.transaction.Transactional;
 import jakarta.transaction.Transactional.TxType;
@@ -54,6 +55,7 @@ public class AddresslessMembers {
     private final ChangeLog log;
     private final Primary primary;
     private final KeptMemberships kept;
+    private final SpaceKinds kinds;
 
     AddresslessMembers(
             AddresslessAccounts accounts,
@@ -63,7 +65,8 @@ public class AddresslessMembers {
             WeightLedger ledger,
             ChangeLog log,
             Primary primary,
-            KeptMemberships kept) {
+            KeptMemberships kept,
+            SpaceKinds kinds) {
         this.kept = kept;
         this.accounts = accounts;
         this.closing = closing;
@@ -72,6 +75,7 @@ public class AddresslessMembers {
         this.ledger = ledger;
         this.log = log;
         this.primary = primary;
+        this.kinds = kinds;
     }
 
     /** The values of {@link ChangeKind#ADDRESSLESS} in the log. */
@@ -109,7 +113,7 @@ public class AddresslessMembers {
     @Transactional
     MemberView add(SpaceKey key, UUID editorId, NewMember person) {
         SpaceView space = access.require(key, editorId).space();
-        NotInTokenSpace.ADDRESSLESS.refuseIn(space);
+        kinds.policy(space.kind()).require(Feature.MEMBERS_WITHOUT_EMAIL);
         UUID spaceId = space.id();
         Instant now = ledger.lockExisting(spaceId);
         requireShareable(spaceId, person.sharedAddress(), now);

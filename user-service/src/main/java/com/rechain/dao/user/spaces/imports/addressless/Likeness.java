@@ -11,7 +11,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.UUID;
 
-/** Compares a line of a list with a person whom the space knows, by name and member number. */
+/** Compares a line of a list with an existing member or invitee, by name and member number. */
 final class Likeness {
     /** The least {@link #score} of a line with the number or the name of the person. */
     static final int SAME_NUMBER = 200;

@@ -5,9 +5,9 @@ import com.rechain.dao.platform.storage.sql.Primary;
 import com.rechain.dao.platform.storage.sql.Sql;
 import com.rechain.dao.user.identity.account.AddresslessAccounts;
 import com.rechain.dao.user.spaces.core.register.RegisterDetails;
-import com.rechain.dao.user.spaces.imports.list.ListAccess.Editor;
 import com.rechain.dao.user.spaces.imports.list.PeopleList;
 import com.rechain.dao.user.spaces.imports.list.cell.Meaning;
+import com.rechain.dao.user.spaces.imports.list.upload.ListAccess.Editor;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.time.Clock;
 import java.util.List;
@@ -19,7 +19,7 @@ import java.util.UUID;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Compares a list with the people whom a space knows by name. Reads the primary. */
+/** Compares a list with the existing members and invitees of a space by name. Reads the primary. */
 @ApplicationScoped
 public class ListComparison {
     // A member is also known by the name and address of the invitation that they have accepted.

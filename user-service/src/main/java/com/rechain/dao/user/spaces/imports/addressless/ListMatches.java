@@ -22,9 +22,9 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Tells which lines of a list stand for people without an address of their own, and which of them
- * the space knows. An address stays with the person whom the space knows by it, whether the list
- * has that person or not.
+ * Finds the lines of a list that name people without their own email address, and matches them to
+ * existing members. An email address stays with the person who already has it in the space, even if
+ * that person is not in the list.
  */
 final class ListMatches {
     private static final int MAX_NAMESAKES = 20;

@@ -12,8 +12,8 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Takes the people without an address of their own out of a list of invitations: those who are new,
- * and those who are members. It leaves out whoever could get a second vote.
+ * Separates the people without their own email address from an invitation list, both new people and
+ * existing members. It skips anyone who could end up with a second vote.
  */
 public final class ListedPeople {
     /** Each takes about twenty statements under the lock of the roster. */

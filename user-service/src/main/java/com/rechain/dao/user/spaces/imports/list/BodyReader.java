@@ -17,9 +17,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import org.jspecify.annotations.Nullable;
 
-/** Reads the rows of a table whose columns are decided. */
+/** Reads the rows of a table after the meaning of its columns is known. */
 final class BodyReader {
     private final PeopleList list;
     private final Table table;
@@ -65,7 +64,7 @@ final class BodyReader {
         }
         table.above().forEach(row -> list.add(aboveHeader(row, meanings.index(by))));
         if (!body.isEmpty()) {
-            new NonPersonRowCheck(this, meanings, weights, selection, body).check();
+            new NonPersonRowCheck(this, meanings, weights, selection, body, table.header()).check();
             readRows(body, selection, new RowReader(list, meanings, weights, width));
             RepeatedPeople.settle(list, ofSpace.decimals());
             askAboutLines();
@@ -108,10 +107,6 @@ final class BodyReader {
     String name(Row row) {
         PersonCell person = person(row).orElseGet(() -> withoutAddress(row));
         return Objects.toString(RowReader.name(row, meanings, person), "");
-    }
-
-    @Nullable Row header() {
-        return table.header();
     }
 
     boolean readsAddressless() {

@@ -8,7 +8,7 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the sender says about a list. The answers to {@link Question}s are among it.
+ * The options that the uploader sends with a list, including answers to {@link Question}s.
  *
  * @param skipInvalid whether the valid rows are used although others are not valid
  * @param guess whether the best guess answers the open questions

@@ -15,6 +15,8 @@ import com.rechain.dao.user.spaces.imports.list.file.ListFile;
 import com.rechain.dao.user.spaces.imports.list.file.ListFiles;
 import com.rechain.dao.user.spaces.imports.list.file.Row;
 import com.rechain.dao.user.spaces.imports.list.file.text.CodePages;
+import com.rechain.dao.user.spaces.imports.list.upload.LargeListLimit;
+import com.rechain.dao.user.spaces.imports.list.upload.ListPurpose;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.LocalDate;
@@ -73,7 +75,7 @@ public final class ListReader {
             WeightScale ofSpace,
             LocalDate today)
             throws IOException {
-        boolean hasTurn = LargeListLimit.awaitTurn(content, MAX_WAIT);
+        boolean isAcquired = LargeListLimit.acquire(content, MAX_WAIT);
         try {
             ListFile file = ListFiles.read(content, options.encoding(), options.sheet());
             List<Question> asked = new ArrayList<>();
@@ -87,8 +89,8 @@ public final class ListReader {
             }
             return new ListReader(file, purpose, options, ofSpace).read(asked, today);
         } finally {
-            if (hasTurn) {
-                LargeListLimit.endTurn();
+            if (isAcquired) {
+                LargeListLimit.release();
             }
         }
     }

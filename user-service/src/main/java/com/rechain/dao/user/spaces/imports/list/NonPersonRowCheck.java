@@ -20,8 +20,8 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Recognises the rows that are not about a person: titles, totals and notes. They stop nothing. In
- * doubt, a row that would become a member is asked about, and any other is a mistake.
+ * Recognises titles, totals and notes, which never block an import. An unclear row raises a
+ * question if it would become a member, and is an error otherwise.
  */
 final class NonPersonRowCheck {
     // As in "Printed on 1 May" and "Source: register".
@@ -47,14 +47,15 @@ final class NonPersonRowCheck {
             ColumnMeanings columns,
             WeightCells weights,
             RowSelection selection,
-            List<Row> body) {
+            List<Row> body,
+            @Nullable Row header) {
         this.people = people;
         this.columns = columns;
         this.person = columns.index(columns.person().orElseThrow());
         this.weights = weights;
         this.selection = selection;
         this.body = body;
-        header = people.header();
+        this.header = header;
         List<Row> used = body.stream().filter(selection::isUsed).toList();
         List<Row> withPerson = used.stream().filter(people::namesPerson).toList();
         named = withPerson.isEmpty() ? body : withPerson;

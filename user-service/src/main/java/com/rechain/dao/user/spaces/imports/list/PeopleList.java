@@ -11,6 +11,8 @@ import com.rechain.dao.user.spaces.imports.list.column.ColumnMeanings;
 import com.rechain.dao.user.spaces.imports.list.file.ListFile;
 import com.rechain.dao.user.spaces.imports.list.file.Row;
 import com.rechain.dao.user.spaces.imports.list.group.RowGroup;
+import com.rechain.dao.user.spaces.imports.list.upload.LineErrors;
+import com.rechain.dao.user.spaces.imports.list.upload.ListPurpose;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -24,8 +26,8 @@ import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A list as it was read: its people, the rows that are left out, and what has to be asked. The
- * feature that uses it leaves out further lines, such as those of people who are no members.
+ * A parsed list: its people, its skipped rows and its open questions. The feature that uses it may
+ * skip more lines, such as those of people who are not members.
  */
 public final class PeopleList {
     private static final int MAX_SHORT_CELL = 254;
@@ -87,8 +89,8 @@ public final class PeopleList {
         if (answer == null) {
             answer = options.guess() ? group.isLikelyMeant() : isUsedByDefault;
             Question asked = Questions.group(group, file.format());
-            String best = Questions.use(group, group.isLikelyMeant());
-            ask(asked.choosing(best, Questions.use(group, answer)));
+            String best = Questions.groupAnswer(group, group.isLikelyMeant());
+            ask(asked.choosing(best, Questions.groupAnswer(group, answer)));
         }
         return answer;
     }

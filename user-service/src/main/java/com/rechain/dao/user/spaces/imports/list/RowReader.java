@@ -11,6 +11,7 @@ import com.rechain.dao.user.spaces.imports.list.cell.PersonCell;
 import com.rechain.dao.user.spaces.imports.list.cell.RoleCell;
 import com.rechain.dao.user.spaces.imports.list.column.ColumnMeanings;
 import com.rechain.dao.user.spaces.imports.list.file.Row;
+import com.rechain.dao.user.spaces.imports.list.upload.ListPurpose;
 import java.math.BigDecimal;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;

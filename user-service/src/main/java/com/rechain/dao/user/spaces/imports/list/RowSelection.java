@@ -9,6 +9,7 @@ import com.rechain.dao.user.spaces.imports.list.group.MarkedRows;
 import com.rechain.dao.user.spaces.imports.list.group.RowGroup;
 import com.rechain.dao.user.spaces.imports.list.group.Sections;
 import com.rechain.dao.user.spaces.imports.list.group.StatusColumn;
+import com.rechain.dao.user.spaces.imports.list.upload.ListPurpose;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.BitSet;
@@ -19,7 +20,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Asks about each group of rows that may not be meant, and notes which rows are left out. */
+/** Asks whether to use each group of unusual rows, and records the skipped rows. */
 final class RowSelection {
     private static final int MAX_KEYS = 20;
 
@@ -128,7 +129,8 @@ final class RowSelection {
 
     private void leaveOut(RowGroup group) {
         for (Row row : group.rows()) {
-            leftOut.put(row.index(), LeftOut.of(row, group.kind(), Questions.reason(group), false));
+            leftOut.put(
+                    row.index(), LeftOut.of(row, group.kind(), Questions.skipReason(group), false));
         }
     }
 

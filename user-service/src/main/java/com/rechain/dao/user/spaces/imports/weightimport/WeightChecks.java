@@ -2,9 +2,9 @@ package com.rechain.dao.user.spaces.imports.weightimport;
 
 import com.rechain.dao.platform.domain.space.SpaceRole;
 import com.rechain.dao.user.spaces.core.weight.Weight;
-import com.rechain.dao.user.spaces.imports.list.ListAccess.Editor;
 import com.rechain.dao.user.spaces.imports.list.cell.Cells;
 import com.rechain.dao.user.spaces.imports.list.cell.PersonReference;
+import com.rechain.dao.user.spaces.imports.list.upload.ListAccess.Editor;
 import com.rechain.dao.user.spaces.imports.weightimport.RosterLookup.Found;
 import java.util.ArrayList;
 import java.util.HashSet;

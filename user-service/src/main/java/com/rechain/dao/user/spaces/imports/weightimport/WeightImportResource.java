@@ -5,17 +5,18 @@ import com.rechain.dao.platform.http.auth.CurrentCaller;
 import com.rechain.dao.platform.openapi.Problems;
 import com.rechain.dao.platform.storage.idempotency.IdempotencyKeys;
 import com.rechain.dao.platform.storage.idempotency.IdempotentRequest;
-import com.rechain.dao.user.spaces.core.space.lookup.NotInTokenSpace;
+import com.rechain.dao.user.spaces.core.kind.SpaceKinds;
+import com.rechain.dao.user.spaces.core.kind.SpacePolicy.Feature;
 import com.rechain.dao.user.spaces.core.space.lookup.SpaceKey;
 import com.rechain.dao.user.spaces.imports.addressless.ListComparison;
-import com.rechain.dao.user.spaces.imports.list.ListAccess;
-import com.rechain.dao.user.spaces.imports.list.ListAccess.Editor;
 import com.rechain.dao.user.spaces.imports.list.ListCell;
 import com.rechain.dao.user.spaces.imports.list.ListPreview;
-import com.rechain.dao.user.spaces.imports.list.ListPurpose;
 import com.rechain.dao.user.spaces.imports.list.ListQuery;
 import com.rechain.dao.user.spaces.imports.list.ListReader;
 import com.rechain.dao.user.spaces.imports.list.PeopleList;
+import com.rechain.dao.user.spaces.imports.list.upload.ListAccess;
+import com.rechain.dao.user.spaces.imports.list.upload.ListAccess.Editor;
+import com.rechain.dao.user.spaces.imports.list.upload.ListPurpose;
 import io.quarkus.security.Authenticated;
 import io.smallrye.common.annotation.RunOnVirtualThread;
 import jakarta.validation.Valid;
@@ -71,6 +72,7 @@ public class WeightImportResource {
     private final CurrentCaller caller;
     private final Clock clock;
     private final ObjectMapper json;
+    private final SpaceKinds kinds;
 
     WeightImportResource(
             WeightImportService imports,
@@ -79,7 +81,8 @@ public class WeightImportResource {
             IdempotencyKeys keys,
             Clock clock,
             CurrentCaller caller,
-            ObjectMapper json) {
+            ObjectMapper json,
+            SpaceKinds kinds) {
         this.imports = imports;
         this.spaces = spaces;
         this.addressless = addressless;
@@ -87,6 +90,7 @@ public class WeightImportResource {
         this.clock = clock;
         this.caller = caller;
         this.json = json;
+        this.kinds = kinds;
     }
 
     @POST
@@ -217,7 +221,7 @@ public class WeightImportResource {
 
     private Editor editor(String idOrSlug) {
         Editor editor = spaces.require(SpaceKey.parse(idOrSlug), caller.require().userId());
-        NotInTokenSpace.WEIGHTS.refuseIn(editor.space());
+        kinds.policy(editor.space().kind()).require(Feature.MEMBER_WEIGHTS);
         return editor;
     }
 

@@ -27,8 +27,8 @@ import java.util.UUID;
 import java.util.stream.Collectors;
 
 /**
- * Gives out the codes for the letters of a meeting. Their reader could vote with them, so only
- * members without an address get one.
+ * Issues the codes printed in the letters for a meeting. Anyone who sees a code could vote with it,
+ * so only members without an email address get one.
  */
 @ApplicationScoped
 public class LetterCodes {

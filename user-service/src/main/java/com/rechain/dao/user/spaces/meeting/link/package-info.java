@@ -1,6 +1,6 @@
 /**
- * The personal links to a meeting. The link of a mail is computed from the member's row for ballot
- * links. The code of a letter has such a row of its own, and is exchanged for its link. A link is
+ * The personal links to a meeting. A link sent by mail is derived from the member's ballot link
+ * row. A code printed in a letter has its own such row, and is exchanged for a link. A link is
  * exchanged for an access token, as often as needed.
  */
 @NullMarked

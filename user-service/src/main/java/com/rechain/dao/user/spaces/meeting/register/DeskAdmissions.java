@@ -29,9 +29,10 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Makes the person of an open invitation a member, who takes its place in running votes. An invited
- * account joins as itself. For all others the membership is kept: mails and the invitation's link
- * go on, and the reader of the address takes it over.
+ * Makes an invitee a member at a meeting's check-in desk. The member replaces the invitation in
+ * running votes. An invitee with an account joins with that account. For any other, the membership
+ * is reserved: mails and the invitation link keep working, and the owner of the email address can
+ * take it over.
  */
 @ApplicationScoped
 class DeskAdmissions {

@@ -14,9 +14,9 @@ import java.util.List;
 import java.util.stream.Gatherers;
 
 /**
- * Keeps open and later invitations from expiring between the notice of a meeting and its end, which
- * would cost their readers the vote. Each mailing about the meeting asks for it, also that of a
- * postponement.
+ * Keeps current and future invitations from expiring between the notice of a meeting and its end,
+ * so that invitees do not lose their vote. Every mailing about the meeting requests this, including
+ * a postponement.
  */
 @ApplicationScoped
 class InvitationExtension {

@@ -11,7 +11,9 @@ import java.time.Clock;
 import java.time.Duration;
 import java.util.UUID;
 
-/** Finds the member behind a personal link, and checks that the link is still enough for them. */
+/**
+ * Finds the member that a personal link belongs to, and checks that the link still gives access.
+ */
 @ApplicationScoped
 public class LinkHolders {
 

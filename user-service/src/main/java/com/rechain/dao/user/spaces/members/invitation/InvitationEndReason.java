@@ -1,6 +1,6 @@
 package com.rechain.dao.user.spaces.members.invitation;
 
-/** Why an invitation has ended that was neither answered nor taken back. */
+/** Why an invitation ended without being answered or revoked. */
 public enum InvitationEndReason {
     /** Its sender could no longer give its role. */
     SENDER_LOST_ROLE,

@@ -4,7 +4,7 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How an invitation is closed that was neither answered nor taken back.
+ * How to close an invitation that was neither answered nor revoked.
  *
  * @param answeredBy the invited account, if the state is an answer
  */

@@ -1,6 +1,6 @@
 package com.rechain.dao.user.spaces.members.invitation;
 
-/** How an invitation names whom it is for. */
+/** How an invitation identifies its recipient. */
 public enum InvitationKind {
     ACCOUNT,
     /** An e-mail address. It is for the person who proves to read its mail. */

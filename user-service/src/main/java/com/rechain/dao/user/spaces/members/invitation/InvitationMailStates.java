@@ -9,7 +9,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.UUID;
 
-/** Stores what has become of the mails about invitations. */
+/** Stores the delivery state of invitation mails. */
 @ApplicationScoped
 public class InvitationMailStates {
     // Sending an invitation again revokes the link of the earlier mail.

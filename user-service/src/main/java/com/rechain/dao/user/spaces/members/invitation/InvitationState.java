@@ -1,6 +1,6 @@
 package com.rechain.dao.user.spaces.members.invitation;
 
-/** What has become of an invitation. */
+/** The state of an invitation. */
 public enum InvitationState {
     PENDING,
     ACCEPTED,

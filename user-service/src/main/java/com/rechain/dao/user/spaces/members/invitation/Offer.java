@@ -7,7 +7,7 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a person becomes who accepts an invitation.
+ * The role, weight and message that an invitation offers.
  *
  * @param weight null for the weight that the space gives
  * @param message a few words for the person; may be empty

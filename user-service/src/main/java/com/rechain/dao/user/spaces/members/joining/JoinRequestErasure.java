@@ -2,7 +2,7 @@ package com.rechain.dao.user.spaces.members.joining;
 
 import com.rechain.dao.platform.storage.sql.Primary;
 import com.rechain.dao.platform.storage.sql.Sql;
-import com.rechain.dao.user.identity.account.AccountClosingStep;
+import com.rechain.dao.user.identity.account.extension.AccountClosingStep;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.util.UUID;
 

@@ -3,6 +3,7 @@ package com.rechain.dao.user.spaces.members.joining;
 import com.rechain.dao.platform.background.event.outbox.Outbox;
 import com.rechain.dao.platform.domain.space.SpaceRole;
 import com.rechain.dao.platform.storage.sql.Primary;
+import com.rechain.dao.user.spaces.core.kind.SpaceKinds;
 import com.rechain.dao.user.spaces.core.limit.SpaceLimits;
 import com.rechain.dao.user.spaces.core.roster.MemberView;
 import com.rechain.dao.user.spaces.core.roster.Membership;
@@ -10,7 +11,6 @@ import com.rechain.dao.user.spaces.core.roster.MembershipState;
 import com.rechain.dao.user.spaces.core.roster.Roster;
 import com.rechain.dao.user.spaces.core.roster.RosterChanges.Reason;
 import com.rechain.dao.user.spaces.core.space.SpaceService;
-import com.rechain.dao.user.spaces.core.space.lookup.NotInTokenSpace;
 import com.rechain.dao.user.spaces.core.space.lookup.SpaceKey;
 import com.rechain.dao.user.spaces.core.space.lookup.SpaceView;
 import com.rechain.dao.user.spaces.core.template.Joining;
@@ -46,6 +46,7 @@ class JoinRequestService {
     private final SpaceLimits limits;
     private final Primary primary;
     private final Outbox outbox;
+    private final SpaceKinds kinds;
 
     JoinRequestService(
             SpaceService spaces,
@@ -53,13 +54,15 @@ class JoinRequestService {
             WeightLedger ledger,
             SpaceLimits limits,
             Primary primary,
-            Outbox outbox) {
+            Outbox outbox,
+            SpaceKinds kinds) {
         this.spaces = spaces;
         this.roster = roster;
         this.ledger = ledger;
         this.limits = limits;
         this.primary = primary;
         this.outbox = outbox;
+        this.kinds = kinds;
     }
 
     /** Asks to join. People who were removed can ask in open spaces too. */
@@ -127,7 +130,7 @@ class JoinRequestService {
         if (mayNotGive(spaceId, editorId, how.givenRole())) {
             return new NotAllowed();
         }
-        NotInTokenSpace.refuseWeight(space, how.givenWeight());
+        kinds.policy(space.kind()).requireAssignable(how.givenWeight());
         // Being banned or a member already ends a request too: there is nothing to decide.
         if (pending(spaceId, accountId).isEmpty()
                 || roster.find(spaceId, accountId).filter(Membership::isBanned).isPresent()) {

@@ -1,6 +1,6 @@
 package com.rechain.dao.user.spaces.members.joining;
 
-/** What has become of a request to join. */
+/** The state of a request to join. */
 enum JoinRequestState {
     PENDING,
     ADMITTED,

@@ -18,9 +18,9 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Adds people to a space who have not asked for it. That works once: who has left, was removed or
- * has declined an invitation comes back only by accepting one. Callers hold the lock of the space's
- * roster.
+ * Adds people to a space without their request. This works only once: a person who has left, was
+ * removed or has declined must accept an invitation to come back. Callers hold the lock of the
+ * space's roster.
  */
 @ApplicationScoped
 class MemberAdditions {

@@ -8,7 +8,7 @@ import com.rechain.dao.user.spaces.core.register.RegisterDetails;
 import com.rechain.dao.user.spaces.core.roster.Roster;
 import com.rechain.dao.user.spaces.core.space.lookup.SpaceKey;
 import com.rechain.dao.user.spaces.core.weight.WeightLedger;
-import com.rechain.dao.user.spaces.imports.list.ListAccess;
+import com.rechain.dao.user.spaces.imports.list.upload.ListAccess;
 import com.rechain.dao.user.spaces.members.invitation.InvitationKind;
 import com.rechain.dao.user.spaces.members.invitation.InvitationRows;
 import com.rechain.dao.user.spaces.members.invitation.InvitationState;

@@ -141,9 +141,8 @@ public class MembershipResource {
             @QueryParam("cursor") @Nullable String cursor) {
         int size = PageLimit.of(limit);
         NameSearch search = NameSearch.of(q);
-        return spaces.visible(SpaceKey.parse(idOrSlug), caller.userId())
-                .map(space -> Response.ok(reads.list(space.id(), search, size, cursor)).build())
-                .orElseGet(MembershipResource::unknownSpace);
+        UUID spaceId = spaces.require(idOrSlug, caller.userId()).id();
+        return Response.ok(reads.list(spaceId, search, size, cursor)).build();
     }
 
     @PUT

@@ -2,6 +2,7 @@ package com.rechain.dao.user.spaces.members.membership;
 
 import com.rechain.dao.platform.domain.space.SpaceRole;
 import com.rechain.dao.user.identity.account.AccountService;
+import com.rechain.dao.user.spaces.core.kind.SpaceKinds;
 import com.rechain.dao.user.spaces.core.roster.MemberView;
 import com.rechain.dao.user.spaces.core.roster.Membership;
 import com.rechain.dao.user.spaces.core.roster.MembershipRepository;
@@ -10,7 +11,6 @@ import com.rechain.dao.user.spaces.core.roster.Roster;
 import com.rechain.dao.user.spaces.core.roster.RosterChanges;
 import com.rechain.dao.user.spaces.core.roster.RosterChanges.Reason;
 import com.rechain.dao.user.spaces.core.space.SpaceService;
-import com.rechain.dao.user.spaces.core.space.lookup.NotInTokenSpace;
 import com.rechain.dao.user.spaces.core.space.lookup.SpaceKey;
 import com.rechain.dao.user.spaces.core.space.lookup.SpaceView;
 import com.rechain.dao.user.spaces.core.weight.Weight;
@@ -46,6 +46,7 @@ public class MembershipService {
     private final MemberAdditions additions;
     private final InvitationAnswers answers;
     private final WeightLedger ledger;
+    private final SpaceKinds kinds;
 
     MembershipService(
             SpaceService spaces,
@@ -55,7 +56,8 @@ public class MembershipService {
             Roster roster,
             MemberAdditions additions,
             InvitationAnswers answers,
-            WeightLedger ledger) {
+            WeightLedger ledger,
+            SpaceKinds kinds) {
         this.spaces = spaces;
         this.accounts = accounts;
         this.memberships = memberships;
@@ -64,6 +66,7 @@ public class MembershipService {
         this.additions = additions;
         this.answers = answers;
         this.ledger = ledger;
+        this.kinds = kinds;
     }
 
     /**
@@ -146,7 +149,7 @@ public class MembershipService {
         if (!mayPut(space, editorId, accountId, present, next)) {
             return new NotAllowed();
         }
-        NotInTokenSpace.refuseWeight(space, change.weight());
+        kinds.policy(space.kind()).requireAssignable(change.weight());
         if (accounts.findActive(accountId).isEmpty()) {
             return new UnknownAccount();
         }

@@ -8,6 +8,7 @@ import com.rechain.dao.platform.storage.replica.ReplicaReads;
 import com.rechain.dao.platform.storage.replica.Versioned;
 import com.rechain.dao.platform.storage.sql.Columns;
 import com.rechain.dao.platform.storage.sql.Sql;
+import com.rechain.dao.user.spaces.core.kind.SpaceKinds;
 import com.rechain.dao.user.spaces.core.roster.RoleReads;
 import com.rechain.dao.user.spaces.core.space.lookup.SpaceReads;
 import com.rechain.dao.user.spaces.core.space.lookup.SpaceView;
@@ -47,10 +48,12 @@ class OwnSpacesReads {
 
     private final ReplicaReads reads;
     private final PrimaryFirstReads newest;
+    private final SpaceKinds kinds;
 
-    OwnSpacesReads(ReplicaReads reads, PrimaryFirstReads newest) {
+    OwnSpacesReads(ReplicaReads reads, PrimaryFirstReads newest, SpaceKinds kinds) {
         this.newest = newest;
         this.reads = reads;
+        this.kinds = kinds;
     }
 
     /** A page of the spaces of an account, newest space first. */
@@ -80,9 +83,9 @@ class OwnSpacesReads {
                                     new SpaceOverview(
                                             space.get(),
                                             SettingsReads.latest(c, id),
-                                            space.get().token() == null
-                                                    ? null
-                                                    : RoleReads.admins(c, id),
+                                            kinds.policy(space.get().kind()).listsAdmins()
+                                                    ? RoleReads.admins(c, id)
+                                                    : null,
                                             null));
                 });
     }

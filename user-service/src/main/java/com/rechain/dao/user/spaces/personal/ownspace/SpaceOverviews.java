@@ -27,7 +27,7 @@ import java.util.UUID;
 import java.util.stream.Stream;
 
 /**
- * Puts the overview of a space together from what all its readers share, and the reader's
+ * Builds the overview of a space from the data that all viewers share and the viewer's own
  * membership.
  */
 @Startup

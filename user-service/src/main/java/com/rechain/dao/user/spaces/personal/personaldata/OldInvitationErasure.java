@@ -12,9 +12,8 @@ import java.time.Duration;
 import java.time.Instant;
 
 /**
- * Removes the addresses, names and numbers from old invitations. Many of them belong to people who
- * never had an account that they could close. One that keeps a membership for its address still
- * needs it.
+ * Removes addresses, names and member numbers from old invitations. Many invitees never had an
+ * account that they could close. An invitation that reserves a membership keeps its email address.
  */
 @ApplicationScoped
 class OldInvitationErasure {

@@ -7,7 +7,7 @@ import com.rechain.dao.platform.id.Ids;
 import com.rechain.dao.platform.storage.sql.Columns;
 import com.rechain.dao.platform.storage.sql.Primary;
 import com.rechain.dao.platform.storage.sql.Sql;
-import com.rechain.dao.user.identity.account.AccountClosingStep;
+import com.rechain.dao.user.identity.account.extension.AccountClosingStep;
 import com.rechain.dao.user.identity.account.lookup.AccountReads;
 import com.rechain.dao.user.identity.account.lookup.AccountView;
 import com.rechain.dao.user.spaces.core.register.MemberDetails;

@@ -3,7 +3,7 @@ package com.rechain.dao.user.spaces.personal.personaldata;
 import com.rechain.dao.platform.storage.sql.Columns;
 import com.rechain.dao.platform.storage.sql.Primary;
 import com.rechain.dao.platform.storage.sql.Sql;
-import com.rechain.dao.user.identity.account.AccountClosingStep;
+import com.rechain.dao.user.identity.account.extension.AccountClosingStep;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -11,8 +11,8 @@ import java.util.List;
 import java.util.UUID;
 
 /**
- * Removes texts by and about the holder of a closed account: messages in invitations, reasons of
- * removals, and the responses that are kept for repeated requests.
+ * Deletes texts by and about the owner of a closed account: messages in invitations, reasons for
+ * removals, and the responses stored for idempotency keys.
  */
 @ApplicationScoped
 class TextErasure implements AccountClosingStep {

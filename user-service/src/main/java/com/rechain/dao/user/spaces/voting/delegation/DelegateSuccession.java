@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 
-/** Lets the proxies that a member holds follow the membership to another account. */
+/** Moves the delegations that a member receives when the membership moves to another account. */
 @ApplicationScoped
 class DelegateSuccession implements SuccessionStep {
     private static final String DELEGATORS =

@@ -69,9 +69,8 @@ public class DelegationResource {
     @APIResponseSchema(DelegationsView.class)
     public Response mine(@PathParam("idOrSlug") String idOrSlug) {
         UUID me = caller.require().userId();
-        return spaces.visible(SpaceKey.parse(idOrSlug), caller.userId())
-                .map(space -> Response.ok(reads.givenBy(space.id(), me)).build())
-                .orElseGet(DelegationResource::unknownSpace);
+        UUID spaceId = spaces.require(idOrSlug, caller.userId()).id();
+        return Response.ok(reads.givenBy(spaceId, me)).build();
     }
 
     @PUT

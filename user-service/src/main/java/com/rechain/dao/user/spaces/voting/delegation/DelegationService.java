@@ -1,7 +1,8 @@
 package com.rechain.dao.user.spaces.voting.delegation;
 
+import com.rechain.dao.user.spaces.core.kind.SpaceKinds;
+import com.rechain.dao.user.spaces.core.kind.SpacePolicy.Feature;
 import com.rechain.dao.user.spaces.core.space.SpaceService;
-import com.rechain.dao.user.spaces.core.space.lookup.NotInTokenSpace;
 import com.rechain.dao.user.spaces.core.space.lookup.SpaceKey;
 import com.rechain.dao.user.spaces.core.space.lookup.SpaceView;
 import com.rechain.dao.user.spaces.core.weight.WeightLedger;
@@ -34,16 +35,19 @@ public class DelegationService {
     private final MembershipService memberships;
     private final DelegationRepository delegations;
     private final WeightLedger ledger;
+    private final SpaceKinds kinds;
 
     DelegationService(
             SpaceService spaces,
             MembershipService memberships,
             DelegationRepository delegations,
-            WeightLedger ledger) {
+            WeightLedger ledger,
+            SpaceKinds kinds) {
         this.spaces = spaces;
         this.memberships = memberships;
         this.delegations = delegations;
         this.ledger = ledger;
+        this.kinds = kinds;
     }
 
     /** Replaces all delegations of a member for one scope. */
@@ -54,7 +58,7 @@ public class DelegationService {
         if (space == null) {
             return new UnknownSpace();
         }
-        NotInTokenSpace.DELEGATIONS.refuseIn(space);
+        kinds.policy(space.kind()).require(Feature.DELEGATIONS);
         Delegator delegator = new Delegator(space.id(), me, ledger.lockExisting(space.id()));
         if (wanted.delegates().stream().anyMatch(share -> share.delegateId().equals(me))) {
             return new ToOneself();

@@ -2,6 +2,7 @@ package com.rechain.dao.user.spaces.voting.electorate;
 
 import com.rechain.dao.platform.storage.replica.ReplicaReads;
 import com.rechain.dao.tally.power.Occasion;
+import com.rechain.dao.user.spaces.core.space.lookup.SpaceView;
 import com.rechain.dao.user.spaces.core.weight.Checkpoint;
 import com.rechain.dao.user.spaces.core.weight.Weight;
 import com.rechain.dao.user.spaces.core.weight.WeightLedger;
@@ -20,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Reads from the replica how much voting power a member has, and why. */
 @ApplicationScoped
-public class PowerReads {
+public class PowerReads implements VotingPower {
     private final ReplicaReads reads;
 
     PowerReads(ReplicaReads reads) {
@@ -28,10 +29,14 @@ public class PowerReads {
     }
 
     /** Whose power is wanted, in which space, for which proposals, and when. */
-    record Query(UUID spaceId, UUID accountId, Occasion occasion, Instant at) {}
+    public record Query(UUID spaceId, UUID accountId, Occasion occasion, Instant at) {}
 
-    /** The weight of an account in a space at an instant. */
-    PowerView power(Query query) {
+    @Override
+    public PowerView power(SpaceView space, Query query, boolean explain) {
+        return explain ? explained(query) : plain(query);
+    }
+
+    private PowerView plain(Query query) {
         return reads.read(c ->
                 new PowerView(
                         query.spaceId(),
@@ -44,8 +49,7 @@ public class PowerReads {
                         null));
     }
 
-    /** The same with everything that it is made of. */
-    PowerView explained(Query query) {
+    private PowerView explained(Query query) {
         return reads.read(c -> {
             Optional<Checkpoint> checkpoint = checkpoint(c, query);
             return new PowerView(

@@ -7,15 +7,13 @@ import com.rechain.dao.platform.problem.PlatformProblem;
 import com.rechain.dao.platform.problem.Problem;
 import com.rechain.dao.tally.power.Occasion;
 import com.rechain.dao.user.shared.web.Instants;
-import com.rechain.dao.user.shared.web.NotFound;
-import com.rechain.dao.user.spaces.core.space.lookup.NotInTokenSpace;
-import com.rechain.dao.user.spaces.core.space.lookup.SpaceKey;
+import com.rechain.dao.user.spaces.core.kind.SpaceKinds;
+import com.rechain.dao.user.spaces.core.kind.SpacePolicy.Feature;
 import com.rechain.dao.user.spaces.core.space.lookup.SpaceReads;
 import com.rechain.dao.user.spaces.core.space.lookup.SpaceView;
-import com.rechain.dao.user.spaces.core.weight.Weight;
 import com.rechain.dao.user.spaces.voting.delegation.ScopeView;
 import com.rechain.dao.user.spaces.voting.electorate.PowerReads.Query;
-import com.rechain.dao.user.spaces.voting.holder.SpaceHolders;
+import io.quarkus.arc.All;
 import io.smallrye.common.annotation.RunOnVirtualThread;
 import jakarta.validation.constraints.Size;
 import jakarta.ws.rs.GET;
@@ -41,23 +39,23 @@ import org.jspecify.annotations.Nullable;
 @Produces(MediaType.APPLICATION_JSON)
 @RunOnVirtualThread
 public class PowerResource {
-    private final PowerReads power;
     private final SpaceReads spaces;
     private final CurrentCaller caller;
     private final Clock clock;
-    private final SpaceHolders holders;
+    private final SpaceKinds kinds;
+    private final List<VotingPower> powerByKind;
 
     PowerResource(
-            PowerReads power,
             SpaceReads spaces,
             CurrentCaller caller,
             Clock clock,
-            SpaceHolders holders) {
-        this.power = power;
+            SpaceKinds kinds,
+            @All List<VotingPower> powerByKind) {
         this.spaces = spaces;
         this.caller = caller;
         this.clock = clock;
-        this.holders = holders;
+        this.kinds = kinds;
+        this.powerByKind = powerByKind;
     }
 
     @GET
@@ -103,31 +101,11 @@ public class PowerResource {
         }
         Occasion occasion =
                 new Occasion(proposalId, topics.stream().map(ScopeView::label).toList());
-        SpaceView space = spaces.visible(SpaceKey.parse(idOrSlug), caller.userId()).orElse(null);
-        if (space == null) {
-            return ProblemResponses.of(NotFound.space());
-        }
-        if (space.token() != null) {
-            NotInTokenSpace.PAST_WEIGHTS.refuseIf(at != null);
-            return Response.ok(ofHolder(space, userId, now)).build();
-        }
+        SpaceView space = spaces.require(idOrSlug, caller.userId());
+        kinds.policy(space.kind()).requireIf(at != null, Feature.PAST_WEIGHTS);
         Query query = new Query(space.id(), userId, occasion, when);
-        return Response.ok(
-                        Boolean.TRUE.equals(explain) ? power.explained(query) : power.power(query))
-                .build();
-    }
-
-    private PowerView ofHolder(SpaceView space, UUID userId, Instant now) {
-        Integer decimals = space.weightDecimals() == 0 ? null : space.weightDecimals();
-        return new PowerView(
-                space.id(),
-                userId,
-                now,
-                new Weight(holders.weight(space, userId)),
-                decimals,
-                null,
-                null,
-                null);
+        VotingPower power = space.kind().select(powerByKind);
+        return Response.ok(power.power(space, query, Boolean.TRUE.equals(explain))).build();
     }
 
     private static Problem future() {

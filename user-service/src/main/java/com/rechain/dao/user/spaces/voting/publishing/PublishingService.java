@@ -6,21 +6,17 @@ import com.rechain.dao.platform.domain.weight.WeightScale;
 import com.rechain.dao.platform.storage.sql.Primary;
 import com.rechain.dao.user.spaces.core.limit.SpaceLimits;
 import com.rechain.dao.user.spaces.core.limit.SpaceTerms;
-import com.rechain.dao.user.spaces.core.weight.Weight;
 import com.rechain.dao.user.spaces.core.weight.WeightScaleRows;
 import com.rechain.dao.user.spaces.governance.settings.ScaledSettings;
 import com.rechain.dao.user.spaces.governance.settings.SettingsOutcome;
 import com.rechain.dao.user.spaces.governance.settings.SettingsService;
 import com.rechain.dao.user.spaces.governance.settings.SettingsView;
-import com.rechain.dao.user.spaces.governance.settings.content.TokenSettings;
 import com.rechain.dao.user.spaces.members.membership.MembershipService;
-import com.rechain.dao.user.spaces.voting.electorate.ElectorateService;
 import com.rechain.dao.user.spaces.voting.publishing.PublishingFacts.RefusedChange;
+import io.quarkus.arc.All;
 import jakarta.enterprise.context.ApplicationScoped;
-import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
@@ -32,24 +28,21 @@ public class PublishingService {
 
     private final SettingsService settings;
     private final MembershipService memberships;
-    private final ElectorateService electorates;
     private final SpaceLimits limits;
     private final Primary primary;
-    private final TokenPublishing tokens;
+    private final List<PublishingWeights> weightsByKind;
 
     PublishingService(
             SettingsService settings,
             MembershipService memberships,
-            ElectorateService electorates,
             SpaceLimits limits,
             Primary primary,
-            TokenPublishing tokens) {
+            @All List<PublishingWeights> weightsByKind) {
         this.settings = settings;
         this.memberships = memberships;
-        this.electorates = electorates;
         this.limits = limits;
         this.primary = primary;
-        this.tokens = tokens;
+        this.weightsByKind = weightsByKind;
     }
 
     /** The facts for {@code question}; empty if there is no such space. */
@@ -60,8 +53,7 @@ public class PublishingService {
         }
         ScaledSettings present = settings.current(spaceId);
         PublishingFacts facts = facts(present.settings(), terms, present.scale(), question);
-        // Weights are read apart from the settings, and must have the decimals that are sent with
-        // them.
+        // Weights and settings are separate reads. Retry if the decimals changed in between.
         boolean hasWeights =
                 facts.weight() != null
                         || facts.leastTotalWeight() != null
@@ -82,50 +74,21 @@ public class PublishingService {
             PublishingQuestion question) {
         UUID spaceId = present.spaceId();
         boolean isSecret = Boolean.TRUE.equals(question.secret());
-        TokenSettings token = present.settings().token();
+        PublishingWeights weights = present.settings().kind().select(weightsByKind);
+        boolean needsWeight = !present.settings().proposing().threshold().equals(NO_THRESHOLD);
         SpaceRole role = memberships.role(spaceId, question.userId()).orElse(null);
         return new PublishingFacts(
                 role,
-                weight(present, role, question),
+                needsWeight ? weights.authorWeight(present, role, question) : null,
                 present,
                 refused(spaceId, question.changes()),
                 terms.closedReason(),
                 terms.limits().openProposals(),
                 scale.decimals(),
                 scale.unit(),
-                isSecret || (token != null && isSecretByDefault(present))
-                        ? leastTotal(spaceId, token).toString()
-                        : null,
-                token,
-                token == null ? null : tokens.problem(token.rule(), question.before(), isSecret));
-    }
-
-    private static boolean isSecretByDefault(SettingsView present) {
-        Map<String, Object> rules = present.settings().defaultRules();
-        return rules != null && rules.get("secret") != null;
-    }
-
-    private BigInteger leastTotal(UUID spaceId, @Nullable TokenSettings token) {
-        return token == null ? electorates.leastTotal(spaceId) : tokens.total(token.rule());
-    }
-
-    private @Nullable Weight weight(
-            SettingsView present, @Nullable SpaceRole role, PublishingQuestion question) {
-        if (present.settings().proposing().threshold().equals(NO_THRESHOLD)) {
-            return null;
-        }
-        TokenSettings token = present.settings().token();
-        if (token == null) {
-            return electorates.weightBefore(
-                    present.spaceId(), question.userId(), question.before());
-        }
-        // Founders and appointed authors need no wallet.
-        return role != null && role != SpaceRole.MEMBER
-                ? null
-                : tokens.weight(
-                        token.rule(),
-                        question.userId(),
-                        new BigInteger(present.settings().proposing().threshold()));
+                weights.leastTotal(present, isSecret),
+                present.settings().token(),
+                weights.obstacle(present, question.before(), isSecret));
     }
 
     private List<RefusedChange> refused(UUID spaceId, List<ObjectNode> changes) {

@@ -9,6 +9,7 @@ import com.rechain.dao.tally.rules.ApprovalRule;
 import com.rechain.dao.tally.rules.Rules;
 import com.rechain.dao.tally.rules.SystemName;
 import com.rechain.dao.tally.rules.Threshold;
+import com.rechain.dao.user.spaces.core.kind.SpaceKind;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -40,7 +41,7 @@ class SpaceTemplateTest {
     @Test
     void eachChoiceIsExplainedInASentence() {
         for (SpaceTemplate template : SpaceTemplate.values()) {
-            TemplateView view = TemplateView.of(template, true);
+            TemplateView view = TemplateView.of(template, _ -> true);
 
             assertThat(view.choices())
                     .extracting(TemplateView.Choice::about)
@@ -54,8 +55,8 @@ class SpaceTemplateTest {
     @ParameterizedTest
     @EnumSource
     void onlyTheTokenCommunityNeedsAChain(SpaceTemplate template) {
-        assertThat(TemplateView.of(template, true).offered()).isTrue();
-        assertThat(TemplateView.of(template, false).offered())
+        assertThat(TemplateView.of(template, _ -> true).offered()).isTrue();
+        assertThat(TemplateView.of(template, kind -> kind != SpaceKind.TOKEN).offered())
                 .isEqualTo(template != SpaceTemplate.TOKEN_COMMUNITY);
     }
 

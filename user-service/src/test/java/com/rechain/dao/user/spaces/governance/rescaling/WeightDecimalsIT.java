@@ -21,7 +21,7 @@ import com.rechain.dao.test.fake.FakeProposalService;
 import com.rechain.dao.user.shared.text.email.EmailAddress;
 import com.rechain.dao.user.spaces.core.space.lookup.SpaceKey;
 import com.rechain.dao.user.spaces.core.weight.Weight;
-import com.rechain.dao.user.spaces.imports.list.ListAccess;
+import com.rechain.dao.user.spaces.imports.list.upload.ListAccess;
 import com.rechain.dao.user.spaces.members.invitation.Invitee;
 import com.rechain.dao.user.spaces.members.invitation.Offer;
 import com.rechain.dao.user.spaces.members.invitation.sending.BulkInvitations;

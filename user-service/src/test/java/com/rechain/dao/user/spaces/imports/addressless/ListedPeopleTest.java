@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.rechain.dao.user.spaces.core.register.MemberDetails;
 import com.rechain.dao.user.spaces.imports.list.LeftOut;
-import com.rechain.dao.user.spaces.imports.list.ListPurpose;
 import com.rechain.dao.user.spaces.imports.list.Lists;
 import com.rechain.dao.user.spaces.imports.list.PeopleList;
+import com.rechain.dao.user.spaces.imports.list.upload.ListPurpose;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.HashMap;

@@ -2,6 +2,7 @@ package com.rechain.dao.user.spaces.imports.list;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.rechain.dao.user.spaces.imports.list.upload.ListPurpose;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.ArrayList;

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.rechain.dao.platform.domain.weight.WeightScale;
 import com.rechain.dao.platform.problem.ProblemException;
+import com.rechain.dao.user.spaces.imports.list.upload.ListPurpose;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.LocalDate;

@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
-/** Reads the members that other services cannot take for plain members. */
+/** Reads the former members of a space and those with a role above member, for other services. */
 @ApplicationScoped
 class RosterExport {
     private static final String PAGE =

@@ -1,6 +1,6 @@
 /**
- * Tells notification-service who runs a space and who has left it. It needs this for spaces that
- * are older than itself.
+ * Exports the roles and the former members of a space. notification-service needs them for spaces
+ * that were created before it was installed.
  */
 @NullMarked
 package com.rechain.dao.user.spaces.core.roster.export;

@@ -7,6 +7,8 @@ import com.rechain.dao.user.shared.text.PlainText;
 import com.rechain.dao.user.shared.text.Slug;
 import com.rechain.dao.user.shared.text.SlugForm;
 import com.rechain.dao.user.shared.text.TimeZoneName;
+import com.rechain.dao.user.spaces.core.kind.SpaceKind;
+import com.rechain.dao.user.spaces.core.kind.SpaceKinds;
 import com.rechain.dao.user.spaces.core.space.lookup.Visibility;
 import com.rechain.dao.user.spaces.core.template.Joining;
 import com.rechain.dao.user.spaces.core.template.SpaceTemplate;
@@ -99,7 +101,12 @@ public record CreateSpaceRequest(
         weightUnit = weightUnit == null ? null : WrittenText.cleanLine(weightUnit);
     }
 
-    NewSpace space() {
+    public SpaceKind kind() {
+        return SpaceKinds.of(token);
+    }
+
+    /** The values of a member space. Other kinds of space start from these. */
+    public NewSpace space() {
         return new NewSpace(
                 Slug.parse(slug).orElseThrow(),
                 name,
@@ -107,6 +114,7 @@ public record CreateSpaceRequest(
                 visibility == null ? Visibility.PUBLIC : visibility,
                 joining == null ? usualJoining() : joining,
                 Boolean.TRUE.equals(joinWithoutWeight),
+                true,
                 template,
                 timeZone,
                 Boolean.TRUE.equals(countRepresented),

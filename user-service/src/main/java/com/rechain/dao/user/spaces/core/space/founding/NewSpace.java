@@ -3,6 +3,8 @@ package com.rechain.dao.user.spaces.core.space.founding;
 import com.rechain.dao.platform.domain.weight.WeightScale;
 import com.rechain.dao.tally.rules.TokenRule;
 import com.rechain.dao.user.shared.text.Slug;
+import com.rechain.dao.user.spaces.core.kind.SpaceKind;
+import com.rechain.dao.user.spaces.core.kind.SpaceKinds;
 import com.rechain.dao.user.spaces.core.space.lookup.Visibility;
 import com.rechain.dao.user.spaces.core.template.Joining;
 import com.rechain.dao.user.spaces.core.template.SpaceTemplate;
@@ -23,6 +25,7 @@ public record NewSpace(
         Visibility visibility,
         Joining joining,
         boolean joinWithoutWeight,
+        boolean ballotLinks,
         @Nullable SpaceTemplate template,
         @Nullable String timeZone,
         boolean countRepresented,
@@ -30,23 +33,7 @@ public record NewSpace(
         @Nullable TokenRule token,
         @Nullable String proposalThreshold) {
 
-    /**
-     * This space with weights from a token, which are named by its symbol unless they have a unit.
-     */
-    NewSpace with(TokenRule rule, String symbol, @Nullable String threshold) {
-        String unit = scale.unit() != null || symbol.isEmpty() ? scale.unit() : symbol;
-        return new NewSpace(
-                slug,
-                name,
-                about,
-                visibility,
-                joining,
-                true,
-                SpaceTemplate.TOKEN_COMMUNITY,
-                timeZone,
-                countRepresented,
-                new WeightScale(rule.weightDecimals(), unit),
-                rule,
-                threshold);
+    public SpaceKind kind() {
+        return SpaceKinds.of(token);
     }
 }

@@ -1,18 +1,14 @@
 package com.rechain.dao.user.spaces.core.space.founding;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
-import com.rechain.dao.platform.problem.ProblemException;
 import com.rechain.dao.tally.rules.TokenRule;
 import com.rechain.dao.user.chain.Addresses;
-import com.rechain.dao.user.chain.token.Token;
 import com.rechain.dao.user.chain.token.TokenDelegation;
 import com.rechain.dao.user.spaces.core.weight.Weight;
 import jakarta.validation.constraints.NotNull;
 import jakarta.validation.constraints.Pattern;
 import jakarta.validation.constraints.Size;
-import java.math.BigInteger;
 import java.util.List;
-import java.util.stream.IntStream;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.jspecify.annotations.Nullable;
 
@@ -44,40 +40,4 @@ public record TokenRequest(
                 @Pattern(
                         regexp = Weight.FORM,
                         message = "must be a whole number of up to 38 digits")
-                @Nullable String proposalThreshold) {
-    private static final String BURN_ADDRESS = "0x000000000000000000000000000000000000dead";
-
-    /** The rule of the space. Throws the problem if the token or a field is refused. */
-    TokenRule rule(Token token, long leadSeconds) {
-        if (token.refusal() != null) {
-            throw token.refusal().refusing("token.contract");
-        }
-        TokenDelegation usual =
-                token.facts().delegates() ? TokenDelegation.TOKEN : TokenDelegation.NONE;
-        TokenDelegation chosen = delegation == null ? usual : delegation;
-        chosen.refusal(token, "token.delegation")
-                .ifPresent(problem -> {
-                    throw new ProblemException(problem);
-                });
-        List<String> addresses =
-                excluded == null ? List.of(BURN_ADDRESS, token.contract().hex()) : excluded;
-        return new TokenRule(
-                token.chainId(),
-                token.contract().hex(),
-                token.facts().decimals(),
-                token.weightDecimals(),
-                minimum == null ? BigInteger.ZERO : new BigInteger(minimum),
-                IntStream.range(0, addresses.size())
-                        .mapToObj(i ->
-                                Addresses.require(
-                                                "token.excluded[" + i + "]",
-                                                addresses.get(i),
-                                                chainId)
-                                        .hex())
-                        .distinct()
-                        .sorted()
-                        .toList(),
-                chosen.inRule(),
-                leadSeconds);
-    }
-}
+                @Nullable String proposalThreshold) {}

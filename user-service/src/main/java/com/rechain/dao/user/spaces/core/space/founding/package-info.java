@@ -1,4 +1,4 @@
-/** What a new space is founded with: the request, its template and its first settings. */
+/** The inputs for creating a space: the request, its template and its first settings. */
 @NullMarked
 package com.rechain.dao.user.spaces.core.space.founding;
 

@@ -5,7 +5,7 @@ import com.rechain.dao.tally.chain.Address;
 import com.rechain.dao.user.shared.text.NameSearch;
 import org.jspecify.annotations.Nullable;
 
-/** Narrows a list of spaces to a part of their name, or to a token. */
+/** Filters a list of spaces by a part of the name, or by an ERC-20 token's contract address. */
 public record SpaceFilter(@Nullable NameSearch search, @Nullable Address token) {
     public static final SpaceFilter ALL = new SpaceFilter(null, null);
 

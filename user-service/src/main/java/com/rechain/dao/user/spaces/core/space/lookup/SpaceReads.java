@@ -2,11 +2,13 @@ package com.rechain.dao.user.spaces.core.space.lookup;
 
 import com.rechain.dao.platform.http.paging.Cursor;
 import com.rechain.dao.platform.http.paging.Page;
+import com.rechain.dao.platform.problem.ProblemException;
 import com.rechain.dao.platform.storage.replica.ReplicaReads;
 import com.rechain.dao.platform.storage.replica.Versioned;
 import com.rechain.dao.platform.storage.replica.freshness.Freshness;
 import com.rechain.dao.platform.storage.sql.Columns;
 import com.rechain.dao.platform.storage.sql.Sql;
+import com.rechain.dao.user.shared.web.NotFound;
 import com.rechain.dao.user.spaces.core.template.Joining;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.sql.ResultSet;
@@ -66,6 +68,12 @@ public class SpaceReads {
     /** The space, if {@code viewer} may see it. Without a viewer, if everyone may see it. */
     public Optional<SpaceView> visible(SpaceKey key, Optional<UUID> viewer) {
         return find(freshness.required(), key, viewer.orElse(ANONYMOUS)).value();
+    }
+
+    /** Like {@link #visible}, but throws {@code not-found} if there is no such space. */
+    public SpaceView require(String idOrSlug, Optional<UUID> viewer) {
+        return visible(SpaceKey.parse(idOrSlug), viewer)
+                .orElseThrow(() -> new ProblemException(NotFound.space()));
     }
 
     /** The space if everyone may see it, showing every commit up to {@code required}. */

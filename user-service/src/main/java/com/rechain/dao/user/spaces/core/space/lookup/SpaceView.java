@@ -4,6 +4,8 @@ import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.rechain.dao.platform.domain.weight.WeightScale;
 import com.rechain.dao.user.shared.picture.PictureKey;
+import com.rechain.dao.user.spaces.core.kind.SpaceKind;
+import com.rechain.dao.user.spaces.core.kind.SpaceKinds;
 import com.rechain.dao.user.spaces.core.template.Joining;
 import java.time.Instant;
 import java.util.UUID;
@@ -67,6 +69,10 @@ public record SpaceView(
         Instant createdAt,
         Instant updatedAt,
         @JsonIgnore long version) {
+
+    public SpaceKind kind() {
+        return SpaceKinds.of(token);
+    }
 
     /** The decimals and the unit of its weights. */
     public WeightScale scale() {

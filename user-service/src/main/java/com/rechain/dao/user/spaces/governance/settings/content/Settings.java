@@ -3,6 +3,8 @@ package com.rechain.dao.user.spaces.governance.settings.content;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.rechain.dao.platform.domain.space.SpaceRole;
 import com.rechain.dao.user.shared.text.TimeZoneName;
+import com.rechain.dao.user.spaces.core.kind.SpaceKind;
+import com.rechain.dao.user.spaces.core.kind.SpaceKinds;
 import com.rechain.dao.user.spaces.core.weight.Weight;
 import jakarta.validation.Valid;
 import jakarta.validation.constraints.Max;
@@ -59,6 +61,10 @@ public record Settings(
                     false,
                     null,
                     null);
+
+    public SpaceKind kind() {
+        return SpaceKinds.of(token);
+    }
 
     public Settings withToken(@Nullable TokenSettings other) {
         return new Settings(

@@ -1,7 +1,6 @@
 package com.rechain.dao.user.spaces.governance.settings.content;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.rechain.dao.platform.domain.space.SpaceRole;
 import com.rechain.dao.platform.problem.FieldError;
 import com.rechain.dao.platform.problem.PlatformProblem;
@@ -14,6 +13,7 @@ import com.rechain.dao.tally.rules.Rules;
 import com.rechain.dao.tally.rules.SystemName;
 import com.rechain.dao.user.shared.web.UserProblem;
 import com.rechain.dao.user.spaces.core.weight.WeightLedger;
+import io.quarkus.arc.All;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.math.BigInteger;
 import java.util.Arrays;
@@ -51,11 +51,11 @@ public class SettingsCheck {
             """;
 
     private final Primary primary;
-    private final TokenSettingsCheck tokens;
+    private final List<SettingsPolicy> policies;
 
-    SettingsCheck(Primary primary, TokenSettingsCheck tokens) {
+    SettingsCheck(Primary primary, @All List<SettingsPolicy> policies) {
         this.primary = primary;
-        this.tokens = tokens;
+        this.policies = policies;
     }
 
     /** The reason why a space cannot have the settings {@code wanted}; empty if it can. */
@@ -63,14 +63,18 @@ public class SettingsCheck {
         return rules(wanted).or(() -> quorum(spaceId, wanted)).or(() -> usable(spaceId, wanted));
     }
 
-    private static Optional<Problem> rules(Settings wanted) {
+    private SettingsPolicy policy(Settings settings) {
+        return settings.kind().select(policies);
+    }
+
+    private Optional<Problem> rules(Settings wanted) {
         JsonNode rules = CanonicalSettings.tree(wanted).path("defaultRules");
         if (rules.isMissingNode()) {
             return Optional.empty();
         }
         if (rules.has("token")) {
             return Optional.of(
-                    unfit(
+                    malformed(
                             List.of(
                                     error(
                                             new Fault(
@@ -78,9 +82,7 @@ public class SettingsCheck {
                                                     "unknown-field",
                                                     "Leave it out. Votes get the token of their space.")))));
         }
-        if (wanted.token() != null) {
-            ((ObjectNode) rules).set("token", wanted.token().rule().toJson());
-        }
+        policy(wanted).addFixedRules(wanted, rules);
         Parsed<Rules> parsed =
                 rules.has("system")
                         ? Parsed.refused(
@@ -89,7 +91,7 @@ public class SettingsCheck {
                                 "Leave it out. The author of a proposal chooses the system.")
                         : Rules.parseWithDefaults(SystemName.BASIC, rules);
         return parsed instanceof Parsed.Refused<Rules>(var faults)
-                ? Optional.of(unfit(faults.stream().map(SettingsCheck::error).toList()))
+                ? Optional.of(malformed(faults.stream().map(SettingsCheck::error).toList()))
                 : Optional.empty();
     }
 
@@ -102,7 +104,7 @@ public class SettingsCheck {
         String why = "Name a quorum. If one ballot should be enough, give it the amount \"0\".";
         return primary.call(c -> Sql.of(FROM_TEMPLATE).with(spaceId).first(c, _ -> true))
                 .map(_ ->
-                        unfit(
+                        malformed(
                                 List.of(
                                         new FieldError(
                                                 "settings.defaultRules.quorum", "required", why))));
@@ -113,7 +115,7 @@ public class SettingsCheck {
         return new FieldError(place + fault.place(), fault.rule(), fault.message());
     }
 
-    private static Problem unfit(List<FieldError> errors) {
+    private static Problem malformed(List<FieldError> errors) {
         return PlatformProblem.MALFORMED_REQUEST
                 .with(
                         errors.stream()
@@ -126,11 +128,9 @@ public class SettingsCheck {
      * If only proposals can change the settings, a member must be able to publish one with actions.
      */
     private Optional<Problem> usable(UUID spaceId, Settings wanted) {
-        Optional<String> lockout =
-                Optional.ofNullable(wanted.token())
-                        .flatMap(token -> tokens.lockout(token.rule(), wanted.onlyByProposal()));
+        Optional<Problem> lockout = policy(wanted).refuseLockout(wanted);
         if (lockout.isPresent()) {
-            return unusable("token", lockout.get());
+            return lockout;
         }
         if (!hasAuthor(spaceId, wanted, _ -> true)) {
             return unusable(
@@ -162,18 +162,14 @@ public class SettingsCheck {
      */
     private boolean hasAuthor(UUID spaceId, Settings wanted, Predicate<SpaceRole> which) {
         Settings.Proposing proposing = wanted.proposing();
+        SettingsPolicy policy = policy(wanted);
         return roles(which).stream()
                 .filter(role -> proposing.admits(role, wanted.onlyByProposal()))
-                .anyMatch(role -> hasAuthor(spaceId, role, wanted));
+                .anyMatch(role ->
+                        policy.hasAuthor(wanted, role, least -> hasMember(spaceId, role, least)));
     }
 
-    private boolean hasAuthor(UUID spaceId, SpaceRole role, Settings wanted) {
-        BigInteger threshold = new BigInteger(wanted.proposing().threshold());
-        if (wanted.token() != null && role == SpaceRole.MEMBER) {
-            return tokens.hasHolderOf(wanted.token().rule(), threshold);
-        }
-        // In a token space, the other roles need no weight.
-        BigInteger least = wanted.token() == null ? threshold : BigInteger.ZERO;
+    private boolean hasMember(UUID spaceId, SpaceRole role, BigInteger least) {
         Sql author = Sql.of(AUTHOR).with(spaceId).with(role).with(least);
         return primary.call(c -> author.first(c, _ -> role)).isPresent();
     }
@@ -191,7 +187,8 @@ public class SettingsCheck {
         return Arrays.stream(SpaceRole.values()).filter(which).toList();
     }
 
-    private static Optional<Problem> unusable(String part, String why) {
+    /** The refusal of settings whose {@code part} would lock the space out. */
+    public static Optional<Problem> unusable(String part, String why) {
         return Optional.of(
                 UserProblem.SETTINGS_UNUSABLE.with(why).because("settings." + part, "usable", why));
     }

@@ -76,7 +76,7 @@ public record TokenSettings(
     }
 
     /** The first field that does not allow these settings to replace {@code present}. */
-    Optional<FieldError> faultAfter(TokenSettings present) {
+    public Optional<FieldError> faultAfter(TokenSettings present) {
         return fixed("chainId", chainId, present.chainId)
                 .or(() -> fixed("contract", contract, present.contract))
                 .or(() -> fixed("decimals", decimals, present.decimals))

@@ -1,7 +1,4 @@
-/**
- * What the settings of a space say: their form, the rules that they must keep, and their canonical
- * JSON.
- */
+/** The content of the settings: their fields, their validation and their canonical JSON. */
 @NullMarked
 package com.rechain.dao.user.spaces.governance.settings.content;
 

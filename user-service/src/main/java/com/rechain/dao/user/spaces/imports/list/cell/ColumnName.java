@@ -8,7 +8,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * What the header of a column says, in any language of the app.
+ * Recognises the header of a column in any language of the app.
  *
  * @param match how closely the header names {@code meaning}
  */

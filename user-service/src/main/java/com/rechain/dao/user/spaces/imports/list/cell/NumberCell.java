@@ -14,7 +14,7 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a cell says as a number that is not negative. 1.250 has two readings, 12,5 has one.
+ * A cell parsed as a non-negative number. 1.250 is ambiguous, and 12,5 is not.
  *
  * @param withPoint its value if a point is the decimal mark; null if it cannot be read so
  * @param withComma the same for a comma

@@ -8,7 +8,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * What a person says that a column holds.
+ * The meaning that the uploader has chosen for a column.
  *
  * @param number from 1; 0 says that no column has this meaning
  */

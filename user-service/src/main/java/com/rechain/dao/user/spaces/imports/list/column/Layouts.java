@@ -16,7 +16,7 @@ import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** Rewrites layouts that are meant for the eye as plain rows. */
+/** Converts tables that are laid out for people to read into plain rows. */
 public final class Layouts {
     private static final Pattern DITTO =
             Pattern.compile("(?i)-? ?([\"〃„“”»]|'') ?-?|ditt?o\\.?|dto\\.?|[ií]dem|s\\. ?o\\.");

@@ -3,7 +3,7 @@ package com.rechain.dao.user.spaces.imports.list.file;
 import com.rechain.dao.platform.problem.PlatformProblem;
 import com.rechain.dao.platform.problem.ProblemException;
 
-/** The errors for a file that cannot be read at all. Each has a rule that the app has words for. */
+/** The errors for an unreadable file. The web app translates each by its rule name. */
 public final class FileRefusals {
     private FileRefusals() {}
 

@@ -5,7 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Rows that differ from the others in one way, so that their people may not be meant.
+ * Rows that differ from the rest in the same way, and that the uploader may not want to import.
  *
  * @param id its kind, and after a hyphen what tells it from others of that kind
  * @param label the heading or cell that sets the rows apart; may be empty

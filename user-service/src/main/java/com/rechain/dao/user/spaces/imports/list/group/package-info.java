@@ -1,7 +1,4 @@
-/**
- * Finds rows whose people may not be meant: further tables, marked rows, and those with another
- * status.
- */
+/** Finds rows that the uploader may not want: extra tables, marked rows, or another status. */
 @NullMarked
 package com.rechain.dao.user.spaces.imports.list.group;
 

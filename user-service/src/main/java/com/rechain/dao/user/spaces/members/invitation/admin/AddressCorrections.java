@@ -27,8 +27,8 @@ import java.util.Set;
 import java.util.UUID;
 
 /**
- * Replaces an invitation by one to another address, which gets its place in running votes. That can
- * pass a vote to another person, so the change log of the space tells of it.
+ * Replaces an invitation with one to another email address, also in running votes. This can pass a
+ * vote to another person, so it is recorded in the space's change log.
  */
 @ApplicationScoped
 class AddressCorrections {

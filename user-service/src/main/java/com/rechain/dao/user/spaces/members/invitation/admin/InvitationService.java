@@ -3,10 +3,10 @@ package com.rechain.dao.user.spaces.members.invitation.admin;
 import com.rechain.dao.platform.domain.space.SpaceRole;
 import com.rechain.dao.platform.storage.sql.Primary;
 import com.rechain.dao.user.shared.text.email.EmailAddress;
+import com.rechain.dao.user.spaces.core.kind.SpaceKinds;
 import com.rechain.dao.user.spaces.core.register.KeptMemberships;
 import com.rechain.dao.user.spaces.core.roster.Roster;
 import com.rechain.dao.user.spaces.core.space.SpaceService;
-import com.rechain.dao.user.spaces.core.space.lookup.NotInTokenSpace;
 import com.rechain.dao.user.spaces.core.space.lookup.SpaceKey;
 import com.rechain.dao.user.spaces.core.space.lookup.SpaceView;
 import com.rechain.dao.user.spaces.core.weight.WeightLedger;
@@ -64,6 +64,7 @@ class InvitationService {
     private final WeightLedger ledger;
     private final Primary primary;
     private final KeptMemberships kept;
+    private final SpaceKinds kinds;
 
     InvitationService(
             SpaceService spaces,
@@ -75,7 +76,8 @@ class InvitationService {
             InvitationMails mails,
             WeightLedger ledger,
             Primary primary,
-            KeptMemberships kept) {
+            KeptMemberships kept,
+            SpaceKinds kinds) {
         this.kept = kept;
         this.spaces = spaces;
         this.roster = roster;
@@ -86,6 +88,7 @@ class InvitationService {
         this.mails = mails;
         this.ledger = ledger;
         this.primary = primary;
+        this.kinds = kinds;
     }
 
     /** Invites one person, or makes an open link. */
@@ -100,7 +103,7 @@ class InvitationService {
         if (!mayOffer(space.id(), editorId, offer.role())) {
             return new NotAllowed();
         }
-        NotInTokenSpace.refuseWeight(space, offer.weight());
+        kinds.policy(space.kind()).requireAssignable(offer.weight());
         PersonReference person = person(request);
         InviteeAccount known = person == null ? null : find(space.id(), person);
         if (known != null && known.isMember()) {

@@ -28,8 +28,8 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Makes people members who present an invitation or an open link. It decides under the lock of the
- * space's roster, so that an invitation is never used after it has ended.
+ * Admits people who present an invitation or an open link. It holds the lock of the space's roster,
+ * so that an invitation is never used after it has ended.
  */
 @ApplicationScoped
 class Admissions {

@@ -13,7 +13,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What an invited person without an account has filled in.
+ * The registration form of an invitee who has no account.
  *
  * @param account what the account is registered with
  * @param password not checked yet; null if the person signs in by mail

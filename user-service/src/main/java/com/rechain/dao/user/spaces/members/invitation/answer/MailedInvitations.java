@@ -20,7 +20,10 @@ import java.util.Optional;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
-/** Tells which invitation the link in a mail brings, who can accept it, and what its page says. */
+/**
+ * Resolves the link in a mail to its invitation, the account that may accept it, and the texts of
+ * its page.
+ */
 @ApplicationScoped
 class MailedInvitations {
     private final SpaceService spaces;

@@ -26,8 +26,8 @@ import java.util.Optional;
 import java.util.UUID;
 
 /**
- * Lets people join by an open link from its page, which knows no session: with the password of
- * their account, or with a new account.
+ * Lets people join on the page of an open link, which has no session: they enter their password or
+ * create an account.
  */
 @ApplicationScoped
 public class OpenLinkJoining {

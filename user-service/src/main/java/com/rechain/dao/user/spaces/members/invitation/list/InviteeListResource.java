@@ -6,14 +6,14 @@ import com.rechain.dao.platform.openapi.Problems;
 import com.rechain.dao.platform.storage.idempotency.IdempotencyKeys;
 import com.rechain.dao.platform.storage.idempotency.IdempotentRequest;
 import com.rechain.dao.user.spaces.core.space.lookup.SpaceKey;
-import com.rechain.dao.user.spaces.imports.list.ListAccess;
-import com.rechain.dao.user.spaces.imports.list.ListAccess.Editor;
 import com.rechain.dao.user.spaces.imports.list.ListOptions;
 import com.rechain.dao.user.spaces.imports.list.ListPreview;
-import com.rechain.dao.user.spaces.imports.list.ListPurpose;
 import com.rechain.dao.user.spaces.imports.list.ListQuery;
 import com.rechain.dao.user.spaces.imports.list.ListReader;
 import com.rechain.dao.user.spaces.imports.list.PeopleList;
+import com.rechain.dao.user.spaces.imports.list.upload.ListAccess;
+import com.rechain.dao.user.spaces.imports.list.upload.ListAccess.Editor;
+import com.rechain.dao.user.spaces.imports.list.upload.ListPurpose;
 import com.rechain.dao.user.spaces.members.invitation.Offer;
 import io.quarkus.security.Authenticated;
 import io.smallrye.common.annotation.RunOnVirtualThread;
@@ -207,13 +207,7 @@ public class InviteeListResource {
             throws IOException {
         SpaceKey space = SpaceKey.parse(idOrSlug);
         Editor editor = spaces.require(space, caller.require().userId());
-        PeopleList list =
-                ListReader.read(
-                        file,
-                        ListPurpose.INVITATIONS,
-                        options,
-                        editor.space().scale(),
-                        LocalDate.now(clock));
+        PeopleList list = read(file, options, editor);
         IdempotentRequest once =
                 IdempotentRequest.of(
                         editor.accountId(),
@@ -225,17 +219,20 @@ public class InviteeListResource {
                 once, () -> Response.ok(invitations.invite(space, editor, list, usual)).build());
     }
 
+    private PeopleList read(byte[] file, ListOptions options, Editor editor) throws IOException {
+        return ListReader.read(
+                file,
+                ListPurpose.INVITATIONS,
+                options,
+                editor.space().scale(),
+                LocalDate.now(clock));
+    }
+
     private ListPreview show(
             String idOrSlug, ListOptions options, byte[] file, Offer usual, int rows)
             throws IOException {
         Editor editor = spaces.require(SpaceKey.parse(idOrSlug), caller.require().userId());
-        PeopleList list =
-                ListReader.read(
-                        file,
-                        ListPurpose.INVITATIONS,
-                        options,
-                        editor.space().scale(),
-                        LocalDate.now(clock));
+        PeopleList list = read(file, options, editor);
         return invitations.preview(editor, list, usual, rows);
     }
 }

@@ -8,11 +8,11 @@ import com.rechain.dao.user.spaces.core.space.lookup.SpaceKey;
 import com.rechain.dao.user.spaces.core.space.lookup.SpaceView;
 import com.rechain.dao.user.spaces.core.weight.Weight;
 import com.rechain.dao.user.spaces.imports.list.LeftOut;
-import com.rechain.dao.user.spaces.imports.list.ListAccess;
-import com.rechain.dao.user.spaces.imports.list.ListAccess.Editor;
 import com.rechain.dao.user.spaces.imports.list.ListPreview;
 import com.rechain.dao.user.spaces.imports.list.ListPreview.RowView;
 import com.rechain.dao.user.spaces.imports.list.PeopleList;
+import com.rechain.dao.user.spaces.imports.list.upload.ListAccess;
+import com.rechain.dao.user.spaces.imports.list.upload.ListAccess.Editor;
 import com.rechain.dao.user.spaces.members.invitation.Offer;
 import com.rechain.dao.user.spaces.members.invitation.list.ListPlanner.Named;
 import com.rechain.dao.user.spaces.members.invitation.sending.BulkInvitations;
@@ -29,7 +29,7 @@ import java.util.Objects;
 import java.util.UUID;
 import java.util.stream.Stream;
 
-/** Shows what a list of invitations would do, and does it. */
+/** Previews and sends the invitations of an uploaded list. */
 @ApplicationScoped
 class InviteeListService {
     private final ListAccess spaces;

@@ -1,18 +1,19 @@
 package com.rechain.dao.user.spaces.members.invitation.list;
 
 import com.rechain.dao.platform.domain.space.SpaceRole;
+import com.rechain.dao.user.spaces.core.kind.SpaceKinds;
+import com.rechain.dao.user.spaces.core.kind.SpacePolicy.Feature;
 import com.rechain.dao.user.spaces.core.register.MemberDetails;
-import com.rechain.dao.user.spaces.core.space.lookup.NotInTokenSpace;
 import com.rechain.dao.user.spaces.core.weight.Weight;
 import com.rechain.dao.user.spaces.core.weight.WeightLedger;
 import com.rechain.dao.user.spaces.imports.addressless.AddresslessMembers;
 import com.rechain.dao.user.spaces.imports.addressless.ListComparison;
 import com.rechain.dao.user.spaces.imports.addressless.ListedPeople;
 import com.rechain.dao.user.spaces.imports.addressless.NewMember;
-import com.rechain.dao.user.spaces.imports.list.ListAccess.Editor;
 import com.rechain.dao.user.spaces.imports.list.ListLine;
 import com.rechain.dao.user.spaces.imports.list.ListPreview.RowView;
 import com.rechain.dao.user.spaces.imports.list.PeopleList;
+import com.rechain.dao.user.spaces.imports.list.upload.ListAccess.Editor;
 import com.rechain.dao.user.spaces.members.invitation.Offer;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.time.Instant;
@@ -24,17 +25,23 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Predicate;
 
-/** Makes members of the people in a list who have no address of their own. */
+/** Adds the people in a list who have no email address of their own as members. */
 @ApplicationScoped
 class ListAdditions {
     private final ListComparison comparison;
     private final AddresslessMembers members;
     private final WeightLedger ledger;
+    private final SpaceKinds kinds;
 
-    ListAdditions(ListComparison comparison, AddresslessMembers members, WeightLedger ledger) {
+    ListAdditions(
+            ListComparison comparison,
+            AddresslessMembers members,
+            WeightLedger ledger,
+            SpaceKinds kinds) {
         this.comparison = comparison;
         this.members = members;
         this.ledger = ledger;
+        this.kinds = kinds;
     }
 
     /**
@@ -81,7 +88,7 @@ class ListAdditions {
                                         found::mayBeMember))
                         .orElseGet(() -> new Plan(List.of(), List.of(), _ -> false));
         if (!plan.additions().isEmpty()) {
-            NotInTokenSpace.ADDRESSLESS.refuseIn(editor.space());
+            kinds.policy(editor.space().kind()).require(Feature.MEMBERS_WITHOUT_EMAIL);
         }
         return plan;
     }

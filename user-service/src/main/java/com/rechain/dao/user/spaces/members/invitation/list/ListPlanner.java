@@ -2,16 +2,16 @@ package com.rechain.dao.user.spaces.members.invitation.list;
 
 import com.rechain.dao.platform.domain.space.SpaceRole;
 import com.rechain.dao.platform.storage.sql.Primary;
-import com.rechain.dao.user.spaces.core.space.lookup.NotInTokenSpace;
+import com.rechain.dao.user.spaces.core.kind.SpaceKinds;
 import com.rechain.dao.user.spaces.core.weight.Weight;
 import com.rechain.dao.user.spaces.core.weight.WeightLedger;
 import com.rechain.dao.user.spaces.imports.addressless.ListedPeople;
-import com.rechain.dao.user.spaces.imports.list.ListAccess.Editor;
 import com.rechain.dao.user.spaces.imports.list.ListLine;
 import com.rechain.dao.user.spaces.imports.list.ListPreview.RowView;
 import com.rechain.dao.user.spaces.imports.list.PeopleList;
 import com.rechain.dao.user.spaces.imports.list.cell.Cells;
 import com.rechain.dao.user.spaces.imports.list.cell.PersonReference;
+import com.rechain.dao.user.spaces.imports.list.upload.ListAccess.Editor;
 import com.rechain.dao.user.spaces.members.invitation.Invitation;
 import com.rechain.dao.user.spaces.members.invitation.Invitee;
 import com.rechain.dao.user.spaces.members.invitation.Offer;
@@ -30,7 +30,7 @@ import java.util.UUID;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Finds whom a list would invite, add and change, and leaves out all others. Writes nothing. */
+/** Works out whom a list would invite, add or update, and skips the other rows. Writes nothing. */
 @ApplicationScoped
 class ListPlanner {
     private final BulkInvitations invitations;
@@ -38,18 +38,21 @@ class ListPlanner {
     private final ListUpdates updates;
     private final Primary primary;
     private final Clock clock;
+    private final SpaceKinds kinds;
 
     ListPlanner(
             BulkInvitations invitations,
             ListAdditions additions,
             ListUpdates updates,
             Primary primary,
-            Clock clock) {
+            Clock clock,
+            SpaceKinds kinds) {
         this.invitations = invitations;
         this.additions = additions;
         this.updates = updates;
         this.primary = primary;
         this.clock = clock;
+        this.kinds = kinds;
     }
 
     /** A line and whom it means. {@code name} is that of the account, or that beside an address. */
@@ -213,7 +216,7 @@ class ListPlanner {
         List<Named> named = new ArrayList<>();
         for (int i = 0; i < lines.size(); i++) {
             InviteeLine line = lines.get(i);
-            NotInTokenSpace.refuseWeight(editor.space(), line.offer().weight());
+            kinds.policy(editor.space().kind()).requireAssignable(line.offer().weight());
             InviteeAccount known = knownAccounts.get(line.person());
             Invitee invitee =
                     known == null

@@ -8,11 +8,11 @@ import com.rechain.dao.user.spaces.core.space.lookup.SpaceKey;
 import com.rechain.dao.user.spaces.core.weight.Weight;
 import com.rechain.dao.user.spaces.imports.addressless.ListComparison;
 import com.rechain.dao.user.spaces.imports.addressless.ListedPeople;
-import com.rechain.dao.user.spaces.imports.list.ListAccess.Editor;
 import com.rechain.dao.user.spaces.imports.list.ListLine;
 import com.rechain.dao.user.spaces.imports.list.ListPreview.Change;
 import com.rechain.dao.user.spaces.imports.list.ListPreview.RowView;
 import com.rechain.dao.user.spaces.imports.list.PeopleList;
+import com.rechain.dao.user.spaces.imports.list.upload.ListAccess.Editor;
 import com.rechain.dao.user.spaces.imports.weightimport.WeightImportService;
 import com.rechain.dao.user.spaces.imports.weightimport.WeightImportService.Weighed;
 import com.rechain.dao.user.spaces.members.invitation.Invitation;
@@ -29,7 +29,9 @@ import java.util.Optional;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
-/** Gives the members and invitees in a list what their rows say. An empty cell changes nothing. */
+/**
+ * Updates existing members and invitees from their rows in a list. An empty cell changes nothing.
+ */
 @ApplicationScoped
 class ListUpdates {
     private static final String RENAME =

@@ -8,7 +8,7 @@ import com.rechain.dao.user.spaces.imports.list.cell.Meaning;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** Reads the member number of a line, and joins its postal address to the lines of an envelope. */
+/** Reads the member number of a line, and formats its postal address for an envelope. */
 final class ListedDetails {
     // Not at the commas of "12, rue Haute" and "Calle Mayor, 5".
     private static final Pattern BREAK =

@@ -3,7 +3,7 @@ package com.rechain.dao.user.spaces.members.invitation.list;
 import com.rechain.dao.platform.storage.sql.Sql;
 import com.rechain.dao.user.shared.text.email.EmailAddress;
 import com.rechain.dao.user.spaces.core.roster.MembershipState;
-import com.rechain.dao.user.spaces.imports.list.ListAccess.Editor;
+import com.rechain.dao.user.spaces.imports.list.upload.ListAccess.Editor;
 import com.rechain.dao.user.spaces.members.invitation.Invitation;
 import com.rechain.dao.user.spaces.members.invitation.Invitee;
 import com.rechain.dao.user.spaces.members.invitation.validity.InvitationAssessment;

@@ -35,9 +35,9 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tells where the people of a list stand, and invites those who are new or get another offer. It
- * does not lock the roster, so that people can join and votes can start meanwhile: accepting checks
- * again.
+ * Finds the status of each person in a list, and invites those who are new or get a different
+ * offer. It does not lock the roster, so people can join and votes can start meanwhile. Accepting
+ * an invitation repeats the checks.
  */
 @ApplicationScoped
 public class BulkInvitations {

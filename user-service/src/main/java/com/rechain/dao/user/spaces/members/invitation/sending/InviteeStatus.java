@@ -6,7 +6,7 @@ import com.rechain.dao.user.spaces.members.invitation.Offer;
 import com.rechain.dao.user.spaces.members.invitation.validity.InvitedPerson;
 import org.jspecify.annotations.Nullable;
 
-/** Where a person on a list stands in a space. It never names an account or an address. */
+/** The status in a space of a person on a list. It never reveals an account or an email address. */
 public enum InviteeStatus {
     /** Has no invitation, or one that has expired or was taken back. */
     NEW,

@@ -1,7 +1,7 @@
 /**
- * Who gets a new invitation: {@link
- * com.rechain.dao.user.spaces.members.invitation.sending.SingleInvitations} invites one person on
- * purpose, and {@link com.rechain.dao.user.spaces.members.invitation.sending.BulkInvitations} those
+ * Decides who gets a new invitation: {@link
+ * com.rechain.dao.user.spaces.members.invitation.sending.SingleInvitations} invites one chosen
+ * person, and {@link com.rechain.dao.user.spaces.members.invitation.sending.BulkInvitations} those
  * of a list who are new to the space.
  */
 @NullMarked

@@ -14,7 +14,7 @@ import com.rechain.dao.user.spaces.core.roster.MembershipState;
 import com.rechain.dao.user.spaces.core.space.lookup.SpaceKey;
 import com.rechain.dao.user.spaces.core.weight.WeightLedger;
 import com.rechain.dao.user.spaces.imports.addressless.AddresslessMembers;
-import com.rechain.dao.user.spaces.imports.list.ListAccess;
+import com.rechain.dao.user.spaces.imports.list.upload.ListAccess;
 import com.rechain.dao.user.spaces.members.invitation.Invitation;
 import com.rechain.dao.user.spaces.members.invitation.InvitationMails;
 import com.rechain.dao.user.spaces.members.invitation.InvitationRows;
@@ -35,7 +35,9 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 
-/** Lets an admin enter an address of their own for a member without one, and invites its reader. */
+/**
+ * Lets an admin enter an email address for a member who has none, and sends an invitation to it.
+ */
 @ApplicationScoped
 class OwnAddresses {
     private static final Duration MAIL_PAUSE = Duration.ofMinutes(10);

@@ -12,7 +12,7 @@ import org.eclipse.microprofile.faulttolerance.exceptions.TimeoutException;
 import org.eclipse.microprofile.rest.client.inject.RestClient;
 import org.jboss.logging.Logger;
 
-/** Asks proposal-service whether the ids of a space's members are in use. */
+/** Asks proposal-service which votes and meetings are running in a space. */
 @ApplicationScoped
 class RunningVotesClient {
     private static final Logger LOG = Logger.getLogger(RunningVotesClient.class);

@@ -8,7 +8,7 @@ import com.rechain.dao.platform.storage.sql.Primary;
 import com.rechain.dao.platform.storage.sql.Sql;
 import com.rechain.dao.user.identity.account.AccountMerges;
 import com.rechain.dao.user.identity.account.AccountService;
-import com.rechain.dao.user.identity.account.ProvedAddresses;
+import com.rechain.dao.user.identity.account.extension.ProvedAddresses;
 import com.rechain.dao.user.identity.account.lookup.AccountView;
 import com.rechain.dao.user.identity.link.MailLinks;
 import com.rechain.dao.user.shared.text.email.EmailAddress;

@@ -15,7 +15,8 @@ import java.util.UUID;
 import java.util.stream.Stream;
 
 /**
- * Tells why a membership cannot move to another id yet, and how its member takes part until then.
+ * Explains why a membership cannot move to another account yet, and gives the member links to take
+ * part meanwhile.
  */
 @ApplicationScoped
 class WaitingTakeovers {

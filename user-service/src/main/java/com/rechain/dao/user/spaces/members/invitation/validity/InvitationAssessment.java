@@ -16,7 +16,8 @@ import java.util.UUID;
 import java.util.function.Function;
 
 /**
- * What the rules say about the unanswered invitations of some people. Making one writes nothing.
+ * The result of applying the rules to some people's unanswered invitations. Computing it writes
+ * nothing.
  */
 public final class InvitationAssessment {
     private final Map<Invitee, InvitedPerson> people;

@@ -3,7 +3,7 @@ package com.rechain.dao.user.spaces.members.invitation.validity;
 import com.rechain.dao.platform.domain.space.SpaceRole;
 import java.time.Instant;
 
-/** Who has sent an invitation, as they stand in its space now. */
+/** The sender of an invitation, with their current standing in the space. */
 sealed interface InvitationSender {
     /** A decision of the space. It can give every role. */
     record Proposal() implements InvitationSender {}

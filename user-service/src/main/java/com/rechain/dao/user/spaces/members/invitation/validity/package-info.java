@@ -1,5 +1,5 @@
 /**
- * When an invitation ends without an answer. {@link
+ * Ends unanswered invitations that are no longer valid. {@link
  * com.rechain.dao.user.spaces.members.invitation.validity.InvitationRules} has the rules. {@link
  * com.rechain.dao.user.spaces.members.invitation.validity.InvitationReview} applies them whenever
  * an invitation is sent, sent again or answered, and {@link

@@ -6,11 +6,8 @@ import com.rechain.dao.platform.http.export.DownloadName;
 import com.rechain.dao.platform.http.export.TableContent;
 import com.rechain.dao.platform.http.export.TableDownloads;
 import com.rechain.dao.platform.http.export.TableFormat;
-import com.rechain.dao.platform.http.problem.ProblemResponses;
 import com.rechain.dao.platform.openapi.Problems;
-import com.rechain.dao.user.shared.web.NotFound;
 import com.rechain.dao.user.spaces.core.roster.RoleReads;
-import com.rechain.dao.user.spaces.core.space.lookup.SpaceKey;
 import com.rechain.dao.user.spaces.core.space.lookup.SpaceReads;
 import com.rechain.dao.user.spaces.core.space.lookup.SpaceView;
 import io.smallrye.common.annotation.RunOnVirtualThread;
@@ -128,10 +125,7 @@ public class MemberExportResource {
     /** The answer for the name of the file and its content, if the caller may see the space. */
     private Response whenVisible(
             String idOrSlug, BiFunction<DownloadName, TableContent, Response> answer) {
-        SpaceView space = spaces.visible(SpaceKey.parse(idOrSlug), caller.userId()).orElse(null);
-        if (space == null) {
-            return ProblemResponses.of(NotFound.space());
-        }
+        SpaceView space = spaces.require(idOrSlug, caller.userId());
         boolean withAddresses =
                 caller.userId()
                         .flatMap(me -> roles.role(space.id(), me))

@@ -1,5 +1,5 @@
 /**
- * Removes members from a space and bans people, each with a reason. Both hold: removed people come
+ * Removes members from a space and bans people, each with a reason. Both last: removed people come
  * back only if an owner or admin agrees, and banned ones only after the ban is lifted.
  */
 @NullMarked

@@ -1,12 +1,11 @@
 package com.rechain.dao.user.spaces.voting.delegation.ranking;
 
 import com.rechain.dao.platform.http.auth.CurrentCaller;
-import com.rechain.dao.platform.http.problem.ProblemResponses;
 import com.rechain.dao.platform.openapi.Problems;
-import com.rechain.dao.user.shared.web.NotFound;
-import com.rechain.dao.user.spaces.core.space.lookup.SpaceKey;
 import com.rechain.dao.user.spaces.core.space.lookup.SpaceReads;
+import com.rechain.dao.user.spaces.core.space.lookup.SpaceView;
 import com.rechain.dao.user.spaces.voting.delegation.ScopeView;
+import io.quarkus.arc.All;
 import io.smallrye.common.annotation.RunOnVirtualThread;
 import jakarta.validation.constraints.Max;
 import jakarta.validation.constraints.Min;
@@ -18,6 +17,7 @@ import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
+import java.util.List;
 import java.util.UUID;
 import org.eclipse.microprofile.openapi.annotations.Operation;
 import org.eclipse.microprofile.openapi.annotations.parameters.Parameter;
@@ -31,14 +31,14 @@ import org.jspecify.annotations.Nullable;
 @Produces(MediaType.APPLICATION_JSON)
 @RunOnVirtualThread
 public class DelegateResource {
-    private final DelegateReads delegates;
     private final SpaceReads spaces;
     private final CurrentCaller caller;
+    private final List<Delegates> delegates;
 
-    DelegateResource(DelegateReads delegates, SpaceReads spaces, CurrentCaller caller) {
-        this.delegates = delegates;
+    DelegateResource(SpaceReads spaces, CurrentCaller caller, @All List<Delegates> delegates) {
         this.spaces = spaces;
         this.caller = caller;
+        this.delegates = delegates;
     }
 
     @GET
@@ -58,10 +58,9 @@ public class DelegateResource {
                     @Max(DelegateRankingCache.MAX_DELEGATES)
                     int limit) {
         String label = topic == null ? null : ScopeView.label(topic);
-        return spaces.visible(SpaceKey.parse(idOrSlug), caller.userId())
-                .map(space -> delegates.top(space, proposalId, label, limit))
-                .map(items -> Response.ok(new DelegateList(items)).build())
-                .orElseGet(() -> ProblemResponses.of(NotFound.space()));
+        SpaceView space = spaces.require(idOrSlug, caller.userId());
+        Delegates ofSpace = space.kind().select(delegates);
+        return Response.ok(new DelegateList(ofSpace.top(space, proposalId, label, limit))).build();
     }
 
     @GET
@@ -75,8 +74,7 @@ public class DelegateResource {
     @Problems("not-found: no space that I may see")
     public Response delegate(
             @PathParam("idOrSlug") String idOrSlug, @PathParam("userId") UUID userId) {
-        return spaces.visible(SpaceKey.parse(idOrSlug), caller.userId())
-                .map(space -> Response.ok(delegates.one(space, userId)).build())
-                .orElseGet(() -> ProblemResponses.of(NotFound.space()));
+        SpaceView space = spaces.require(idOrSlug, caller.userId());
+        return Response.ok(space.kind().select(delegates).one(space, userId)).build();
     }
 }

@@ -27,7 +27,7 @@ public record DelegateView(
                 @JsonInclude(JsonInclude.Include.NON_NULL)
                 @Nullable String statement) {
 
-    static DelegateView ofMember(UUID userId, long delegators, String received) {
+    public static DelegateView ofMember(UUID userId, long delegators, String received) {
         return new DelegateView(userId, delegators, received, null, null, null);
     }
 }

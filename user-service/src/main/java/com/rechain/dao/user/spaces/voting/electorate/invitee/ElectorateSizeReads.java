@@ -3,10 +3,8 @@ package com.rechain.dao.user.spaces.voting.electorate.invitee;
 import com.rechain.dao.platform.storage.replica.ReplicaReads;
 import com.rechain.dao.platform.storage.sql.Columns;
 import com.rechain.dao.platform.storage.sql.Sql;
-import com.rechain.dao.user.chain.listing.Listing;
 import com.rechain.dao.user.spaces.core.space.lookup.SpaceView;
 import com.rechain.dao.user.spaces.core.weight.WeightLedger;
-import com.rechain.dao.user.spaces.voting.holder.SpaceHolders;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.math.BigInteger;
 import java.time.Clock;
@@ -16,7 +14,7 @@ import java.util.stream.Stream;
 
 /** Counts the members and invitees of a space on the replica. */
 @ApplicationScoped
-public class ElectorateSizeReads {
+public class ElectorateSizeReads implements ElectorateSizes {
     private static final String MEMBERS =
             "SELECT COUNT(*), COALESCE(SUM(weight > 0), 0), COALESCE(MIN(NULLIF(weight, 0)), 0), COALESCE(MAX(weight), 0) FROM (SELECT "
                     + WeightLedger.CURRENT_WEIGHT
@@ -24,29 +22,15 @@ public class ElectorateSizeReads {
 
     private final ReplicaReads reads;
     private final Clock clock;
-    private final SpaceHolders holders;
 
-    ElectorateSizeReads(ReplicaReads reads, Clock clock, SpaceHolders holders) {
+    ElectorateSizeReads(ReplicaReads reads, Clock clock) {
         this.reads = reads;
         this.clock = clock;
-        this.holders = holders;
     }
 
-    ElectorateSizeView of(SpaceView space) {
-        ElectorateSizeView members = ofMembers(space.id());
-        if (space.token() == null) {
-            return members;
-        }
-        Listing.Totals listed = holders.totals(space);
-        return new ElectorateSizeView(
-                members.members(),
-                listed.holders(),
-                members.invitees(),
-                0,
-                !listed.least().equals(listed.most()));
-    }
-
-    private ElectorateSizeView ofMembers(UUID spaceId) {
+    @Override
+    public ElectorateSizeView size(SpaceView space) {
+        UUID spaceId = space.id();
         return reads.read(c -> {
             List<EligibleInvitee> invitees = OpenInvitations.at(c, spaceId, clock.instant());
             long withWeight = invitees.stream().filter(one -> !one.weight().isZero()).count();

@@ -5,11 +5,10 @@ import com.rechain.dao.platform.http.auth.CurrentCaller;
 import com.rechain.dao.platform.http.problem.ProblemResponses;
 import com.rechain.dao.platform.openapi.Problems;
 import com.rechain.dao.platform.problem.PlatformProblem;
-import com.rechain.dao.user.shared.web.NotFound;
 import com.rechain.dao.user.spaces.core.roster.RoleReads;
-import com.rechain.dao.user.spaces.core.space.lookup.SpaceKey;
 import com.rechain.dao.user.spaces.core.space.lookup.SpaceReads;
 import com.rechain.dao.user.spaces.core.space.lookup.SpaceView;
+import io.quarkus.arc.All;
 import io.quarkus.security.Authenticated;
 import io.smallrye.common.annotation.RunOnVirtualThread;
 import jakarta.ws.rs.GET;
@@ -19,6 +18,7 @@ import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.core.HttpHeaders;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
+import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import org.eclipse.microprofile.openapi.annotations.Operation;
@@ -32,17 +32,20 @@ import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 @Produces(MediaType.APPLICATION_JSON)
 @RunOnVirtualThread
 public class ElectorateSizeResource {
-    private final ElectorateSizeReads sizes;
     private final SpaceReads spaces;
     private final RoleReads roles;
     private final CurrentCaller caller;
+    private final List<ElectorateSizes> sizesByKind;
 
     ElectorateSizeResource(
-            ElectorateSizeReads sizes, SpaceReads spaces, RoleReads roles, CurrentCaller caller) {
-        this.sizes = sizes;
+            SpaceReads spaces,
+            RoleReads roles,
+            CurrentCaller caller,
+            @All List<ElectorateSizes> sizesByKind) {
         this.spaces = spaces;
         this.roles = roles;
         this.caller = caller;
+        this.sizesByKind = sizesByKind;
     }
 
     @GET
@@ -55,17 +58,13 @@ public class ElectorateSizeResource {
     @Problems("not-found: no space that I may see")
     public Response electorateSize(@PathParam("idOrSlug") String idOrSlug) {
         UUID userId = caller.require().userId();
-        SpaceView space =
-                spaces.visible(SpaceKey.parse(idOrSlug), Optional.of(userId)).orElse(null);
-        if (space == null) {
-            return ProblemResponses.of(NotFound.space());
-        }
+        SpaceView space = spaces.require(idOrSlug, Optional.of(userId));
         if (roles.role(space.id(), userId).isEmpty()) {
             return ProblemResponses.of(
                     PlatformProblem.FORBIDDEN.with(
                             "Only members may see how many people can vote."));
         }
-        return Response.ok(sizes.of(space))
+        return Response.ok(space.kind().select(sizesByKind).size(space))
                 .header(HttpHeaders.CACHE_CONTROL, Caching.FOR_THE_CALLER)
                 .build();
     }

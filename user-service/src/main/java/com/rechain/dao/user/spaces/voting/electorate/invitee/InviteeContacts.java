@@ -32,7 +32,10 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Finds the people behind frozen invitations, and their present invitations. Reads the primary. */
+/**
+ * Finds the people behind the invitations in a frozen electorate, and their current invitations.
+ * Reads the primary.
+ */
 @ApplicationScoped
 public class InviteeContacts {
     private static final String FROZEN =

@@ -15,7 +15,7 @@ import java.util.Set;
 import java.util.UUID;
 
 /**
- * What an invited account is or was in a space.
+ * The current or former membership of an invited account in a space.
  *
  * @param changedAt when the membership ended, if it has
  * @param hadWeight whether the last weight before leaving was above 0

@@ -3,9 +3,9 @@ package com.rechain.dao.user.spaces.members.invitation.list;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.rechain.dao.user.spaces.core.register.MemberDetails;
-import com.rechain.dao.user.spaces.imports.list.ListPurpose;
 import com.rechain.dao.user.spaces.imports.list.Lists;
 import com.rechain.dao.user.spaces.imports.list.PeopleList;
+import com.rechain.dao.user.spaces.imports.list.upload.ListPurpose;
 import java.nio.charset.StandardCharsets;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.params.ParameterizedTest;

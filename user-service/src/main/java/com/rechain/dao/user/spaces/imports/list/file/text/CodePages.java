@@ -8,7 +8,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
-/** The encodings from before Unicode. A file does not say which of them it has. */
+/** Legacy encodings such as Windows-1252. A file does not say which one it uses. */
 public final class CodePages {
     /** What Excel writes in western Europe and America. */
     static final Charset USUAL = Charset.forName("windows-1252");

@@ -1,4 +1,4 @@
-package com.rechain.dao.user.spaces.voting.holder;
+package com.rechain.dao.user.spaces.token;
 
 import com.rechain.dao.user.chain.Addresses;
 import com.rechain.dao.user.chain.BlockView;

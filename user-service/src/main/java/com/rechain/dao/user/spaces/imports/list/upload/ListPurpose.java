@@ -1,4 +1,4 @@
-package com.rechain.dao.user.spaces.imports.list;
+package com.rechain.dao.user.spaces.imports.list.upload;
 
 /** Why a list of people is uploaded: to invite them, or to import their voting weights. */
 public enum ListPurpose {

@@ -1,8 +1,8 @@
-package com.rechain.dao.user.identity.account;
+package com.rechain.dao.user.identity.account.extension;
 
 import java.util.UUID;
 
-/** Gives an account the memberships that spaces keep for the address that it has confirmed. */
+/** Gives an account the memberships that are reserved for its confirmed email address. */
 public interface ProvedAddresses {
 
     /**

@@ -1,4 +1,4 @@
-package com.rechain.dao.user.spaces.imports.list;
+package com.rechain.dao.user.spaces.imports.list.upload;
 
 import com.rechain.dao.platform.problem.PlatformProblem;
 import com.rechain.dao.platform.problem.ProblemException;
@@ -7,27 +7,25 @@ import java.time.Duration;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 
-/**
- * Lets one workbook or large text be read at a time, because all its cells are in memory meanwhile.
- */
-final class LargeListLimit {
-    private static final Semaphore TURN = new Semaphore(1, true);
+/** Allows one workbook or large text to be parsed at a time, since all its cells are in memory. */
+public final class LargeListLimit {
+    private static final Semaphore PERMIT = new Semaphore(1, true);
     private static final int SMALL_TEXT = 200_000;
 
     private LargeListLimit() {}
 
     /**
-     * Waits until {@code content} may be read. If this returns true, call {@link #endTurn}
+     * Waits until {@code content} may be read. If this returns true, call {@link #release}
      * afterwards.
      *
      * @throws ProblemException {@code unavailable} if the wait is too long
      */
-    static boolean awaitTurn(byte[] content, Duration maxWait) {
+    public static boolean acquire(byte[] content, Duration maxWait) {
         if (content.length <= SMALL_TEXT && !ListFiles.isArchive(content)) {
             return false;
         }
         try {
-            if (TURN.tryAcquire(maxWait.toMillis(), TimeUnit.MILLISECONDS)) {
+            if (PERMIT.tryAcquire(maxWait.toMillis(), TimeUnit.MILLISECONDS)) {
                 return true;
             }
         } catch (InterruptedException _) {
@@ -39,7 +37,7 @@ final class LargeListLimit {
                         .retryAfter(maxWait));
     }
 
-    static void endTurn() {
-        TURN.release();
+    public static void release() {
+        PERMIT.release();
     }
 }

@@ -1,4 +1,4 @@
-package com.rechain.dao.user.spaces.imports.list;
+package com.rechain.dao.user.spaces.imports.list.upload;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -11,16 +11,16 @@ class LargeListLimitTest {
     @Test
     void aSecondLargeListIsToldToComeBackAndASmallOneIsRead() {
         byte[] large = new byte[200_001];
-        assertThat(LargeListLimit.awaitTurn(large, Duration.ofMinutes(1))).isTrue();
+        assertThat(LargeListLimit.acquire(large, Duration.ofMinutes(1))).isTrue();
 
         try {
-            assertThatThrownBy(() -> LargeListLimit.awaitTurn(large, Duration.ofMillis(1)))
+            assertThatThrownBy(() -> LargeListLimit.acquire(large, Duration.ofMillis(1)))
                     .isInstanceOfSatisfying(
                             ProblemException.class,
                             e -> assertThat(e.problem().status()).isEqualTo(503));
-            assertThat(LargeListLimit.awaitTurn(new byte[200_000], Duration.ZERO)).isFalse();
+            assertThat(LargeListLimit.acquire(new byte[200_000], Duration.ZERO)).isFalse();
         } finally {
-            LargeListLimit.endTurn();
+            LargeListLimit.release();
         }
     }
 }

@@ -1,4 +1,4 @@
-package com.rechain.dao.user.spaces.voting.holder;
+package com.rechain.dao.user.spaces.token;
 
 import static com.rechain.dao.user.support.FreshReads.fresh;
 import static com.rechain.dao.user.support.TokenApi.address;

@@ -1,4 +1,4 @@
-package com.rechain.dao.user.identity.account;
+package com.rechain.dao.user.identity.account.extension;
 
 import java.util.List;
 import java.util.UUID;

@@ -1,4 +1,4 @@
-package com.rechain.dao.user.spaces.voting.holder;
+package com.rechain.dao.user.spaces.token;
 
 import com.rechain.dao.platform.http.problem.ProblemResponses;
 import com.rechain.dao.platform.openapi.Problems;

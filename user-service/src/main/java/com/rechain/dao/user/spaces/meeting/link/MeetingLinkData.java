@@ -1,4 +1,4 @@
-package com.rechain.dao.user.spaces.personal.personaldata;
+package com.rechain.dao.user.spaces.meeting.link;
 
 import com.rechain.dao.platform.domain.personaldata.PageQuery;
 import com.rechain.dao.platform.domain.personaldata.PersonalData;
@@ -6,7 +6,7 @@ import com.rechain.dao.platform.domain.personaldata.PersonalDataDocument;
 import com.rechain.dao.platform.storage.sql.Columns;
 import com.rechain.dao.platform.storage.sql.Primary;
 import com.rechain.dao.platform.storage.sql.Sql;
-import com.rechain.dao.user.identity.account.AccountClosingStep;
+import com.rechain.dao.user.identity.account.extension.AccountClosingStep;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.io.IOException;
 import java.time.Instant;
@@ -14,8 +14,8 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * When a person has first used their links to meetings. Closing the account keeps the codes of
- * letters, which minutes count.
+ * Exports when a person first used their meeting links, and deletes the links when the account is
+ * closed. The codes of letters stay, because the minutes count them.
  */
 @ApplicationScoped
 class MeetingLinkData implements PersonalData, AccountClosingStep {

@@ -1,8 +1,8 @@
-package com.rechain.dao.user.identity.account;
+package com.rechain.dao.user.identity.account.extension;
 
 import java.util.UUID;
 
-/** Passes a way to sign in from an unused account to the account of a member without an address. */
+/** Moves a sign-in method from an unused account to that of a member without an email address. */
 public interface AccountMergeStep {
 
     /** Runs in the transaction that then closes {@code from}. */

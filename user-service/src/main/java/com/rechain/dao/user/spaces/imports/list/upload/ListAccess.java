@@ -1,4 +1,4 @@
-package com.rechain.dao.user.spaces.imports.list;
+package com.rechain.dao.user.spaces.imports.list.upload;
 
 import com.rechain.dao.platform.domain.space.SpaceRole;
 import com.rechain.dao.platform.problem.PlatformProblem;

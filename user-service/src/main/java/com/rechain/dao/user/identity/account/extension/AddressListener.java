@@ -1,9 +1,9 @@
-package com.rechain.dao.user.identity.account;
+package com.rechain.dao.user.identity.account.extension;
 
 import com.rechain.dao.user.shared.text.email.EmailAddress;
 import java.util.UUID;
 
-/** Learns that an account has proved to own an address. */
+/** Called when an account has confirmed an email address. */
 public interface AddressListener {
     /** Runs in the transaction that has given the address to the account. */
     void confirmed(UUID accountId, EmailAddress address);

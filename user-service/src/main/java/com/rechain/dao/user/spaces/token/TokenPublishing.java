@@ -1,5 +1,6 @@
-package com.rechain.dao.user.spaces.voting.publishing;
+package com.rechain.dao.user.spaces.token;
 
+import com.rechain.dao.platform.domain.space.SpaceRole;
 import com.rechain.dao.platform.storage.sql.Primary;
 import com.rechain.dao.tally.chain.Address;
 import com.rechain.dao.tally.chain.WalletId;
@@ -17,18 +18,20 @@ import com.rechain.dao.user.chain.tracking.TokenService;
 import com.rechain.dao.user.identity.account.AccountService;
 import com.rechain.dao.user.identity.account.lookup.AccountView;
 import com.rechain.dao.user.spaces.core.weight.Weight;
+import com.rechain.dao.user.spaces.governance.settings.SettingsView;
+import com.rechain.dao.user.spaces.voting.publishing.PublishingQuestion;
+import com.rechain.dao.user.spaces.voting.publishing.PublishingWeights;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.math.BigInteger;
 import java.time.Instant;
+import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Tells whether a token space can hold a vote, and what its holders weigh in the newest reading.
- */
+/** Checks whether a token space can hold a vote, and weighs authors by their newest balances. */
 @ApplicationScoped
-class TokenPublishing {
+class TokenPublishing implements PublishingWeights, ForTokenSpaces {
     private final Chains chains;
     private final Listings listings;
     private final Primary primary;
@@ -51,11 +54,26 @@ class TokenPublishing {
         this.recent = recent;
     }
 
+    @Override
+    public @Nullable Weight authorWeight(
+            SettingsView space, @Nullable SpaceRole role, PublishingQuestion question) {
+        // Founders and appointed authors need no wallet.
+        if (role != null && role != SpaceRole.MEMBER) {
+            return null;
+        }
+        BigInteger threshold = new BigInteger(space.settings().proposing().threshold());
+        return weight(rule(space), question.userId(), threshold);
+    }
+
+    private static TokenRule rule(SettingsView space) {
+        return TokenSettingsPolicy.token(space.settings()).rule();
+    }
+
     /**
-     * The own and the delegated weight of an account. Only a whole reading finds new delegations,
-     * so one is ordered if a wallet has less than {@code needed}.
+     * The own plus the delegated weight of an account. Only a full reading of the chain finds new
+     * delegations, so this requests one if a wallet has less than {@code needed}.
      */
-    Weight weight(TokenRule rule, UUID accountId, BigInteger needed) {
+    private Weight weight(TokenRule rule, UUID accountId, BigInteger needed) {
         Listing listing = listings.current(rule).orElse(null);
         if (listing == null) {
             return Weight.ZERO;
@@ -80,12 +98,20 @@ class TokenPublishing {
         return new Weight(weight);
     }
 
-    BigInteger total(TokenRule rule) {
-        return listings.current(rule).map(listings::totals).orElse(Listing.Totals.NONE).weight();
+    @Override
+    public @Nullable String leastTotal(SettingsView space, boolean isSecret) {
+        Map<String, Object> rules = space.settings().defaultRules();
+        boolean isSecretByDefault = rules != null && rules.get("secret") != null;
+        if (!isSecret && !isSecretByDefault) {
+            return null;
+        }
+        Optional<Listing.Totals> totals = listings.current(rule(space)).map(listings::totals);
+        return totals.orElse(Listing.Totals.NONE).weight().toString();
     }
 
-    /** The reason against publishing at {@code now}, for people; null if there is none. */
-    @Nullable String problem(TokenRule rule, Instant now, boolean isSecret) {
+    @Override
+    public @Nullable String obstacle(SettingsView space, Instant now, boolean isSecret) {
+        TokenRule rule = rule(space);
         if (chains.find(rule.chainId()).isEmpty()) {
             return "This platform no longer reads chain %d. Ask its operator."
                     .formatted(rule.chainId());
