@@ -1,6 +1,6 @@
 // Keeps the small modules that the officers' pages share in one file: see "The build" in web/README.md.
 import "../meeting/chair/order";
 import "../meeting/core/attendance-bar";
-import "../meeting/core/cancel-vote-button";
+import "../meeting/core/vote/cancel-vote-button";
 import "../meeting/register/register-order";
 import "../meeting/register/use-reload-on-change";

@@ -4,11 +4,11 @@ import { withDefaultRules } from "../../../src/count/defaults";
 import { loadMessages } from "../../../src/i18n/messages";
 import { withLines } from "../../../src/pages/meeting/agenda/agenda-values";
 import { withItemKind } from "../../../src/pages/meeting/agenda/item-kinds";
-import { changesNotice, changesOf } from "../../../src/pages/meeting/plan/plan-changes";
+import { changesNotice, changesOf } from "../../../src/pages/meeting/plan/form/plan-changes";
+import { planOf, planRequest } from "../../../src/pages/meeting/plan/form/plan-values";
+import { validateCorrection, validatePlan } from "../../../src/pages/meeting/plan/form/validate-plan";
 import { isChangeable, leftUndecided } from "../../../src/pages/meeting/plan/plan-facts";
-import { planOf, planRequest } from "../../../src/pages/meeting/plan/plan-values";
 import { postponed, storedPlan } from "../../../src/pages/meeting/plan/stored-plan";
-import { validateCorrection, validatePlan } from "../../../src/pages/meeting/plan/validate-plan";
 import { hasOptions, OTHER_SYSTEMS } from "../../../src/pages/write/draft-rules";
 
 beforeAll(() => loadMessages(["meeting-officers", "meeting-plan", "rules", "write"], "en"));

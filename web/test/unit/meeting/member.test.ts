@@ -3,7 +3,7 @@ import { beforeEach, describe, expect, it } from "vitest";
 import { loadMessages } from "../../../src/i18n/messages";
 import { carriedBy } from "../../../src/pages/meeting/ballot/ballot-proxies";
 import { isWeighted } from "../../../src/pages/meeting/ballot/weight-warning";
-import { baseTextOf, lacksTexts, proposalOf } from "../../../src/pages/meeting/core/subjects";
+import { baseTextOf, lacksTexts, proposalOf } from "../../../src/pages/meeting/core/subject/subjects";
 import { lacksEndings } from "../../../src/pages/meeting/member/endings";
 import { exclusionSentences, proxySentences } from "../../../src/pages/meeting/member/representation";
 import { calledTerms, obstacleOf, unseenLine } from "../../../src/pages/meeting/member/seat";

@@ -1,8 +1,8 @@
 // Tests what the page of the minutes sends, and what it lists before a meeting is ended.
 import { beforeAll, expect, it } from "vitest";
 import { loadMessages } from "../../../src/i18n/messages";
-import { missingIn } from "../../../src/pages/meeting/minutes/missing";
-import { afterSaving, notesRequest, openEdits } from "../../../src/pages/meeting/minutes/notes-edits";
+import { missingIn } from "../../../src/pages/meeting/minutes/notes/missing";
+import { afterSaving, notesRequest, openEdits } from "../../../src/pages/meeting/minutes/notes/notes-edits";
 import { exampleMeeting } from "../../mock/meeting-example.mjs";
 
 const meeting = { ...exampleMeeting(), notes: "Stored" };

@@ -1,7 +1,7 @@
 // Tests the logic of the desk, the chair's console and the tellers' sheets.
 import { describe, expect, it } from "vitest";
 import { nextExcluded, nextItem, votesToOpen } from "../../../src/pages/meeting/chair/order";
-import { subjectOf } from "../../../src/pages/meeting/core/subjects";
+import { subjectOf } from "../../../src/pages/meeting/core/subject/subjects";
 import { confirmableBy, newerDesk, standingsOf } from "../../../src/pages/meeting/desk/standings";
 import { searchIn, withDistinctNames } from "../../../src/pages/meeting/register/people-search";
 import { paperVoteOf } from "../../../src/pages/meeting/sheet/paper-vote";

@@ -8,7 +8,7 @@ import {
   standingVoteOn,
   subjectOf,
   winnersOf,
-} from "../../../src/pages/meeting/core/subjects";
+} from "../../../src/pages/meeting/core/subject/subjects";
 import { workOrder } from "../../../src/pages/meeting/core/work-order";
 
 it("numbers an item as its notice does, or else by its position", () => {

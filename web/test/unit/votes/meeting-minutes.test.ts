@@ -6,9 +6,9 @@ import { Archive } from "../../../src/audit/verify/files/archive";
 import { LANGUAGES, setLanguage } from "../../../src/i18n/language";
 import { loadMessages } from "../../../src/i18n/messages";
 import { SAMPLE_VOTES } from "../../../src/pages/gallery/sample-votes";
-import { changesOf } from "../../../src/pages/meeting/minutes/changes";
 import { proposedDeclaration } from "../../../src/pages/meeting/minutes/declaration";
-import { meetingDocuments } from "../../../src/pages/meeting/minutes/meeting-document";
+import { changesOf } from "../../../src/pages/meeting/minutes/document/changes";
+import { meetingDocuments } from "../../../src/pages/meeting/minutes/document/meeting-document";
 import { minutesDocument } from "../../../src/pages/minutes/minutes-document";
 import { MEETING_ARCHIVE, readCase } from "../verify/stand-in";
 import {

@@ -3,7 +3,7 @@ import { expect } from "vitest";
 import { countVote } from "../../../src/count/count";
 import { decidedBy } from "../../../src/count/decided-by";
 import { withDefaultRules } from "../../../src/count/defaults";
-import { meetingDocuments } from "../../../src/pages/meeting/minutes/meeting-document";
+import { meetingDocuments } from "../../../src/pages/meeting/minutes/document/meeting-document";
 import { diffTexts, textBlocks } from "../../../src/pages/minutes/text-blocks";
 import { trust } from "../../../src/pages/minutes/trust";
 

@@ -3,7 +3,7 @@ import { Notice } from "../../../components/page/notice";
 import { useDescribeError } from "../../../i18n/errors";
 import { messages } from "../../../i18n/messages";
 import { useStore } from "../../../store";
-import { subjectOf } from "../core/subjects";
+import { subjectOf } from "../core/subject/subjects";
 import type { LiveMeeting } from "../core/use-meeting";
 import type { Seat } from "../member/seat";
 import { partsOf } from "./slots";

@@ -11,7 +11,7 @@ import { messages } from "../../../i18n/messages";
 import { useStore } from "../../../store";
 import type { BallotProposal } from "../../proposal/vote/ballot-spec";
 import { BallotFacts } from "../../proposal/vote/cast/ballot-facts";
-import { ItemText } from "../core/item-text";
+import { ItemText } from "../core/subject/item-text";
 import { exclusionSentences, Sentences, type VoteTerms } from "../member/representation";
 import type { Seat } from "../member/seat";
 import { BallotBody } from "./ballot-body";

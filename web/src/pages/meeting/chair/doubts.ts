@@ -1,7 +1,7 @@
 // Decides what the chair is asked before a vote opens or closes. The ordinary way has no doubts, and asks nothing.
 
 import type { Rules } from "../../../count/model";
-import { countsForNothing } from "../core/subjects";
+import { countsForNothing } from "../core/subject/subjects";
 import type { Floor, FloorVote, Meeting } from "../core/types";
 import type { VoteKind } from "./order";
 import type { VoteOutlook } from "./outlook";

@@ -1,6 +1,6 @@
 // The order of business: what can be put to the vote, and what comes next.
 
-import { countsForNothing, type Subject, standingVoteOn } from "../core/subjects";
+import { countsForNothing, type Subject, standingVoteOn } from "../core/subject/subjects";
 import type { Amendment, Floor, FloorVote, Item, Meeting, VoteState } from "../core/types";
 
 export type VoteKind = FloorVote["kind"];

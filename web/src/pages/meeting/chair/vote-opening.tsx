@@ -10,7 +10,7 @@ import { messages } from "../../../i18n/messages";
 import { formatList } from "../../../i18n/numbers";
 import { formatAmount, formatWeight, type WeightScale } from "../../../i18n/weights";
 import { serverNow } from "../core/clock";
-import type { Subject } from "../core/subjects";
+import type { Subject } from "../core/subject/subjects";
 import type { Floor } from "../core/types";
 import { useDesk } from "../desk/use-desk";
 import { causeOf } from "../register/officer-input";

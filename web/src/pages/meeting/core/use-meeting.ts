@@ -10,7 +10,7 @@ import type { WeightScale } from "../../../i18n/weights";
 import type { Loaded } from "../../../loaded";
 import { canManage, type Role } from "../../../rules/roles";
 import { syncClock } from "./clock";
-import { lacksTexts } from "./subjects";
+import { lacksTexts } from "./subject/subjects";
 import type { Floor, Meeting } from "./types";
 
 export interface LiveMeeting {

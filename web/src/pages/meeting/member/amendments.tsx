@@ -1,9 +1,9 @@
 import { api } from "../../../api/client";
 import { ActionButton } from "../../../components/form/action-button";
 import { messages } from "../../../i18n/messages";
-import { AmendmentButton } from "../core/amendment-button";
-import { MarkedChanges } from "../core/marked-changes";
-import { baseTextOf, countsForNothing } from "../core/subjects";
+import { AmendmentButton } from "../core/subject/amendment-button";
+import { MarkedChanges } from "../core/subject/marked-changes";
+import { baseTextOf, countsForNothing } from "../core/subject/subjects";
 import type { Amendment, Item } from "../core/types";
 import type { LiveMeeting } from "../core/use-meeting";
 import type { Seat } from "./seat";

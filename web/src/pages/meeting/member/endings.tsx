@@ -2,7 +2,7 @@
 import { useEffect, useState } from "preact/hooks";
 import { useGet } from "../../../api/queries";
 import { messages } from "../../../i18n/messages";
-import { hasOwnOptions, subjectOf } from "../core/subjects";
+import { hasOwnOptions, subjectOf } from "../core/subject/subjects";
 import type { Floor, Meeting, VoteState } from "../core/types";
 import type { LiveMeeting } from "../core/use-meeting";
 

@@ -1,7 +1,7 @@
 import { introOf } from "../../../ballots/candidates";
 import { lazy } from "../../../components/loading/lazy";
-import { ItemText } from "../core/item-text";
-import { hasOwnOptions, withdrawnAmong } from "../core/subjects";
+import { ItemText } from "../core/subject/item-text";
+import { hasOwnOptions, withdrawnAmong } from "../core/subject/subjects";
 import type { Floor, Item } from "../core/types";
 
 const OptionList = lazy(() => import("./candidates"), ["ballot", "vote"], null, "at-once");

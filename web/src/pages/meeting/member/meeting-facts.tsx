@@ -7,7 +7,7 @@ import { Time } from "../../../components/text/time";
 import { messages } from "../../../i18n/messages";
 import { useVoter } from "../../proposal/vote/voter-context";
 import { serverNow } from "../core/clock";
-import { ItemText } from "../core/item-text";
+import { ItemText } from "../core/subject/item-text";
 import type { Meeting } from "../core/types";
 import type { LiveMeeting } from "../core/use-meeting";
 import { Corrections } from "./corrections";

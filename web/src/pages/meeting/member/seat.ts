@@ -6,7 +6,7 @@ import type { Schemas } from "../../../api/types";
 import { usePolling } from "../../../components/loading/use-polling";
 import { isOutcomeUnknown } from "../../proposal/vote/cast/send-ballot";
 import { Outbox } from "../ballot/outbox";
-import { subjectOf } from "../core/subjects";
+import { subjectOf } from "../core/subject/subjects";
 import type { Floor, Meeting } from "../core/types";
 import { giversOf, NO_TERMS, termsOf, type VoteTerms } from "./representation";
 

@@ -1,7 +1,7 @@
 // Proposes the sentence with which the chair declares a result. The form and the minutes have the same one.
 import { messages } from "../../../i18n/messages";
 import { formatList } from "../../../i18n/numbers";
-import { countsForNothing } from "../core/subjects";
+import { countsForNothing } from "../core/subject/subjects";
 import type { Item } from "../core/types";
 import type { LabelledVote } from "./vote-labels";
 

@@ -18,7 +18,7 @@ import type { LiveMeeting } from "../core/use-meeting";
 const text = messages<typeof import("../../../i18n/meeting-minutes.en.json")>("meeting-minutes");
 
 const AuditorLink = lazy(() => import("../../proposal/audit/links/auditor-link"), ["auditor"], null, "at-once");
-const Writing = lazy(() => import("./writing"), [], <Skeleton rows={3} lines={3} />, "at-once");
+const Writing = lazy(() => import("./notes/writing"), [], <Skeleton rows={3} lines={3} />, "at-once");
 
 export default function MeetingMinutesPage({ params: { id = "" } }: PageProps) {
   return (

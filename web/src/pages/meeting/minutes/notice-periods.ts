@@ -1,6 +1,6 @@
 // The periods of a meeting's notices, and the declaration that it was duly called.
 import { messages } from "../../../i18n/messages";
-import { countsForNothing } from "../core/subjects";
+import { countsForNothing } from "../core/subject/subjects";
 import type { Meeting } from "../core/types";
 
 const text = messages<typeof import("../../../i18n/meeting-minutes.en.json")>("meeting-minutes");

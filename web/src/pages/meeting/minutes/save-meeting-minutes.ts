@@ -9,7 +9,7 @@ import { loadMessages, messages } from "../../../i18n/messages";
 import type { DecidedVote } from "../../minutes/minutes-document";
 import { contextOf, loadResult, MINUTES_AREAS, saveDocument } from "../../minutes/save-minutes";
 import type { Meeting } from "../core/types";
-import { meetingDocuments } from "./meeting-document";
+import { meetingDocuments } from "./document/meeting-document";
 
 // An auditor's link words the same minutes. It loads them through this file, so that the build does not split it.
 export { minutesDocument } from "../../minutes/minutes-document";

@@ -1,7 +1,7 @@
 // Names the items of a meeting, and tells the votes of one item apart.
 import type { Schemas } from "../../../api/types";
 import { messages } from "../../../i18n/messages";
-import { countsForNothing, numberOf } from "../core/subjects";
+import { countsForNothing, numberOf } from "../core/subject/subjects";
 import type { Amendment, Item, Meeting } from "../core/types";
 
 const text = messages<typeof import("../../../i18n/meeting-minutes.en.json")>("meeting-minutes");

@@ -5,17 +5,17 @@ import { Skeleton } from "../../../components/loading/skeleton";
 import type { PageProps } from "../../../shell/router";
 import { MeetingFrame } from "../core/meeting-frame";
 import type { LiveMeeting } from "../core/use-meeting";
-import { draftKey } from "./draft-key";
-import { LazyPlanForm } from "./lazy-plan-form";
+import { draftKey } from "./form/draft-key";
+import { LazyPlanForm } from "./form/lazy-plan-form";
 
 const PlanReview = lazy(
-  () => import("./plan-review"),
+  () => import("./review/plan-review"),
   ["meeting-officers", "meeting-plan", "roles", "rules", "write"],
   <Skeleton rows={3} />,
   "at-once",
 );
 const LaterChanges = lazy(
-  () => import("./later-changes"),
+  () => import("./after-notice/later-changes"),
   ["meeting-officers", "meeting-plan", "write"],
   <Skeleton rows={3} />,
   "at-once",

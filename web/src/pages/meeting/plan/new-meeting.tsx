@@ -8,7 +8,7 @@ import { SpaceFilesProvider } from "../../../files/space-files-provider";
 import { messages } from "../../../i18n/messages";
 import { canManage } from "../../../rules/roles";
 import { navigate, type PageProps } from "../../../shell/router";
-import { LazyPlanForm } from "./lazy-plan-form";
+import { LazyPlanForm } from "./form/lazy-plan-form";
 
 const text = messages<typeof import("../../../i18n/meeting-plan.en.json")>("meeting-plan");
 

@@ -9,7 +9,7 @@ import { choiceName } from "../../../i18n/choice-name";
 import { formatDate } from "../../../i18n/dates";
 import { messages } from "../../../i18n/messages";
 import { formatList } from "../../../i18n/numbers";
-import { hasOwnOptions } from "../core/subjects";
+import { hasOwnOptions } from "../core/subject/subjects";
 import type { Meeting } from "../core/types";
 import type { LiveMeeting } from "../core/use-meeting";
 import { ItemTitle } from "./item-title";

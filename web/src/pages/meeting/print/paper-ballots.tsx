@@ -5,7 +5,7 @@ import { BALLOT_KINDS } from "../../../ballots/kinds";
 import { choiceName } from "../../../i18n/choice-name";
 import { messages } from "../../../i18n/messages";
 import { formatAmount, unitWeight } from "../../../i18n/weights";
-import { hasOwnOptions } from "../core/subjects";
+import { hasOwnOptions } from "../core/subject/subjects";
 import type { Item, Meeting } from "../core/types";
 import type { LiveMeeting } from "../core/use-meeting";
 import { ItemTitle } from "./item-title";

@@ -6,7 +6,7 @@ import { FormButton } from "../../../components/form/form-button";
 import { messages } from "../../../i18n/messages";
 import { formatNumber } from "../../../i18n/numbers";
 import { nextExcluded, type VoteKind, votesToOpen } from "../chair/order";
-import { type Subject, subjectOf } from "../core/subjects";
+import { type Subject, subjectOf } from "../core/subject/subjects";
 import type { Floor } from "../core/types";
 import { fieldProblem, requireTime } from "../register/officer-input";
 import { MembersField } from "../register/person-picker";

@@ -1,7 +1,7 @@
 import { BALLOT_KINDS, type BallotSpec } from "../../../ballots/kinds";
 import { choiceName } from "../../../i18n/choice-name";
 import type { WeightScale } from "../../../i18n/weights";
-import { proposalOf, subjectOf } from "../core/subjects";
+import { proposalOf, subjectOf } from "../core/subject/subjects";
 import type { VoteState } from "../core/types";
 import type { LiveMeeting } from "../core/use-meeting";
 

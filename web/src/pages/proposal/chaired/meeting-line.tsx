@@ -7,11 +7,11 @@ import { PersonById } from "../../../connected/person";
 import { messages } from "../../../i18n/messages";
 import { canManage } from "../../../rules/roles";
 import { isCancelable } from "../../meeting/chair/order";
-import { CancelVoteButton } from "../../meeting/core/cancel-vote-button";
-import { NotInNotice } from "../../meeting/core/item-marks";
-import { MarkedChanges } from "../../meeting/core/marked-changes";
 import RehearsalBanner from "../../meeting/core/rehearsal-banner";
-import { baseTextOf, repeatOf, subjectOf } from "../../meeting/core/subjects";
+import { NotInNotice } from "../../meeting/core/subject/item-marks";
+import { MarkedChanges } from "../../meeting/core/subject/marked-changes";
+import { baseTextOf, repeatOf, subjectOf } from "../../meeting/core/subject/subjects";
+import { CancelVoteButton } from "../../meeting/core/vote/cancel-vote-button";
 import type { ProposalContext } from "../proposal-context";
 import { allowedStopActions } from "../stop-actions";
 

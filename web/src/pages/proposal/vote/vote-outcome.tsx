@@ -21,15 +21,15 @@ import type { CountedQuorum } from "../facts/fact-texts";
 import { signedBallots } from "./cast/send-ballot";
 import { CandidateProfiles, SealedOptions } from "./option-list";
 import { StoredBallot } from "./stored-ballot";
-import { WhoVotedHow } from "./who-voted-how";
+import { WhoVotedHow } from "./voters/who-voted-how";
 
 const text = messages<typeof import("../../../i18n/vote.en.json")>("vote");
 /** Counting takes a few seconds. */
 const POLL_INTERVAL = 4000;
 
 const SecretOpening = lazy(() => import("./secret/secret-opening"), ["secret"], <Skeleton />);
-const VoterList = lazy(() => import("./voter-list"), [], <Skeleton />);
-const DelegatedVotes = lazy(() => import("./delegated-votes"), [], null, "at-once");
+const VoterList = lazy(() => import("./voters/voter-list"), [], <Skeleton />);
+const DelegatedVotes = lazy(() => import("./voters/delegated-votes"), [], null, "at-once");
 
 interface Props {
   proposal: Schemas["Proposal"];

@@ -16,7 +16,7 @@ import { MyVote } from "./my-vote";
 import { CandidateProfiles, OptionList } from "./option-list";
 import { UpcomingVote } from "./upcoming-vote";
 import { type LinkVoter, useVoter, VoterContext } from "./voter-context";
-import { WhoVotedHow } from "./who-voted-how";
+import { WhoVotedHow } from "./voters/who-voted-how";
 
 const text = messages<typeof import("../../../i18n/vote.en.json")>("vote");
 

@@ -1,0 +1,43 @@
+// The badges of items and their votes.
+import { Icon } from "../../../../components/picture/icon";
+import { type ApiState, Badge, StateBadge } from "../../../../components/text/badge";
+import { messages } from "../../../../i18n/messages";
+import { formatList } from "../../../../i18n/numbers";
+import type { Floor, Item, VoteState } from "../types";
+import { countsForNothing, standingVoteOn, winnersOf } from "./subjects";
+
+const text = messages<typeof import("../../../../i18n/meeting.en.json")>("meeting");
+
+export function NotInNotice() {
+  return <Badge tone="accent">{text("not-in-notice")}</Badge>;
+}
+
+/** A vote that counts for nothing is no rejection. */
+export function OutcomeBadge({
+  vote,
+  system,
+}: {
+  vote: Pick<VoteState, "phase" | "outcome" | "noBallots">;
+  system: string | undefined;
+}) {
+  const { phase, outcome, noBallots } = vote;
+  if (countsForNothing(vote)) {
+    return <Badge>{text(noBallots ? "void.empty" : "void.canceled")}</Badge>;
+  }
+  const state = phase === "ACTIVE" || phase === "PENDING" ? phase : ((outcome as ApiState | null) ?? "TALLYING");
+  // A secret vote with too few ballots ends so too, even if the meeting has its quorum.
+  return state === "NO_QUORUM" ? <Badge>{text("few-voters")}</Badge> : <StateBadge state={state} system={system} />;
+}
+
+/** How an item stands on the agenda: its winners, or the state of its vote. */
+export function ItemOutcome({ item, floor }: { item: Item; floor: Floor | null }) {
+  const vote = floor && standingVoteOn(item.id, floor);
+  const winners = vote?.phase === "CLOSED" ? winnersOf(item) : [];
+  return winners.length > 0 ? (
+    <span class="winners">
+      <Icon name="check" /> <bdi>{formatList(winners)}</bdi>
+    </span>
+  ) : vote ? (
+    <OutcomeBadge vote={vote} system={item.voting?.system} />
+  ) : null;
+}

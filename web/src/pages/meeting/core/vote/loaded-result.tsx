@@ -1,0 +1,38 @@
+import { useEffect } from "preact/hooks";
+import type { Problem } from "../../../../api/problem";
+import { useGet } from "../../../../api/queries";
+import { Await } from "../../../../components/loading/await";
+import { Skeleton } from "../../../../components/loading/skeleton";
+import type { Rules } from "../../../../count/model";
+import type { WeightScale } from "../../../../i18n/weights";
+import { ResultView } from "../../../../results/result-view";
+import { hallOf } from "../../../../results/turnout";
+
+interface Props {
+  id: string;
+  /** Saves the request for the proposal. */
+  known?: (WeightScale & { rules: Rules | null; voted?: number }) | null;
+}
+
+/** Loads and shows a result. It retries by itself, because a projector has no one to press a button. */
+export default function LoadedResult({ id, known }: Props) {
+  const proposal = useGet(known ? null : "/api/v1/proposals/{id}", { path: { id } });
+  const result = useGet("/api/v1/proposals/{id}/result", { path: { id } });
+  const { problem, reload } = proposal.problem ? proposal : result;
+  // The stream can be ahead of the replica that serves results.
+  const isEarly = ["result-not-ready", "result-sealed"].includes((problem as Problem | null)?.code ?? "");
+  useEffect(() => {
+    const timer = problem ? setTimeout(reload, isEarly ? 500 : 3000) : undefined;
+    return () => clearTimeout(timer);
+  }, [problem, isEarly, reload]);
+  const vote = known ?? proposal.data;
+  const hall = known?.voted === undefined ? hallOf(proposal.data ?? {}) : known;
+  return (
+    <Await
+      of={{ data: vote && result.data, problem: isEarly ? null : problem, reload }}
+      fallback={<Skeleton rows={1} lines={3} />}
+    >
+      {(data) => <ResultView {...data} rules={vote?.rules ?? {}} scale={vote ?? {}} hall={hall} />}
+    </Await>
+  );
+}

@@ -1,0 +1,123 @@
+// The annex of a meeting's minutes: the proof of notice, the rules, on whose word each result rests, and the hashes.
+import { messages } from "../../../../i18n/messages";
+import { formatList } from "../../../../i18n/numbers";
+import { type Block, fitted, paragraphs, together } from "../../../minutes/blocks";
+import { meetingFacts } from "../../../minutes/meeting-facts";
+import { headed, proof, ruleList, rulesOf, secrecy } from "../../../minutes/minutes-document";
+import { titleOf } from "../vote-labels";
+import {
+  type CountedVote,
+  clockOf,
+  countedVotes,
+  formatMoment,
+  heldAt,
+  isDecisive,
+  type MeetingRecords,
+  sentences,
+} from "./records";
+
+const text = messages<typeof import("../../../../i18n/meeting-minutes.en.json")>("meeting-minutes");
+const shared = messages<typeof import("../../../../i18n/minutes.en.json")>("minutes");
+
+const named = (name: string, value: string) => text("named", { name, value: value.replace(/\.$/, "") });
+
+export function annex(records: MeetingRecords): Block[] {
+  const counted = countedVotes(records).filter(({ decided }) => isDecisive(decided));
+  const blocks = [
+    ...together(headed(text("notice"), proofOfNotice(records))),
+    ...seal(records),
+    ...ruleList(shared("rules"), rules(counted)),
+    ...headed(text("annex.votes"), [
+      ...paragraphs(records.lacksArchive && counted.length > 0 ? text("annex.no-archive") : ""),
+      ...counted.flatMap((vote) => account(vote, records)),
+    ]),
+  ].map((block) => ({ ...block, small: true }));
+  return blocks.length === 0
+    ? []
+    : [
+        { type: "SECTION", text: text("annex") },
+        ...blocks.map((one, i) => (i === 0 ? { ...one, keepWithPrevious: true } : one)),
+      ];
+}
+
+function proofOfNotice({ delivery, codes, context: { zone } }: MeetingRecords): Block[] {
+  if (!delivery) {
+    return [];
+  }
+  const { sent, recipients, lastSentAt } = delivery;
+  return [
+    ...paragraphs(
+      sentences(
+        text("notice.mailed", { number: sent, all: recipients }),
+        lastSentAt && text("notice.last", { time: formatMoment(lastSentAt, zone) }),
+        codes.members > 0 && text("notice.codes", { ...codes }),
+      ),
+    ),
+    // An empty value becomes a line to write on.
+    ...(recipients > sent
+      ? [{ type: "FACTS" as const, rows: [[text("notice.posted", { number: recipients - sent }), ""]] }]
+      : []),
+  ];
+}
+
+/** Each rule once, after the items that have it. */
+function rules(votes: readonly CountedVote[]): string[] {
+  const own = votes.map(({ decided }) => rulesOf(decided));
+  const groups = new Map<string, string[]>();
+  for (const rule of new Set(own.flat())) {
+    const having = votes.filter((_, i) => own[i]?.includes(rule));
+    const scope = having.length === votes.length ? text("rules.all") : scopeOf(having, votes);
+    groups.set(scope, [...(groups.get(scope) ?? []), rule]);
+  }
+  const lines = [...groups].sort(
+    ([one], [other]) => Number(other === text("rules.all")) - Number(one === text("rules.all")),
+  );
+  return lines.flatMap(([scope, all]) => fitted([[named(scope, all.join(" "))]]).flat());
+}
+
+/** An item is named alone if all of its votes are meant. */
+function scopeOf(having: readonly CountedVote[], all: readonly CountedVote[]): string {
+  const names = having.map(({ item, number, label }) =>
+    all.every((other) => other.item !== item || having.includes(other)) ? number : `${number} (${label})`,
+  );
+  return text("rules.of", { numbers: formatList([...new Set(names)]) });
+}
+
+/** The rows of a single vote's minutes as a list, which needs less space than their table. */
+function account({ item, vote, label, isRepeated, decided }: CountedVote, records: MeetingRecords): Block[] {
+  const { proposal, result, names } = decided;
+  const inWords = (rows: readonly string[][]) =>
+    rows.map(([name = "", value = ""]) => (name && value ? named(name, value) : name + value));
+  const trust = records.lacksArchive ? [] : records.context.trust(decided).filter(({ type }) => type !== "HEADING");
+  const statement = inWords(trust.flatMap(({ rows }) => rows ?? []));
+  // The statement weighs the tellers' word too.
+  const facts = meetingFacts(proposal, result, names, !isRepeated).filter(
+    ([name]) => statement.length === 0 || name !== shared("paper"),
+  );
+  const remarks = sentences(
+    ...inWords([...facts, ...secrecy(decided)]),
+    ...trust.map(({ text: words }) => words),
+    !vote.declaration && !isRepeated && text("annex.proposed"),
+  );
+  // The hash of a result covers the hashes of the rules and of the voters.
+  const lines = [...statement, remarks, `${shared("hash.result")}: ${result.resultHash}`];
+  return together([
+    ...paragraphs([titleOf(records.meeting, item), label, clockOf(records)(heldAt(vote))].join(" · "), "SUBHEADING"),
+    { type: "LIST", rows: fitted(lines.filter(Boolean).map((line) => [line])) },
+  ]);
+}
+
+/** A draft and a rehearsal have no archive to check. */
+function seal({ meeting: { id, origin }, record: { minutes }, context }: MeetingRecords): Block[] {
+  if (!minutes || origin?.kind === "REHEARSAL") {
+    return [];
+  }
+  const hashes = [
+    [text("finished.at"), formatMoment(minutes.finishedAt, context.zone)],
+    [shared("made"), formatMoment(context.now.toISOString(), context.zone)],
+    [text("hash.journal"), minutes.journalHash],
+    [text("hash.notes"), minutes.notesHash],
+    [text("hash.record"), minutes.recordHash],
+  ];
+  return proof(hashes, `/verify?meeting=${id}`, context).map((block, i) => ({ ...block, keepWithPrevious: i > 0 }));
+}

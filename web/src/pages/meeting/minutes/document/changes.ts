@@ -1,0 +1,61 @@
+// Words what an amendment changes, as its mover would: these words in place of those.
+import { messages } from "../../../../i18n/messages";
+import type { MinutesContext } from "../../../minutes/minutes-document";
+import type { DiffPiece } from "../../../proposal/versions/diff";
+import type { Item } from "../../core/types";
+
+const text = messages<typeof import("../../../../i18n/meeting-minutes.en.json")>("meeting-minutes");
+
+/** The two words before a change and the two after it say where it is. They are on its line. */
+const WORDS_BEFORE = /(?:\S+[^\S\n]+){0,2}\S*$/;
+const WORDS_AFTER = /^\S*(?:[^\S\n]+\S+){0,2}/;
+/** Changes with no more than four words between them read as one. */
+const SHORT_GAP = /^\S*(?:[^\S\n]+\S+){0,4}[^\S\n]*$/;
+/** Keeps the search for those words short. */
+const MAX_CONTEXT = 200;
+
+type Change = [before: string, after: string];
+
+export function changesOf(
+  before: Item["text"],
+  after: Item["text"],
+  { diffTexts }: Pick<MinutesContext, "diffTexts">,
+): string[] {
+  const gone = before.choices.filter((one) => !after.choices.includes(one));
+  const come = after.choices.filter((one) => !before.choices.includes(one));
+  const words = [
+    ...changedPassages(diffTexts(before.body, after.body)),
+    ...gone.map((one): Change => [one, ""]),
+    ...come.map((one): Change => ["", one]),
+  ].flatMap(describe);
+  const all = before.title === after.title ? words : [text("change.title", { title: after.title }), ...words];
+  return all.length > 0 ? all : [text("change.layout")];
+}
+
+function describe(change: Change): string[] {
+  const [old = "", next = ""] = change.map((passage) => passage.trim());
+  return old === next ? [] : [text(old === "" ? "change.add" : next === "" ? "change.drop" : "change", { old, next })];
+}
+
+function changedPassages(pieces: readonly DiffPiece[]): Change[] {
+  const changes: Change[] = [];
+  let open: Change | null = null;
+  let lead = "";
+  for (const [i, { kind, text: words }] of pieces.entries()) {
+    if (kind !== "same") {
+      open ??= [lead, lead];
+      open[kind === "removed" ? 0 : 1] += words;
+    } else if (open && i < pieces.length - 1 && SHORT_GAP.test(words)) {
+      open = [open[0] + words, open[1] + words];
+    } else {
+      if (open) {
+        const isWholeLines = open.every((passage) => passage === "" || passage.endsWith("\n"));
+        const tail = isWholeLines ? "" : (WORDS_AFTER.exec(words.slice(0, MAX_CONTEXT))?.[0] ?? "");
+        changes.push([open[0] + tail, open[1] + tail]);
+      }
+      open = null;
+      lead = WORDS_BEFORE.exec(words.slice(-MAX_CONTEXT))?.[0] ?? "";
+    }
+  }
+  return open ? [...changes, open] : changes;
+}

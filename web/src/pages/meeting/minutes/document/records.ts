@@ -1,0 +1,81 @@
+// All that the minutes of a meeting are written from, and what several of their parts read from it.
+import type { Schemas } from "../../../../api/types";
+import { formatClock, formatDate } from "../../../../i18n/dates";
+import { intlFormatter } from "../../../../i18n/intl-cache";
+import { decidesNothing } from "../../../../results/result-summary";
+import type { DecidedVote, MinutesContext } from "../../../minutes/minutes-document";
+import { numberOf } from "../../core/subject/subjects";
+import type { Item, Meeting } from "../../core/types";
+import { type LabelledVote, labelledVotes } from "../vote-labels";
+
+export type JournalLine = Schemas["FloorJournalLine"];
+
+export interface MeetingRecords {
+  meeting: Meeting;
+  record: Schemas["MeetingRecord"];
+  journal: readonly JournalLine[];
+  /** Null for a rehearsal, which sends no notice. */
+  delivery: Schemas["NoticeDelivery"] | null;
+  codes: Schemas["LetterCodeCounts"];
+  /** For a second meeting, the start of the first. */
+  firstMeetingAt: string | null;
+  /** The votes that have a result, by proposal. */
+  votes: ReadonlyMap<string, DecidedVote>;
+  nameOf(id: string): string;
+  /** Whether the weights of single members are stated. */
+  withWeights: boolean;
+  /** Whether the reader may not have the archive, which says on whose word the results rest. */
+  lacksArchive?: boolean;
+  context: MinutesContext;
+}
+
+export interface CountedVote extends LabelledVote {
+  item: Item;
+  number: string;
+  decided: DecidedVote;
+}
+
+/** The votes that have a result, in the order in which they were held. Those without a ballot are among them. */
+export function countedVotes({ meeting, votes }: MeetingRecords): CountedVote[] {
+  return meeting.items
+    .flatMap((item) =>
+      labelledVotes(item).flatMap((labelled) => {
+        const decided = votes.get(labelled.vote.proposalId);
+        return decided ? [{ ...labelled, item, number: numberOf(meeting, item), decided }] : [];
+      }),
+    )
+    .sort((one, other) => Date.parse(heldAt(one.vote)) - Date.parse(heldAt(other.vote)));
+}
+
+/** Leaves out the lines that were taken back, and those that take them back. */
+export const linesInForce = (journal: readonly JournalLine[]): JournalLine[] => journal.filter(({ undone }) => !undone);
+
+export const isDecisive = ({ result }: DecidedVote): boolean => !decidesNothing(result.result);
+
+export const heldAt = (vote: Schemas["MeetingVote"]): string => vote.heldAt ?? vote.openedAt;
+
+export const endOf = ({ state, steps }: Meeting): string | undefined =>
+  state === "NOTICED" ? undefined : steps.findLast(({ kind }) => kind === "ENDED")?.at;
+
+/** The noticed start, unless the meeting has decided something or has ended before it. */
+export function openingOf(records: MeetingRecords): string {
+  const { startsAt } = records.meeting.details;
+  const first = countedVotes(records).find(({ decided }) => isDecisive(decided));
+  const earliest = first ? heldAt(first.vote) : (endOf(records.meeting) ?? startsAt);
+  return Date.parse(earliest) < Date.parse(startsAt) ? earliest : startsAt;
+}
+
+/** "4 March 2027 at 18:00". */
+export function formatMoment(at: string, timeZone: string): string {
+  return intlFormatter("DateTimeFormat", { dateStyle: "long", timeStyle: "short", timeZone }).format(new Date(at));
+}
+
+/** Formats times by the clock on the day of the opening, and with their date on other days. */
+export function clockOf(records: MeetingRecords): (at: string) => string {
+  const { zone } = records.context;
+  const day = formatDate(new Date(openingOf(records)), zone);
+  return (at) => (formatDate(new Date(at), zone) === day ? formatClock(new Date(at), zone) : formatMoment(at, zone));
+}
+
+/** Joins the sentences that apply. */
+export const sentences = (...all: (string | false | null | undefined)[]): string => all.filter(Boolean).join(" ");

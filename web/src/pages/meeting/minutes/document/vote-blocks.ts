@@ -1,0 +1,142 @@
+// Words one vote of a meeting: how it was held, who could not take part, its numbers, and the chair's declaration.
+import type { Schemas } from "../../../../api/types";
+import { isElection } from "../../../../count/model";
+import { Ratio } from "../../../../count/ratio";
+import { messages } from "../../../../i18n/messages";
+import { formatList, formatNumber } from "../../../../i18n/numbers";
+import { formatWeight, unitWeight } from "../../../../i18n/weights";
+import { formatScore, formatVotes } from "../../../../results/format";
+import { summarizeResult } from "../../../../results/result-summary";
+import { modelOfResult, type TallyViewModel } from "../../../../results/view-model";
+import { type Block, paragraphs, tables } from "../../../minutes/blocks";
+import { waysOf } from "../../../minutes/meeting-facts";
+import type { DecidedVote } from "../../../minutes/minutes-document";
+import { resultTables } from "../../../minutes/result-tables";
+import { numberOf } from "../../core/subject/subjects";
+import type { Item } from "../../core/types";
+import { proposedDeclaration } from "../declaration";
+import type { LabelledVote } from "../vote-labels";
+import { periodsOf, startOf, stopOf } from "./periods";
+import { clockOf, heldAt, isDecisive, type MeetingRecords, sentences } from "./records";
+
+const text = messages<typeof import("../../../../i18n/meeting-minutes.en.json")>("meeting-minutes");
+
+type Vote = Schemas["MeetingVote"];
+
+/** A vote that has decided nothing, or that was repeated, is one line. */
+export function voteBlocks(item: Item, labelled: LabelledVote, records: MeetingRecords): Block[] {
+  const { vote, isRepeated } = labelled;
+  const decided = records.votes.get(vote.proposalId);
+  const time = clockOf(records)(heldAt(vote));
+  const own = vote.declaration && text("declared", { declaration: vote.declaration });
+  if (vote.outcome === "CANCELED") {
+    const reason = vote.cancelReason && text("reason", { reason: vote.cancelReason.replace(/\s+/g, " ") });
+    return [...paragraphs(sentences(text("canceled", { time }), reason)), ...paragraphs(own)];
+  }
+  if (!decided || !isDecisive(decided)) {
+    return paragraphs(sentences(text(decided || vote.noBallots ? "no-ballots" : "undecided", { time }), own));
+  }
+  const {
+    proposal,
+    result: { result, decidedBy },
+  } = decided;
+  const model = modelOfResult(result, proposal.rules ?? {}, proposal);
+  const { headline, why } = summarizeResult(result, decidedBy, model);
+  if (isRepeated) {
+    return paragraphs(sentences(text("repeated", { time, headline }), !result.sealed && scoresOf(model), own));
+  }
+  const isMotion = result.system === "basic" || result.system === "optimistic";
+  const isPlain = isMotion && !result.sealed && ["APPROVAL", "NO_SUPPORT"].includes(decidedBy);
+  const winners = result.winners.map((choice) => result.scores[choice - 1]?.label ?? "");
+  const proposed = proposedDeclaration(item, { ...labelled, vote: { ...vote, outcome: result.outcome, winners } });
+  const number = numberOf(records.meeting, item);
+  return [
+    ...paragraphs(vote.kind === "SECOND_ROUND" ? text("vote.round-on", { number }) : "", "SUBHEADING"),
+    ...paragraphs(sentences(procedure(decided, vote, time), majority(decided))),
+    ...paragraphs(exclusions(vote, decided, records)),
+    ...(isMotion ? [] : resultTables(result, model).flatMap(tables)),
+    ...paragraphs(
+      sentences(
+        turnout(decided, isPlain && vote.excluded.length === 0),
+        isMotion && !result.sealed && scoresOf(model),
+        // The chair's own words must not hide the result.
+        (own || result.outcome === "NO_QUORUM" || result.outcome === "TIED") && text("result", { headline }),
+        !isPlain && why,
+      ),
+    ),
+    ...paragraphs(own || text("declared", { declaration: proposed }), "EMPHASIS"),
+  ];
+}
+
+function scoresOf({ system, scores, scoreScale }: TallyViewModel): string {
+  const hasPoints = ["score", "borda", "copeland", "schulze", "quadratic"].includes(system);
+  const format = (value: Ratio) => (hasPoints ? formatScore(value, scoreScale, 3) : formatVotes(value, scoreScale));
+  return sentences(...scores.map(({ label, value }) => text("named", { name: label, value: format(value) })));
+}
+
+function procedure({ proposal, result }: DecidedVote, vote: Vote, time: string): string {
+  return sentences(
+    text(proposal.rules?.secret ? "held.secret" : "held.open", { ways: formatList(waysOf(proposal, result)) }),
+    vote.heldAt && text("held.afterwards", { time }),
+    proposal.rules?.oneMemberOneVote && text("held.by-heads"),
+  );
+}
+
+/** The weight that was cast is left out if the numbers after it add up to it. */
+function turnout({ proposal, result: { result } }: DecidedVote, isBrief: boolean): string {
+  const present = proposal.meeting?.form === "POSTAL" ? undefined : result.eligible.present;
+  const { voters, weight } = present ?? result.eligible;
+  return text(present ? (isBrief ? "held.present" : "held.turnout") : "held.turnout.postal", {
+    members: formatNumber(voters),
+    cast: formatScore(Ratio.parse(result.cast.weight), proposal, 3),
+    all: formatVotes(Ratio.parse(weight), proposal),
+  });
+}
+
+function majority({ proposal: { system, rules } }: DecidedVote): string {
+  const rule = rules?.approval;
+  if (rules?.survey || system === "optimistic") {
+    return "";
+  }
+  if (!rule) {
+    return system === "basic" ? text("needed.simple") : isElection(system, rules ?? {}) ? text("needed.most") : "";
+  }
+  const { base, comparison, numerator, denominator } = rule;
+  const is = (top: bigint, bottom: bigint) => BigInt(numerator) * bottom === BigInt(denominator) * top;
+  if (system === "basic" && base === "FOR_AGAINST" && comparison === "GT" && is(1n, 2n)) {
+    return text("needed.simple");
+  }
+  const named = is(1n, 2n) ? "half" : is(2n, 3n) ? "two-thirds" : is(3n, 4n) ? "three-quarters" : null;
+  const share = named ? text(`share.${named}`) : `${formatNumber(numerator)}/${formatNumber(denominator)}`;
+  return text(`needed.${comparison}`, { share, base: text(`base.${base}`) });
+}
+
+/** The excluded members, and the proxies that were in force and did not count. */
+function exclusions(vote: Vote, { proposal, result: { result } }: DecidedVote, records: MeetingRecords): string {
+  const { journal, record, nameOf, withWeights } = records;
+  const start = Date.parse(vote.heldAt ?? result.startsAt);
+  const end = Date.parse(vote.heldAt ?? result.endsAt);
+  const periods = [...periodsOf(journal).values()].flat().filter((one) => stopOf(one) > start);
+  const there = new Set(
+    periods.filter((one) => one.from.kind === "IN" && startOf(one) <= end).map(({ from }) => from.memberId),
+  );
+  const weightOf = (id: string) => record.attendees.find(({ memberId }) => memberId === id)?.weight;
+  const giverOf = (id: string, weight = weightOf(id)) =>
+    withWeights && weight && !proposal.rules?.oneMemberOneVote && BigInt(weight) !== unitWeight(record)
+      ? `${nameOf(id)} (${formatWeight(weight, record)})`
+      : nameOf(id);
+  const proxies = periods
+    .filter((one) => one.from.kind === "PROXY" && startOf(one) <= start)
+    .map(({ from }) => from)
+    .filter(({ memberId }) => !there.has(memberId) && !vote.excluded.includes(memberId));
+  const lapsed = (why: "excluded" | "absent", applies: (holder: string) => boolean) => {
+    const givers = proxies.filter(({ holderId }) => applies(holderId ?? "")).map(({ memberId }) => giverOf(memberId));
+    return givers.length > 0 && text(`lapsed.${why}`, { names: formatList(givers) });
+  };
+  const isExcluded = (id: string) => vote.excluded.includes(id);
+  return sentences(
+    vote.excluded.length > 0 && text("excluded", { names: formatList(vote.excluded.map(nameOf)) }),
+    lapsed("excluded", isExcluded),
+    proposal.meeting?.form !== "POSTAL" && lapsed("absent", (holder) => !isExcluded(holder) && !there.has(holder)),
+  );
+}

@@ -1,0 +1,64 @@
+// The unsaved edits of the notes. Each remembers the text that it replaces, so that it overwrites no other.
+import type { Meeting } from "../../core/types";
+
+export interface Edit {
+  typed: string;
+  /** The stored text when typing began. */
+  read: string;
+}
+
+/** By the names that the API gives its fields: `notes`, `items.<id>` and `declarations.<id>`. */
+export type Edits = Record<string, Edit>;
+
+export function storedTexts({ notes, items }: Meeting): Record<string, string> {
+  const votes = items.flatMap((item) => [...item.votes, ...item.amendments.flatMap((one) => one.votes)]);
+  return Object.fromEntries([
+    ["notes", notes],
+    ...items.map(({ id, note }) => [`items.${id}`, note]),
+    ...votes.map(({ proposalId, declaration }) => [`declarations.${proposalId}`, declaration]),
+  ]);
+}
+
+/** The edits that differ from what is stored. A draft of an earlier release has only the typed texts. */
+export function openEdits(draft: Record<string, Edit | string>, meeting: Meeting): Edits {
+  return Object.fromEntries(
+    Object.entries(storedTexts(meeting)).flatMap(([name, stored]) => {
+      const kept = draft[name];
+      const edit = typeof kept === "string" ? { typed: kept, read: stored } : kept;
+      return edit && edit.typed !== stored && edit.typed !== edit.read ? [[name, edit]] : [];
+    }),
+  );
+}
+
+/** The name of the first edit whose stored text has changed since typing began. */
+export function conflictIn(edits: Edits, meeting: Meeting): string | undefined {
+  const stored = storedTexts(meeting);
+  return Object.entries(edits).find(([name, { read }]) => read !== stored[name])?.[0];
+}
+
+export function notesRequest(edits: Edits) {
+  const texts = (side: keyof Edit) => {
+    const below = (prefix: string) =>
+      Object.fromEntries(
+        Object.entries(edits).flatMap(([name, edit]) =>
+          name.startsWith(prefix) ? [[name.slice(prefix.length), edit[side]]] : [],
+        ),
+      );
+    const { notes } = edits;
+    return { ...(notes && { notes: notes[side] }), items: below("items."), declarations: below("declarations.") };
+  };
+  return { ...texts("typed"), replaces: texts("read") };
+}
+
+/** After `sent` was stored: what was typed meanwhile stays, and now replaces the stored text. */
+export function afterSaving(current: Edits, sent: Edits, saved: Meeting): Edits {
+  const stored = storedTexts(saved);
+  return Object.fromEntries(
+    Object.entries(current).flatMap(([name, edit]) => {
+      if (sent[name] === undefined) {
+        return [[name, edit]];
+      }
+      return sent[name].typed === edit.typed ? [] : [[name, { ...edit, read: stored[name] ?? "" }]];
+    }),
+  );
+}

@@ -1,0 +1,56 @@
+// Keeps the unsaved notes of a meeting as a draft, and saves them.
+import { useRef } from "preact/hooks";
+import { api } from "../../../../api/client";
+import { Problem } from "../../../../api/problem";
+import { useDraft } from "../../../../components/form/drafts";
+import type { LiveMeeting } from "../../core/use-meeting";
+import { afterSaving, conflictIn, type Edit, type Edits, notesRequest, openEdits, storedTexts } from "./notes-edits";
+
+export interface Notes {
+  stored: Record<string, string>;
+  edits: Edits;
+  /** Whether another officer has changed one of the edited texts. */
+  hasConflict: boolean;
+  edit(name: string, edit: Edit): void;
+  /**
+   * Stores `defaultNotes` too, if the general notes are empty. False if another officer has changed one of the texts.
+   * The form then shows both.
+   */
+  save(defaultNotes?: string): Promise<boolean>;
+}
+
+export function useNotes({ meeting, apply }: LiveMeeting): Notes {
+  const [draft, setDraft] = useDraft<Record<string, Edit | string>>(`minutes/${meeting.id}`, {});
+  const edits = openEdits(draft, meeting);
+  const latest = useRef(edits);
+  latest.current = edits;
+  const path = { id: meeting.id };
+  const edit = (name: string, next: Edit) => setDraft({ ...latest.current, [name]: next });
+  const save = async (defaultNotes = "") => {
+    const stored = meeting.notes ?? "";
+    const { notes: { typed, read } = { typed: stored, read: stored } } = latest.current;
+    if (defaultNotes && !typed) {
+      latest.current = { ...latest.current, notes: { typed: defaultNotes, read } };
+      setDraft(latest.current);
+    }
+    const sent = latest.current;
+    try {
+      if (Object.keys(sent).length > 0) {
+        const { data } = await api.patch("/api/v1/meetings/{id}/notes", { path, body: notesRequest(sent) });
+        setDraft(afterSaving(latest.current, sent, data));
+        apply(data);
+      }
+      return true;
+    } catch (problem) {
+      if (!(problem instanceof Problem) || problem.code !== "text-changed") {
+        throw problem;
+      }
+      // Asking for a later version gets past the caches.
+      const { data } = await api.get("/api/v1/meetings/{id}", { path, query: { version: meeting.version + 1 } });
+      apply(data);
+      document.getElementsByName(conflictIn(sent, data) ?? "")[0]?.focus();
+      return false;
+    }
+  };
+  return { stored: storedTexts(meeting), edits, hasConflict: conflictIn(edits, meeting) !== undefined, edit, save };
+}

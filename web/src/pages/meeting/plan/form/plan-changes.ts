@@ -1,0 +1,53 @@
+// Compares a corrected plan with the notice that was sent.
+
+import type { ItemRequest } from "../../agenda/item-values";
+import { isSame } from "../../agenda/keep-stored";
+import { USUAL_LENGTH } from "../plan-facts";
+import type { Plan } from "../stored-plan";
+
+const DETAILS = [
+  "title",
+  "form",
+  "startsAt",
+  "endsAt",
+  "place",
+  "joining",
+  "convener",
+  "message",
+  "quorum",
+  "proxyLimit",
+  "paper",
+] as const;
+
+export type Detail = (typeof DETAILS)[number];
+
+export interface PlanChanges {
+  details: Detail[];
+  /** An added item has no `before`, and a removed one no `after`. */
+  items: { before: ItemRequest | undefined; after: ItemRequest | undefined }[];
+  isReordered: boolean;
+  hasOtherOfficers: boolean;
+}
+
+export function changesOf(before: Plan, after: Plan): PlanChanges {
+  const lengthOf = ({ startsAt, endsAt }: Plan) =>
+    endsAt ? Date.parse(endsAt) - Date.parse(startsAt ?? "") : USUAL_LENGTH;
+  // An end that moves with the start is no news.
+  const compared = (plan: Plan, name: Detail) =>
+    name === "endsAt" ? lengthOf(plan) : name === "startsAt" ? Date.parse(plan.startsAt ?? "") : plan[name];
+  const within = ({ items }: Plan, item: ItemRequest) => items.find(({ id }) => id !== undefined && id === item.id);
+  const orderOf = ({ items }: Plan, other: Plan) => items.flatMap((item) => within(other, item)?.id ?? []);
+  return {
+    details: DETAILS.filter((name) => !isSame(compared(before, name), compared(after, name))),
+    items: [
+      ...after.items.map((item) => ({ before: within(before, item), after: item })),
+      ...before.items.filter((item) => !within(after, item)).map((item) => ({ before: item, after: undefined })),
+    ].filter((pair) => !isSame(pair.before, pair.after)),
+    isReordered: !isSame(orderOf(before, after), orderOf(after, before)),
+    hasOtherOfficers: !isSame(before.officers, after.officers),
+  };
+}
+
+/** Members get a mail for every change but that of the officers. */
+export const changesNotice = ({ details, items, isReordered }: PlanChanges) =>
+  details.length > 0 || items.length > 0 || isReordered;

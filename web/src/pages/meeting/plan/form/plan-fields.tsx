@@ -1,0 +1,147 @@
+import { Checkbox } from "../../../../components/form/checkbox";
+import { Field, Select, TextArea } from "../../../../components/form/field";
+import { FoldedFields } from "../../../../components/form/folded-fields";
+import { formatZone, localZone } from "../../../../i18n/dates";
+import { messages } from "../../../../i18n/messages";
+import { zoneOf } from "../../../write/draft/draft-values";
+import { effectiveRules } from "../../../write/draft-rules";
+import { TEXT_LIMITS } from "../../../write/validation";
+import { AgendaFields } from "../../agenda/agenda-fields";
+import { withQuorum } from "../../agenda/item-values";
+import { SpaceFactsContext, useSpaceFacts } from "../../agenda/with-space-facts";
+import type { Meeting } from "../../core/types";
+import type { Register } from "../../register/use-register";
+import { OfficerFields } from "../officer-fields";
+import { hasPlace, hasTwoOfficers, isOnline } from "../plan-facts";
+import { NO_QUORUM } from "../stored-plan";
+import { allowsPaper, type PlanValues } from "./plan-values";
+import { QuorumField } from "./quorum-field";
+
+const text = messages<typeof import("../../../../i18n/meeting-plan.en.json")>("meeting-plan");
+const writeText = messages<typeof import("../../../../i18n/write.en.json")>("write");
+
+const FORMS = ["HALL", "ONLINE", "HYBRID", "POSTAL"] as const;
+
+interface Props {
+  values: PlanValues;
+  /** The meeting, if its notice has been sent. */
+  sent: Meeting | undefined;
+  register: Register | undefined;
+  change(changed: Partial<PlanValues>): void;
+}
+
+type TextName = "title" | "convener" | "message" | "startsAt" | "endsAt" | "place" | "joining" | "proxyLimit";
+
+/** The fields of a notice. Once a postal vote is sent, only its wording and its address can change. */
+export function PlanFields({ values, sent, register, change }: Props) {
+  const facts = useSpaceFacts();
+  const bound = (name: TextName) => ({
+    name,
+    value: values[name],
+    onInput: ({ currentTarget }: { currentTarget: { value: string } }) => change({ [name]: currentTarget.value }),
+  });
+  const zone = zoneOf(facts.settings);
+  const time = { type: "datetime-local", dir: "ltr", hint: zone !== localZone() && formatZone(zone) } as const;
+  const isPostal = values.form === "POSTAL";
+  const head = (
+    <div class="field-grid">
+      <Field {...bound("title")} label={writeText("title")} maxLength={TEXT_LIMITS.title} required />
+      <Field {...bound("convener")} label={text("convener")} placeholder={text("convener.example")} maxLength={200} />
+    </div>
+  );
+  const message = (
+    <FoldedFields title={text(values.message === "" ? "message.add" : "message.edit")}>
+      <TextArea {...bound("message")} label={text("message")} maxLength={5000} />
+    </FoldedFields>
+  );
+  const returnAddress = isPostal && allowsPaper(values) && <Field {...bound("place")} label={text("return-address")} />;
+  if (isPostal && sent) {
+    return (
+      <>
+        <p class="quiet">{text("correct.postal")}</p>
+        {head}
+        {message}
+        {returnAddress}
+      </>
+    );
+  }
+  const start = (
+    <Field
+      {...bound("startsAt")}
+      {...time}
+      label={isPostal ? writeText("start") : text("start")}
+      required={!isPostal}
+    />
+  );
+  const end = <Field {...bound("endsAt")} {...time} label={writeText("end")} required={isPostal} />;
+  // The start of a live meeting would stay behind as the late start of a postal one.
+  const chooseForm = (form: PlanValues["form"]) =>
+    change({
+      form,
+      ...((form === "POSTAL") !== isPostal &&
+        (isPostal ? { startsAt: values.endsAt, endsAt: "" } : { startsAt: "", endsAt: values.startsAt })),
+    });
+  // A notice has fixed its quorum, and keeps it if a correction names none.
+  const usual = (sent ? sent.details.quorum : effectiveRules(null, facts.settings).quorum) ?? NO_QUORUM;
+  return (
+    <>
+      {head}
+      <div class="field-grid">
+        <Select
+          name="form"
+          label={text("form")}
+          value={values.form}
+          onChange={({ currentTarget }) => chooseForm(currentTarget.value as PlanValues["form"])}
+        >
+          {FORMS.filter((form) => !sent || form !== "POSTAL").map((form) => (
+            <option key={form} value={form}>
+              {text(`form.${form}`)}
+            </option>
+          ))}
+        </Select>
+        {isPostal ? end : start}
+      </div>
+      {hasPlace(values.form) && <PlaceField {...bound("place")} />}
+      {isOnline(values.form) && <TextArea {...bound("joining")} label={text("joining")} rows={2} required />}
+      {message}
+      <SpaceFactsContext.Provider value={withQuorum(facts, values.quorum ?? usual)}>
+        <AgendaFields value={values.agenda} register={register} onChange={(agenda) => change({ agenda })} />
+      </SpaceFactsContext.Provider>
+      <OfficerFields spaceId={facts.space.id} value={values.officers} onChange={(officers) => change({ officers })} />
+      <div class="field-grid">
+        <QuorumField
+          value={values.quorum}
+          usual={usual}
+          scale={sent ?? facts.space}
+          onChange={(quorum) => change({ quorum: quorum ?? sent?.details.quorum ?? null })}
+        />
+        <Field
+          {...bound("proxyLimit")}
+          label={text("proxies")}
+          type="number"
+          placeholder={text("proxies.any")}
+          hint={isPostal && values.startsAt === "" && text("proxies.start")}
+        />
+      </div>
+      <Checkbox
+        name="paper"
+        label={text("paper")}
+        {...(!hasTwoOfficers(values.officers) && { hint: text("flaw.paper") })}
+        isOn={allowsPaper(values)}
+        onChange={(paper) => change({ paper })}
+      />
+      {returnAddress}
+      {isPostal ? start : <FoldedFields title={writeText("more")}>{end}</FoldedFields>}
+    </>
+  );
+}
+
+/** A program can store a place of several lines, which an input would run together. */
+function PlaceField(field: {
+  name: string;
+  value: string;
+  onInput(event: { currentTarget: { value: string } }): void;
+}) {
+  const Control = field.value.includes("\n") ? TextArea : Field;
+  return <Control {...field} label={text("place")} maxLength={500} required />;
+}

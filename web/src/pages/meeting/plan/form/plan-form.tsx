@@ -1,0 +1,164 @@
+import "../../../chunks/plan";
+import { useState } from "preact/hooks";
+import { account } from "../../../../api/account/session";
+import { api } from "../../../../api/client";
+import { useGet } from "../../../../api/queries";
+import { useIdempotencyKey } from "../../../../api/use-idempotency-key";
+import { useDraft } from "../../../../components/form/drafts";
+import { TextArea } from "../../../../components/form/field";
+import { Form } from "../../../../components/form/form";
+import { ignoreEnter } from "../../../../components/form/ignore-enter";
+import { lazy } from "../../../../components/loading/lazy";
+import { confirm } from "../../../../components/overlay/dialog";
+import { toast } from "../../../../components/overlay/toast";
+import { messages } from "../../../../i18n/messages";
+import { throwIfInvalid } from "../../../write/validation";
+import { rethrowAt } from "../../agenda/item-values";
+import { isSame } from "../../agenda/keep-stored";
+import { useSpaceFacts, WithSpaceFacts } from "../../agenda/with-space-facts";
+import type { Meeting } from "../../core/types";
+import type { LiveMeeting } from "../../core/use-meeting";
+import type { Register } from "../../register/use-register";
+import { WithRegister } from "../../register/with-register";
+import { explainRefusal, planField } from "../plan-errors";
+import { announceCorrection, Consequences, savePlan } from "../save-plan";
+import { type Plan, storedPlan } from "../stored-plan";
+import { draftKey } from "./draft-key";
+import { changesNotice, changesOf } from "./plan-changes";
+import { PlanFields } from "./plan-fields";
+import { allowsPaper, emptyPlan, planOf, planRequest, restoredPlan } from "./plan-values";
+import { validateCorrection, validatePlan } from "./validate-plan";
+
+const text = messages<typeof import("../../../../i18n/meeting-plan.en.json")>("meeting-plan");
+
+const ChangeList = lazy(() => import("./change-list"), [], null, "at-once");
+
+interface Props {
+  spaceId: string;
+  /** The draft or the notice, if it is on the server. */
+  live?: LiveMeeting;
+  /** Called when the input is saved or discarded. */
+  onDone(meeting: Meeting): unknown;
+}
+
+/** The one form of a meeting, for its draft and for corrections. The device keeps its input until the server has it. */
+export default function PlanForm(props: Props) {
+  const { spaceId, live } = props;
+  return (
+    <WithSpaceFacts spaceId={spaceId}>
+      {() =>
+        live ? (
+          <WithRegister live={live}>{(register) => <LoadedForm {...props} register={register} />}</WithRegister>
+        ) : (
+          <LoadedForm {...props} />
+        )
+      }
+    </WithSpaceFacts>
+  );
+}
+
+function LoadedForm({ spaceId, live, register, onDone }: Props & { register?: Register }) {
+  const facts = useSpaceFacts();
+  const keyOf = useIdempotencyKey();
+  const meeting = live?.meeting;
+  const sent = meeting?.state === "DRAFT" ? undefined : meeting;
+  const [initial] = useState(() =>
+    meeting ? planOf(storedPlan(meeting, facts), facts) : emptyPlan(account.value?.id ?? "", facts),
+  );
+  const [kept, setValues, clear] = useDraft(draftKey(meeting, spaceId), initial);
+  const typed = restoredPlan(initial, kept, facts);
+  const hasAddressless = useHasAddressless(spaceId, typed.form === "ONLINE" && typed.paper === null && !meeting);
+  const values = hasAddressless ? { ...typed, paper: allowsPaper(typed, true) } : typed;
+
+  const save = (plan: Plan) =>
+    live
+      ? savePlan(live, plan, values.reason)
+      : api.post("/api/v1/meetings", { body: { ...plan, spaceId }, key: keyOf(plan) }).then(({ data }) => data);
+  /** Asks before it sends a correction, and before it replaces what another officer has saved. */
+  const isConfirmed = (after: Plan, before: Plan, { scale }: LiveMeeting) => {
+    const isOutdated = !isSame(values.stored, before);
+    const body = (
+      <>
+        {isOutdated && <p role="alert">{text("changes.meanwhile")}</p>}
+        <ChangeList {...{ before: sent ? before : withIdsOf(values.stored, before), after, facts, scale, register }} />
+        {sent && changesNotice(changesOf(before, after)) && (
+          <Consequences
+            meeting={sent}
+            register={register}
+            newStart={after.startsAt === before.startsAt ? null : after.startsAt}
+          />
+        )}
+      </>
+    );
+    return (
+      (!sent && !isOutdated) ||
+      confirm({ title: text("changes"), body, action: text(sent ? "correct.send" : "changes.replace") })
+    );
+  };
+  const submit = async () => {
+    throwIfInvalid([...validatePlan(values), ...(sent ? validateCorrection(values, sent) : [])]);
+    const plan = planRequest(values, facts);
+    if (live && values.stored && isSame(plan, values.stored)) {
+      if (sent) {
+        toast(text("changes.none"));
+      }
+      return leave(live.meeting);
+    }
+    const before = meeting && storedPlan(meeting, facts);
+    if (!live || !before || (await isConfirmed(plan, before, live))) {
+      const saved = await save(plan).catch(rethrowAt(planField));
+      await leave(saved);
+      if (sent && before) {
+        await announceCorrection(saved, changesNotice(changesOf(before, plan)) ? register : undefined);
+      }
+    }
+  };
+  const leave = (saved: Meeting) => {
+    clear();
+    return onDone(saved);
+  };
+  const cancel = meeting && (
+    <button type="button" class="button" onClick={() => leave(meeting)}>
+      {text("discard-changes")}
+    </button>
+  );
+  const change = (changed: Partial<typeof values>) => setValues({ ...typed, ...changed });
+  return (
+    <div class="draft officers" onKeyDownCapture={ignoreEnter}>
+      <Form action={text("next")} onSubmit={submit} secondaryAction={cancel} errorText={explainRefusal(meeting)}>
+        {meeting?.origin && !sent && (
+          <p class="quiet">{text(meeting.origin.kind === "COPY" ? "copy.check" : "second.check")}</p>
+        )}
+        <PlanFields {...{ values, sent, register, change }} />
+        {sent && (
+          <TextArea
+            name="reason"
+            label={text("reason")}
+            rows={2}
+            maxLength={5000}
+            value={values.reason}
+            onInput={({ currentTarget }) => change({ reason: currentTarget.value })}
+          />
+        )}
+      </Form>
+    </div>
+  );
+}
+
+/** A draft's items get new ids at each save, so they are compared by their titles. */
+function withIdsOf(read: Plan | null, plan: Plan): Plan {
+  const items = plan.items.map((item) => ({
+    ...item,
+    id: read?.items.find(({ title }) => title === item.title)?.id ?? "",
+  }));
+  return { ...plan, items };
+}
+
+/** It looks at the first members only. The check of the draft looks at all of them. */
+function useHasAddressless(spaceId: string, isNeeded: boolean): boolean {
+  const members = useGet(isNeeded ? "/api/v1/spaces/{idOrSlug}/members" : null, {
+    path: { idOrSlug: spaceId },
+    query: { limit: 100 },
+  });
+  return isNeeded && !!members.data?.items.some(({ addressless }) => addressless);
+}
