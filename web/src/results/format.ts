@@ -5,6 +5,7 @@ import { Ratio } from "../count/ratio";
 import { messages } from "../i18n/messages";
 import { formatShare } from "../i18n/numbers";
 import { formatAmount, unitWeight, type WeightScale, withUnit } from "../i18n/weights";
+import { resultKindOf } from "./result-kinds";
 import type { TallyViewModel } from "./view-model";
 
 const text = messages<typeof import("../i18n/result.en.json")>("result");
@@ -41,12 +42,12 @@ export function formatMajority({ approval }: Rules): string | null {
     : (text.find(`majority.${name}`) ?? text("majority", { share: formatRatioShare(share, Ratio.of(1n)) }));
 }
 
-/** Gives a token vote short amounts, unless rounding would make a score look equal to another, or to a threshold. */
+/** Shortens large amounts if the kind of vote does so, unless a score would then equal another, or a threshold. */
 export function withShortAmounts(model: TallyViewModel): TallyViewModel {
   const shorten = (scale: WeightScale) => ({ ...scale, short: true });
   const isLarge = (value: Ratio) =>
     formatScore(value, shorten(model.scoreScale)) !== formatScore(value, model.scoreScale);
-  if (!model.rules.token || !model.scores.some(({ value }) => isLarge(value))) {
+  if (!resultKindOf(model.rules).shortensAmounts || !model.scores.some(({ value }) => isLarge(value))) {
     return model;
   }
   const values = [

@@ -7,6 +7,7 @@ import { shortfalls } from "../count/shortfalls";
 import { messages } from "../i18n/messages";
 import { formatList } from "../i18n/numbers";
 import { formatMajority, formatRatioShare, formatScore, formatScoreWithUnit, formatVotes } from "./format";
+import { resultKindOf } from "./result-kinds";
 import { formatOptionShare } from "./shares";
 import { formatRequired } from "./threshold-list";
 import type { TallyViewModel } from "./view-model";
@@ -32,13 +33,14 @@ export function summarizeResult(
   if (decidesNothing(result)) {
     return { headline: text("no-ballots"), why: text("why.NO_BALLOTS") };
   }
-  const why =
-    result.sealed === "FEW_BALLOTS"
-      ? text(model.rules.paper ? "why.FEW_ONLINE" : model.rules.token ? "why.FEW_BALLOTS.token" : "why.FEW_BALLOTS", {
-          least: Number(model.rules.leastBallots),
-        })
-      : whyOf(result, decidedBy, model);
+  const why = result.sealed === "FEW_BALLOTS" ? whyTooFew(model) : whyOf(result, decidedBy, model);
   return { headline: headlineOf(result, decidedBy), why: result.sealed ? `${why} ${sealedOf(result, model)}` : why };
+}
+
+function whyTooFew({ rules }: TallyViewModel): string {
+  const values = { least: Number(rules.leastBallots) };
+  const key = rules.paper ? "why.FEW_ONLINE" : "why.FEW_BALLOTS";
+  return text.find(`${key}.${resultKindOf(rules).wording}`, values) ?? text(key, values);
 }
 
 /** A sealed result has no chart or table that would name its options. */
@@ -110,7 +112,7 @@ function whyOf(result: ResultDocument, decidedBy: Schemas["DecidedBy"], model: T
   switch (decidedBy) {
     case "QUORUM":
       return (
-        (model.rules.token && text.find(`why.${result.quorum.base}.token`, bar("quorum", formatScore))) ??
+        text.find(`why.${result.quorum.base}.${resultKindOf(model.rules).wording}`, bar("quorum", formatScore)) ??
         text.find(`why.${result.quorum.base}`, bar("quorum", formatScore)) ??
         text("why.QUORUM", bar("quorum", formatScore))
       );

@@ -55,7 +55,7 @@ export function ResultView({ result, rules, decidedBy, scale = {}, paper, hall }
             <>
               {turnout.details && <p class="quiet small">{turnout.details}</p>}
               {shown !== model && <p class="quiet small">{describeTurnout(result, model).sentence}</p>}
-              <ThresholdList thresholds={model.thresholds} ofToken={!!rules.token} />
+              <ThresholdList thresholds={model.thresholds} rules={rules} />
               {hasTable && <ResultTable model={model} result={result} />}
             </>
           )}

@@ -3,13 +3,14 @@ import type { Schemas } from "../api/types";
 import type { ResultDocument } from "../count/model";
 import { messages } from "../i18n/messages";
 import { formatAmount, formatWeight, unitWeight } from "../i18n/weights";
+import { resultKindOf } from "./result-kinds";
 import type { TallyViewModel } from "./view-model";
 
 const text = messages<typeof import("../i18n/result.en.json")>("result");
 
 export interface Turnout {
   sentence: string;
-  /** What a hall need not read. */
+  /** Further numbers, which the projector in a hall leaves out. */
   details: string;
 }
 
@@ -50,15 +51,14 @@ function ofAllVoters({ cast, eligible }: ResultDocument, { scale, rules }: Tally
     BigInt(cast.weight) === BigInt(cast.ballots) * unit &&
     BigInt(eligible.weight) === BigInt(eligible.voters) * unit &&
     !eligible.proxyBallots;
-  return text(
-    rules.token ? "turnout.token" : isOneEach ? "turnout.plain" : scale.weightUnit ? "turnout.unit" : "turnout",
-    {
-      count: Number(cast.ballots) - Number(eligible.proxyBallots ?? 0),
-      voters: BigInt(eligible.voters),
-      votes: formatAmount(cast.weight, scale),
-      all: formatWeight(eligible.weight, scale),
-    },
-  );
+  const values = {
+    count: Number(cast.ballots) - Number(eligible.proxyBallots ?? 0),
+    voters: BigInt(eligible.voters),
+    votes: formatAmount(cast.weight, scale),
+    all: formatWeight(eligible.weight, scale),
+  };
+  const key = isOneEach ? "turnout.plain" : scale.weightUnit ? "turnout.unit" : "turnout";
+  return text.find(`turnout.${resultKindOf(rules).wording}`, values) ?? text(key, values);
 }
 
 /** A member who is represented counts as having voted. If their number is unknown, it gives the weight instead. */
@@ -69,8 +69,4 @@ function ofThosePresent({ cast, eligible }: ResultDocument, { scale, rules }: Ta
   return voted === undefined
     ? text("turnout.hall.weight", { votes: formatAmount(cast.weight, scale), all: formatWeight(weight, scale) })
     : text("turnout.hall", { voted: BigInt(voted), of: BigInt(voters) });
-}
-
-export function hallOf({ meeting }: Pick<Schemas["Proposal"], "meeting">): InHall | undefined {
-  return meeting && meeting.form !== "POSTAL" ? {} : undefined;
 }

@@ -11,12 +11,13 @@ const QUAY = idOf("Open the north quay to swimmers in summer");
 
 const PAGE = `
   import { h, render } from "preact";
+  import { voteKindOf } from "./pages/proposal/kind/vote-kinds";
   import { VotePanel } from "./pages/proposal/vote/vote-panel";
   import { loadMessages } from "./i18n/messages";
   await loadMessages(["common"], "en");
   const proposal = await (await fetch("/api/v1/proposals/${QUAY}")).json();
   const voter = { id: location.search.slice(1), space: { name: "Sailors", visibility: "PRIVATE" } };
-  render(h(VotePanel, { proposal, voter }), document.body);`;
+  render(h(VotePanel, { proposal, kind: voteKindOf(proposal), voter }), document.body);`;
 
 const script = buildSync({
   stdin: { contents: PAGE, resolveDir: fileURLToPath(new URL("../../src", import.meta.url)) },

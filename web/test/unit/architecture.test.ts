@@ -1,7 +1,7 @@
 // Checks that the imports in `src/` run one way.
 import { readdirSync, readFileSync } from "node:fs";
 import { dirname, join } from "node:path";
-import { expect, it } from "vitest";
+import { describe, expect, it } from "vitest";
 
 type Import = readonly [from: string, to: string];
 
@@ -97,4 +97,27 @@ it.each([
 
 it("calls a wallet only in wallet/", () => {
   expect(new Set(filesWith(/\.provider\b|\brequestHex\b/).map(topOf))).toEqual(new Set(["wallet"]));
+});
+
+describe("the ordinary files of the pages of a proposal and a space", () => {
+  const KIND_FOLDERS = /\/(meeting|token)\/|^wallet\/|^connected\/(meeting|token)-/;
+  /** The verifier in audit/ shows what an archive holds, and has no proposal from which to choose a kind. */
+  const PAGES = /^(pages\/(proposal(?!\/audit\/)|space)|results|components\/list)\/|^connected\/vote-card$/;
+  /** Reading or destructuring the fields that tell the kind. Keys of messages, such as "turnout.token", are not. */
+  const ASKS_FOR_KIND = /(?<!["`][\w.-]*)\.(token|meeting)\b|[{,]\s+(token|meeting)\s*[,:}]/;
+  const isOrdinary = (name: string) => PAGES.test(name) && !KIND_FOLDERS.test(name);
+  const CHOOSERS = ["pages/proposal/kind/vote-kinds", "pages/space/kind/entry-kinds", "pages/space/kind/space-kinds"];
+
+  it("import the parts of meetings and tokens only where a kind is chosen", () => {
+    const importers = allImports.filter(([from, to]) => isOrdinary(from) && KIND_FOLDERS.test(to));
+
+    expect([...new Set(importers.map(([from]) => from))].sort()).toEqual(CHOOSERS);
+  });
+
+  it("ask for the kind only there", () => {
+    // The turnout is a page of its own. Choosing a kind would cost it further requests for two sentences.
+    const others = ["pages/proposal/turnout/turnout", "results/result-kinds"];
+
+    expect(filesWith(ASKS_FOR_KIND).filter(isOrdinary)).toEqual([...CHOOSERS, ...others].sort());
+  });
 });

@@ -6,12 +6,11 @@ import { FileAccessContext } from "../../components/file/file-access";
 import { Await } from "../../components/loading/await";
 import { lazy } from "../../components/loading/lazy";
 import { Skeleton } from "../../components/loading/skeleton";
-
 import { Page } from "../../components/page/page";
-
 import { signedUrlOf } from "../../files/signed-url-of";
 import { formatTime } from "../../i18n/dates";
 import { messages } from "../../i18n/messages";
+import { voteKindOf } from "../proposal/kind/vote-kinds";
 import { ProposalText } from "../proposal/proposal-text";
 import { VotePanel } from "../proposal/vote/vote-panel";
 
@@ -50,7 +49,7 @@ export function LinkBallot({
               <ProposalText proposal={proposal} />
               {!resultOnly && (
                 <div id="vote" tabIndex={-1}>
-                  <VotePanel proposal={proposal} voter={{ id: voter.id, space }} />
+                  <VotePanel proposal={proposal} kind={voteKindOf(proposal)} voter={{ id: voter.id, space }} />
                 </div>
               )}
             </FileAccessContext.Provider>

@@ -2,14 +2,15 @@ import type { Schemas } from "../../api/types";
 import { Notice } from "../../components/page/notice";
 import { PersonName } from "../../connected/person";
 import { messages } from "../../i18n/messages";
+import type { VoteProps } from "./kind/vote-kind";
 
 const text = messages<typeof import("../../i18n/proposal.en.json")>("proposal");
 
-/** Cancels a vote that cannot have a result. */
+/** The id under which the platform itself cancels a vote that cannot have a result. */
 const PLATFORM = "00000000-0000-0000-0000-000000000000";
 
 /** The one notice above a proposal's text: that it is a draft, was stopped, or belongs to a runoff. */
-export function ProposalNotices({ proposal, canPropose }: { proposal: Schemas["Proposal"]; canPropose: boolean }) {
+export function ProposalNotices({ proposal, kind, canPropose }: VoteProps & { canPropose: boolean }) {
   const { id, authorId, state, cancellation, veto, runoffOf, runoffProposalId } = proposal;
   if (state === "DRAFT") {
     return <Notice remedy={link(`/write/${id}`, text("draft.write"))}>{text("draft")}</Notice>;
@@ -23,15 +24,11 @@ export function ProposalNotices({ proposal, canPropose }: { proposal: Schemas["P
     );
   }
   if (cancellation) {
-    return (
-      <StoppedNotice
-        kind={cancellation.by === authorId && !proposal.meeting ? "withdrawn" : "canceled"}
-        stop={cancellation}
-      />
-    );
+    const message = cancellation.by === authorId ? kind.texts.stoppedByAuthor : "canceled";
+    return <StoppedNotice message={message} stop={cancellation} />;
   }
   if (veto) {
-    return <StoppedNotice kind="vetoed" stop={veto} />;
+    return <StoppedNotice message="vetoed" stop={veto} />;
   }
   if (runoffProposalId) {
     return (
@@ -55,13 +52,13 @@ const link = (href: string, label: string) => (
   </a>
 );
 
-/** Who stopped it and why. A link to a proposal at the end of the reason, as a correction leaves it, is a button. */
-function StoppedNotice({ kind, stop }: { kind: "withdrawn" | "canceled" | "vetoed"; stop: Schemas["Cancellation"] }) {
+/** Says who stopped the proposal and why. A correction ends the reason with a link, which becomes a button. */
+function StoppedNotice({ message, stop }: { message: Parameters<typeof text>[0]; stop: Schemas["Cancellation"] }) {
   const [, words, origin, path] = /^(.*) (\S+)(\/p\/[\da-f-]{36})$/.exec(stop.reason ?? "") ?? [];
   const successor = origin === location.origin && path;
   return (
     <Notice icon="close" remedy={successor && link(successor, text("successor"))}>
-      <p>{text.with(kind, { name: <PersonName id={stop.by} /> })}</p>
+      <p>{text.with(message, { name: <PersonName id={stop.by} /> })}</p>
       <blockquote dir="auto">{successor ? words : stop.reason}</blockquote>
     </Notice>
   );

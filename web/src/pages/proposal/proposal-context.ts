@@ -7,16 +7,19 @@ import type { Schemas } from "../../api/types";
 import type { Loaded } from "../../loaded";
 import { canModerate, isAtLeast, type Role } from "../../rules/roles";
 import { useStore } from "../../store";
+import type { VoteKind } from "./kind/vote-kind";
+import { spacePartsOf, voteKindOf } from "./kind/vote-kinds";
 import type { Viewer } from "./stop-actions";
 
 export interface ProposalContext extends Viewer {
+  kind: VoteKind;
   isAuthor: boolean;
   /** The ids of the owners and admins of a token space. */
   admins: readonly string[] | undefined;
   canPropose: boolean;
-  /** Joins an open token space, whose holders come to a vote without having done so; null in other spaces. */
+  /** Joins the space from this page; null if the space does not offer that. */
   follow: (() => Promise<void>) | null;
-  /** Whether they may hide comments and close the discussion. */
+  /** Whether the user may hide comments and close the discussion. */
   canModerate: boolean;
   /** Null for non-members, undefined while loading. */
   member: Schemas["OwnSpace"] | null | undefined;
@@ -27,7 +30,7 @@ export interface ProposalContext extends Viewer {
 const NO_ROLES: readonly Role[] = [];
 
 export function useProposalContext(
-  { authorId }: Schemas["Proposal"],
+  proposal: Schemas["Proposal"],
   { data, problem, reload }: Loaded<Schemas["SpaceOverview"]>,
 ): ProposalContext {
   const id = useStore(account)?.id ?? null;
@@ -39,11 +42,12 @@ export function useProposalContext(
     id,
     role: member?.role,
     member: isKnown ? member : undefined,
-    isAuthor: id === authorId,
+    kind: voteKindOf(proposal),
+    isAuthor: id === proposal.authorId,
     admins: data?.admins ?? undefined,
     canPropose: !!settings && isAtLeast(member?.role, settings.proposing.role),
     follow:
-      data?.space.token && data.space.joining === "OPEN"
+      data && spacePartsOf(data.space)?.offersFollowing
         ? () => api.post("/api/v1/spaces/{idOrSlug}/join", { path: { idOrSlug: data.space.id } }).then(reload)
         : null,
     canModerate: canModerate(member?.role),

@@ -18,6 +18,7 @@ import { OfficialBadge } from "../spaces/official-badge";
 import { ProposalByline } from "./byline";
 import type { CountedQuorum } from "./facts/fact-texts";
 import { ProposalFacts } from "./facts/proposal-facts";
+import { spacePartsOf } from "./kind/vote-kinds";
 import { ProposalNotices } from "./notices";
 import { useProposalContext } from "./proposal-context";
 import { ProposalText } from "./proposal-text";
@@ -31,8 +32,7 @@ const text = messages<typeof import("../../i18n/proposal.en.json")>("proposal");
 
 const ActionsSection = lazy(() => import("./actions/actions-section"), ["actions", "roles"], <ReservedSpace />);
 const SignaturesSection = lazy(() => import("./signatures"), ["roles"], <ReservedSpace />);
-const MeetingLine = lazy(() => import("./chaired/meeting-line"), ["meeting", "meeting-officers"], null, "at-once");
-const EndButtons = lazy(() => import("./chaired/end-buttons"), ["meeting"], null, "at-once");
+const EndButtons = lazy(() => import("./end-buttons"), ["meeting"], null, "at-once");
 const TurnoutLink = lazy(() => import("./turnout/turnout-link"), ["turnout"], null);
 const VersionHistory = lazy(
   () => import("./versions/version-history"),
@@ -69,8 +69,9 @@ export default function ProposalPage({ params: { id = "" } }: PageProps) {
   );
 }
 
-/** The space that decides, and the number of the proposal in it. Anyone can copy the name of a token space. */
+/** The space that decides, and the number of the proposal in it. */
 function SpaceAndNumber({ space, number }: { space: Schemas["Space"] | undefined; number: number }) {
+  const identity = spacePartsOf(space)?.identity;
   return (
     <>
       {space ? (
@@ -80,9 +81,9 @@ function SpaceAndNumber({ space, number }: { space: Schemas["Space"] | undefined
       ) : (
         "\u00a0"
       )}{" "}
-      {space?.token && (
+      {space && identity && (
         <>
-          <bdi dir="ltr">/s/{space.slug}</bdi> <OfficialBadge space={space} />{" "}
+          {identity} <OfficialBadge space={space} />{" "}
         </>
       )}
       · {text("number", { number })}
@@ -98,13 +99,14 @@ interface ContentProps {
 }
 
 function ProposalContent({ proposal: loaded, overview, reload, moveEnd }: ContentProps) {
-  // The proposal learns of a withdrawal a moment after the admin who has entered it.
+  // The server shows a candidate's withdrawal only after a moment, so the page applies it at once.
   const [withdrawn, setWithdrawn] = useState<number[]>([]);
   const proposal = withdrawn.length > (loaded.withdrawn?.length ?? 0) ? { ...loaded, withdrawn } : loaded;
   const [quorum, setQuorum] = useState<CountedQuorum>();
   const context = useProposalContext(proposal, overview);
   const space = overview.data?.space ?? null;
-  const isChaired = proposal.state === "ACTIVE" && proposal.rules?.ending?.chair && !proposal.meeting;
+  const { kind } = context;
+  const mayEnd = proposal.state === "ACTIVE" && kind.isEndedByAdmins && canManage(context.role);
   const isDraft = proposal.state === "DRAFT";
   // A link to a comment moves the focus there, which must not wait for the vote.
   const isLinked = location.hash !== "" && !isLinkToVote();
@@ -112,9 +114,9 @@ function ProposalContent({ proposal: loaded, overview, reload, moveEnd }: Conten
     <div class="proposal-main proposal-vote">
       {proposal.state === "SIGNING" && <SignaturesSection proposal={proposal} context={context} onChange={reload} />}
       <VoteAnchor title={proposal.title} followsText={!isVotingOver(proposal) && introOf(proposal).trim() !== ""}>
-        <VotePanel proposal={proposal} space={space} onQuorum={setQuorum} />
+        <VotePanel proposal={proposal} kind={kind} space={space} onQuorum={setQuorum} />
       </VoteAnchor>
-      {isChaired && canManage(context.role) && <EndButtons proposal={proposal} zone={context.zone} onMoved={moveEnd} />}
+      {mayEnd && <EndButtons proposal={proposal} zone={context.zone} onMoved={moveEnd} />}
       {canManage(context.role) && <TurnoutLink proposal={proposal} />}
     </div>
   );
@@ -122,9 +124,9 @@ function ProposalContent({ proposal: loaded, overview, reload, moveEnd }: Conten
     <SpaceFilesProvider space={space} canModerate={context.canModerate}>
       <ProposalByline proposal={proposal} admins={context.admins} />
       <div class="proposal-main proposal-notices">
-        {proposal.meeting && <MeetingLine {...{ proposal, context }} part={proposal.meeting} onChange={reload} />}
-        <ProposalNotices proposal={proposal} canPropose={context.canPropose} />
-        <PublishedNotice proposal={proposal} />
+        {kind.header?.(context, reload)}
+        <ProposalNotices proposal={proposal} kind={kind} canPropose={context.canPropose} />
+        <PublishedNotice proposal={proposal} kind={kind} />
       </div>
       <ProposalGrid>
         {isVotingOver(proposal) && vote}
@@ -148,7 +150,7 @@ function ProposalGrid({ children }: { children: ComponentChildren }) {
   return <div class={useHasScrolledPast() ? "proposal past" : "proposal"}>{children}</div>;
 }
 
-/** The proposal learns of a new end a moment after the admin who has moved it. */
+/** The server shows a new end only after a moment, so the page applies it at once. */
 function useMovedEnd(loaded: Schemas["Proposal"] | null) {
   const [moved, setMoved] = useState<{ from: string | undefined; to: string }>();
   const proposal = useMemo(

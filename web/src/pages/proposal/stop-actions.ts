@@ -14,24 +14,14 @@ export interface Viewer {
 export type StopAction = "withdraw" | "cancel" | "veto";
 
 export function allowedStopActions(
-  {
-    state,
-    authorId,
-    meeting,
-    rules,
-  }: Pick<Schemas["Proposal"], "state" | "authorId" | "meeting"> & Partial<Pick<Schemas["Proposal"], "rules">>,
-  viewer: Viewer,
+  { state, authorId }: Pick<Schemas["Proposal"], "state" | "authorId">,
+  { id, role, vetoRoles }: Viewer,
 ): StopAction[] {
-  const { id, role, vetoRoles } = viewer;
   const mayVeto = role !== undefined && vetoRoles.includes(role);
-  // In a hall, only a vote that may never get its result can be canceled.
-  if (meeting && meeting.form !== "POSTAL" && state !== "HELD" && !(state === "TALLYING" && rules?.secret)) {
-    return [];
-  }
   switch (state) {
     case "SIGNING":
     case "PENDING":
-      return id === authorId && !meeting ? ["withdraw"] : canModerate(role) || mayVeto ? ["cancel"] : [];
+      return id === authorId ? ["withdraw"] : canModerate(role) || mayVeto ? ["cancel"] : [];
     case "ACTIVE":
     case "TALLYING":
     case "HELD":

@@ -16,12 +16,7 @@ import { MemberRow } from "./members/member-row";
 
 const text = messages<typeof import("../../i18n/manage-members.en.json")>("manage-members");
 
-const LargestHolders = lazy(
-  () => import("../../connected/largest-holders"),
-  ["token-holders"],
-  <Skeleton />,
-  "at-once",
-);
+const LargestHolders = lazy(() => import("../space/token/largest-holders"), ["token-holders"], <Skeleton />, "at-once");
 
 /** The settings page that lists a space's members with their roles and weights, and its bans. */
 export default function MembersPage({ params: { slug = "" } }: PageProps) {

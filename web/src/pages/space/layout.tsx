@@ -13,24 +13,23 @@ import { Tabs } from "../../components/page/tabs";
 import { SpaceBanner } from "../../files/space-banner";
 import { messages } from "../../i18n/messages";
 import { roleText } from "../../rules/role-names";
-import { canManage, canModerate } from "../../rules/roles";
+import { canModerate } from "../../rules/roles";
 import { useStore } from "../../store";
 import { OfficialBadge } from "../spaces/official-badge";
 import { SpaceDescription } from "./description";
 import { InvitationNotice } from "./join/invitation-notice";
 import { JoinPanel } from "./join/join-panel";
-import { MemberActions, NewMeetingLink } from "./member-actions";
+import type { SpaceTab } from "./kind/space-kind";
+import { spaceKindOf } from "./kind/space-kinds";
+import { MemberActions } from "./member-actions";
+import type { SpaceContext } from "./space-context";
 import { SpaceUnavailable } from "./space-unavailable";
 
 const text = messages<typeof import("../../i18n/space.en.json")>("space");
 
-import type { SpaceContext } from "./space-context";
-
-type Tab = "proposals" | "meetings" | "members" | "rules" | "vote" | "delegates" | "log";
-
 interface Props {
   slug: string;
-  tab: Tab;
+  tab: SpaceTab;
   children(context: SpaceContext): ComponentChildren;
 }
 
@@ -41,7 +40,7 @@ export function SpaceLayout({ slug, tab, children }: Props) {
   const offer = useInvitation(slug, (data ?? problem) !== null && !member && !isGuest);
   useFocusOnChange(data && member !== null);
   // Render everything together, to avoid layout shift.
-  const context = useLastValue(
+  const loaded = useLastValue(
     data && offer.isKnown ? { space: data.space, member, settings: data.settings } : null,
     // Keep the page while a guest signs in, so that joining continues. Drop it on sign-out, as it may be private.
     !isGuest,
@@ -53,36 +52,24 @@ export function SpaceLayout({ slug, tab, children }: Props) {
   if (data === null && problem && offer.isKnown) {
     return <SpaceUnavailable problem={problem} invitation={offer.invitation} reload={changed} />;
   }
-  if (context === null) {
+  if (loaded === null) {
     return (
       <Page title={"\u00a0"} above={"\u00a0"}>
         <Skeleton rows={6} lines={3} />
       </Page>
     );
   }
+  const context = { ...loaded, kind: spaceKindOf(loaded) };
   // Only the first tab has the banner and description, so that the others fit on a phone.
   const isFirst = tab === "proposals";
-  const invite = tab === "members" &&
-    !context.space.token &&
-    canManage(context.member?.role) &&
-    !context.space.closed && (
-      <a class="button" href={`/s/${context.space.slug}/settings/invitations`}>
-        {text("invite")}
-      </a>
-    );
+  const ownActions = isFirst ? <MemberActions context={context} reload={changed} /> : context.kind.actions[tab];
   return (
     <Page
       title={context.space.name}
       top={isFirst && <SpaceBanner space={context.space} />}
       above={<SpaceFacts {...context} />}
       lead={isFirst && context.space.about && <SpaceDescription>{context.space.about}</SpaceDescription>}
-      actions={
-        context.member
-          ? invite ||
-            (tab === "meetings" && <NewMeetingLink {...context} />) ||
-            (isFirst && <MemberActions context={context} reload={changed} />)
-          : !offer.invitation && <JoinPanel space={context.space} onChange={changed} />
-      }
+      actions={context.member ? ownActions : !offer.invitation && <JoinPanel {...context} onChange={changed} />}
     >
       {context.space.closed && (
         <Notice icon="lock">
@@ -107,24 +94,13 @@ function SpaceFacts({ space, member }: SpaceContext) {
   );
 }
 
-function tabs({ space, member, settings }: SpaceContext, current: Tab) {
-  const base = `/s/${space.slug}`;
-  const all = [
-    { href: base, label: text("proposals"), isCurrent: current === "proposals" },
-    ...(space.token ? [] : [{ href: `${base}/meetings`, label: text("meetings"), isCurrent: current === "meetings" }]),
-    { href: `${base}/members`, label: text("members"), isCurrent: current === "members" },
-  ];
-  if (settings.settings.token?.delegation === "TOKEN") {
-    all.push({ href: `${base}/delegates`, label: text("delegates"), isCurrent: current === "delegates" });
-  } else if (member && !space.token) {
-    all.push({ href: `${base}/vote`, label: text("my-vote"), isCurrent: current === "vote" });
-  }
-  all.push({ href: `${base}/rules`, label: text("rules"), isCurrent: current === "rules" });
-  all.push({ href: `${base}/log`, label: text("log"), isCurrent: current === "log" });
-  if (canModerate(member?.role)) {
-    all.push({ href: `${base}/settings`, label: text("settings"), isCurrent: false });
-  }
-  return all;
+function tabs({ space, member, kind }: SpaceContext, current: SpaceTab) {
+  const names: (SpaceTab | "settings")[] = ["proposals", ...kind.tabs, "rules", "log"];
+  return names.concat(canModerate(member?.role) ? "settings" : []).map((name) => ({
+    href: name === "proposals" ? `/s/${space.slug}` : `/s/${space.slug}/${name}`,
+    label: text(name === "vote" ? "my-vote" : name),
+    isCurrent: name === current,
+  }));
 }
 
 /** An invitation that waits for an answer. Members and guests have none. */

@@ -1,13 +1,12 @@
 // The buttons for members in a space's header: write a proposal, delegate, leave.
 import { api } from "../../api/client";
-import type { Schemas } from "../../api/types";
 import { confirm } from "../../components/overlay/dialog";
 import { Menu } from "../../components/overlay/menu";
 import { toast } from "../../components/overlay/toast";
 import { Icon } from "../../components/picture/icon";
 import { describeError } from "../../i18n/errors";
 import { messages } from "../../i18n/messages";
-import { canManage, isAtLeast } from "../../rules/roles";
+import { isAtLeast } from "../../rules/roles";
 import { navigate } from "../../shell/router";
 import type { SpaceContext } from "./space-context";
 
@@ -18,7 +17,7 @@ export function canPropose({ space, member, settings }: SpaceContext): boolean {
 }
 
 export function MemberActions({ context, reload }: { context: SpaceContext; reload(): void }) {
-  const { space } = context;
+  const { space, kind } = context;
   return (
     <>
       {canPropose(context) ? (
@@ -28,16 +27,12 @@ export function MemberActions({ context, reload }: { context: SpaceContext; relo
       ) : (
         !space.closed && <a href={`/s/${space.slug}/rules`}>{text("write.not")}</a>
       )}
-      <NewMeetingLink {...context} />
+      {kind.actions.proposals}
       <Menu label={text("more")} button={<Icon name="more" />}>
-        {!space.token && (
-          <li>
-            <a href={`/s/${space.slug}/vote/give`}>{text("give")}</a>
-          </li>
-        )}
+        {kind.menuItems}
         <li>
-          <button type="button" onClick={() => leave(space, reload)}>
-            {text(space.token ? "unfollow" : "leave")}
+          <button type="button" onClick={() => leave(context, reload)}>
+            {text(kind.texts.leave)}
           </button>
         </li>
       </Menu>
@@ -45,26 +40,16 @@ export function MemberActions({ context, reload }: { context: SpaceContext; relo
   );
 }
 
-export function NewMeetingLink({ space, member }: SpaceContext) {
-  return canManage(member?.role) && !space.closed && !space.token ? (
-    <a class="button" href={`/s/${space.slug}/meetings/new`}>
-      {text("meetings.new")}
-    </a>
-  ) : null;
-}
-
-async function leave(space: Schemas["Space"], reload: () => void): Promise<void> {
-  const isPrivate = space.visibility === "PRIVATE";
-  const rejoinHint = isPrivate ? "leave.private" : space.joining === "OPEN" ? "leave.open" : "leave.closed";
+async function leave({ space, kind }: SpaceContext, reload: () => void): Promise<void> {
   const title = text("leave.title", { space: space.name });
-  const body = <p>{text(space.token ? "leave.token" : rejoinHint)}</p>;
-  if (!(await confirm({ title, body, action: text(space.token ? "unfollow" : "leave"), isDangerous: true }))) {
+  const body = <p>{text(kind.texts.leaveHint)}</p>;
+  if (!(await confirm({ title, body, action: text(kind.texts.leave), isDangerous: true }))) {
     return;
   }
   try {
     await api.post("/api/v1/spaces/{idOrSlug}/leave", { path: { idOrSlug: space.id } });
     toast(text("left", { space: space.name }));
-    await (isPrivate ? navigate("/spaces") : reload());
+    await (space.visibility === "PRIVATE" ? navigate("/spaces") : reload());
   } catch (problem) {
     toast(describeError(problem as Error), "danger");
   }

@@ -5,22 +5,19 @@ import { EmptyState } from "../../components/list/empty-state";
 import { PagedList } from "../../components/list/paged-list";
 import { SearchField } from "../../components/list/search-field";
 import { usePreviousWhileLoading } from "../../components/loading/await";
-import { lazy } from "../../components/loading/lazy";
 import { Menu } from "../../components/overlay/menu";
 import { Icon } from "../../components/picture/icon";
 import { type ApiState, shownState } from "../../components/text/badge";
-import { VoteCard } from "../../connected/vote-card";
 import { messages } from "../../i18n/messages";
 import { useUrlFilters } from "../../shell/use-url-filters";
 import { CalendarDialog } from "./calendar-dialog";
-import { entriesOf } from "./entries";
 import { EntrySections } from "./entry-sections";
+import { entriesOf, FilteredCard } from "./kind/entry-kinds";
 import type { SpaceContext } from "./space-context";
 import { STAGES, StateFilter } from "./state-filter";
 import { ChosenTopic, useTopics } from "./topic-filter";
 
 const text = messages<typeof import("../../i18n/space.en.json")>("space");
-const MeetingVoteCard = lazy(() => import("../../connected/meeting-vote-card"), ["meeting-card"], null, "at-once");
 
 /** The list of a space's proposals, with a search and filters for state and topic. */
 export function ProposalList({ context, query }: { context: SpaceContext; query: URLSearchParams }) {
@@ -71,13 +68,7 @@ export function ProposalList({ context, query }: { context: SpaceContext; query:
           keyOf={(vote) => vote.id}
           empty={<NothingFound onReset={() => filter({ q: "", label: "", state: "" })} />}
         >
-          {(vote) =>
-            vote.meeting ? (
-              <MeetingVoteCard id={vote.id} vote={vote} among={found.data ?? []} />
-            ) : (
-              <VoteCard {...vote} saysNotVoted={!!context.member} />
-            )
-          }
+          {(vote) => <FilteredCard vote={vote} among={found.data ?? []} isMember={!!context.member} />}
         </PagedList>
       ) : (
         <PagedList
@@ -93,11 +84,10 @@ export function ProposalList({ context, query }: { context: SpaceContext; query:
   );
 }
 
-/** The meetings of the space that may be current; null while they load. Those of members come with the page. */
-function useMeetings({ space, member }: SpaceContext): Schemas["MeetingSummary"][] | null {
-  const query = member ? { mine: true } : { spaceId: space.id };
-  const { data, problem } = useGet(space.token ? null : "/api/v1/meetings", { query });
-  return data?.items.filter(({ spaceId }) => spaceId === space.id) ?? (space.token || problem ? [] : null);
+/** The meetings of the space that may be current; null while they load. */
+function useMeetings({ space, kind: { meetingsQuery: query } }: SpaceContext): Schemas["MeetingSummary"][] | null {
+  const { data, problem } = useGet(query ? "/api/v1/meetings" : null, { query: query ?? {} });
+  return data?.items.filter(({ spaceId }) => spaceId === space.id) ?? (!query || problem ? [] : null);
 }
 
 function MoreMenu({

@@ -1,9 +1,6 @@
-import type { Schemas } from "../../api/types";
+import type { LoadedSpace, SpaceKind } from "./kind/space-kind";
 
 /** What the layout passes to the pages of a space. */
-export interface SpaceContext {
-  space: Schemas["Space"];
-  /** Null for guests and non-members. */
-  member: Schemas["OwnSpace"] | null;
-  settings: Schemas["SpaceSettingsVersion"];
+export interface SpaceContext extends LoadedSpace {
+  kind: SpaceKind;
 }

@@ -1,15 +1,6 @@
-import { lazy } from "../../components/loading/lazy";
-import { Skeleton } from "../../components/loading/skeleton";
 import type { PageProps } from "../../shell/router";
 import { SpaceLayout } from "./layout";
 import { ProposalList } from "./proposal-list";
-
-const TokenCard = lazy(
-  () => import("../../connected/token-card"),
-  ["problems", "token-space"],
-  <Skeleton rows={1} lines={3} />,
-  "at-once",
-);
 
 /** The main page of a space, which lists its proposals. */
 export default function SpacePage({ params: { slug = "" }, query }: PageProps) {
@@ -18,11 +9,7 @@ export default function SpacePage({ params: { slug = "" }, query }: PageProps) {
       <SpaceLayout slug={slug} tab="proposals">
         {(context) => (
           <>
-            {context.space.token && (
-              <div class="token-summary">
-                <TokenCard {...context.space.token} />
-              </div>
-            )}
+            {context.kind.summary}
             <ProposalList context={context} query={query} />
           </>
         )}

@@ -2,6 +2,7 @@
 import { describe, expect, it } from "vitest";
 import type { Schemas } from "../../../src/api/types";
 import { groupIntoThreads, withLocalChanges } from "../../../src/pages/proposal/discussion/threads";
+import { voteKindOf } from "../../../src/pages/proposal/kind/vote-kinds";
 import { allowedStopActions } from "../../../src/pages/proposal/stop-actions";
 import { millisUntilStateChange, timelineOf } from "../../../src/pages/proposal/timeline";
 import { diffWords } from "../../../src/pages/proposal/versions/diff";
@@ -55,7 +56,7 @@ describe("stopping a proposal", () => {
 
   it("is not for a moderator in a hall, nor for the chair as the author of a meeting's vote", () => {
     const inMeeting = (form, state, role) =>
-      allowedStopActions(proposal({ state, meeting: { form } }), { id: "ada", role, vetoRoles: [] });
+      voteKindOf(proposal({ state, meeting: { form } })).stopActions({ id: "ada", role, vetoRoles: [] });
 
     expect(inMeeting("HALL", "ACTIVE", "ADMIN")).toEqual([]);
     expect(inMeeting("HALL", "HELD", "ADMIN")).toEqual(["cancel"]);

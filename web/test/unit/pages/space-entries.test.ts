@@ -1,7 +1,7 @@
 // The order of a space's votes and meetings.
 import { expect, it } from "vitest";
 import { byDate } from "../../../src/pages/meeting/plan/meeting-order";
-import { entriesOf } from "../../../src/pages/space/entries";
+import { entriesOf } from "../../../src/pages/space/kind/entry-kinds";
 
 const NOW = Date.UTC(2027, 2, 10);
 const day = (days) => new Date(NOW + days * 86_400_000).toISOString();

@@ -33,12 +33,13 @@ export function majorityText(rules: Rules, system: string): string {
   return isByVotes ? text("fact.most") : (rulesText.find(`system.${system}`) ?? system);
 }
 
-/** A number as soon as the count or the electorate is known. Until then, a share stays a share. */
+/** States the quorum as a number once the tally or the electorate is known, and as a share until then. */
 export function quorumText(
   rules: Rules,
   ofSpace: WeightScale,
   counted?: CountedQuorum,
   totals?: Totals | null,
+  voterUnit: "members" | "addresses" = "members",
 ): string {
   const { quorum } = rules;
   if (!quorum || ((quorum.amount ?? quorum.numerator) === "0" && quorum.comparison === "GE")) {
@@ -51,7 +52,7 @@ export function quorumText(
     return withSide(quorum.base, isOfPeople ? people(quorum) : weight(quorum, scale));
   }
   const number = formatWeight(needed, isOfPeople ? {} : scale);
-  const unit = isOfPeople ? (rules.token ? "addresses" : "members") : "votes";
+  const unit = isOfPeople ? voterUnit : "votes";
   const count = isOfPeople ? Number(needed) : Number(needed) / 10 ** (scale.weightDecimals ?? 0);
   const much = !isOfPeople && scale.weightUnit ? number : text(`fact.quorum.${unit}`, { count, number });
   const quorumNeeded = withSide(quorum.base, quorum.comparison === "GT" ? rulesText("share.GT", { much }) : much);

@@ -11,7 +11,6 @@ import { messages } from "../../../i18n/messages";
 import { canManage } from "../../../rules/roles";
 import { VoteRules } from "../../../rules/vote-rules";
 import type { ProposalContext } from "../proposal-context";
-import { allowedStopActions } from "../stop-actions";
 import { timelineOf } from "../timeline";
 import type { CountedQuorum } from "./fact-texts";
 import { KeyFacts } from "./key-facts";
@@ -38,10 +37,10 @@ export function ProposalFacts({ proposal, context, quorum, onChange, onWithdrawn
     return () => removeEventListener("beforeprint", unfold);
   }, []);
   const write = `/write?space=${proposal.spaceId}`;
-  const stopActions = allowedStopActions(proposal, context);
+  const stopActions = context.kind.stopActions(context);
   return (
     <aside aria-label={text("about")}>
-      {state !== "DRAFT" && <KeyFacts {...{ proposal, quorum }} />}
+      {state !== "DRAFT" && <KeyFacts {...{ proposal, quorum }} kind={context.kind} />}
       <details ref={details} open={state === "DRAFT"}>
         <summary>{text("rules")}</summary>
         <div class="stack small">

@@ -1,5 +1,4 @@
 import "../../chunks/ballot";
-import type { ComponentChildren, ComponentType } from "preact";
 import { useEffect, useState } from "preact/hooks";
 import { account } from "../../../api/account/session";
 import { useGet } from "../../../api/queries";
@@ -15,7 +14,7 @@ import { useStore } from "../../../store";
 import { safeLink } from "../../../wallet/app-links";
 import { isInSafe } from "../../../wallet/safe/frame";
 import { connect, connectedWallet, disconnect, reconnect } from "../../../wallet/wallet";
-import type { BallotStepsProps } from "../vote/cast/ballot-steps";
+import type { BallotProps } from "../kind/vote-kind";
 import { type CastBallot, signedBallots } from "../vote/cast/send-ballot";
 import { useElectorate, WaitNotice } from "./chain-wait";
 import { HolderWeight, NoVote } from "./holder-facts";
@@ -25,18 +24,8 @@ import { hasVote, useSigner } from "./use-signer";
 
 const text = messages<typeof import("../../../i18n/token-vote.en.json")>("token-vote");
 
-interface Props {
-  proposal: Schemas["Proposal"];
-  /** Passed in like `options`, because an import would split the files of ordinary votes. */
-  Steps: ComponentType<BallotStepsProps>;
-  /** Shown in place of the form. */
-  options: ComponentChildren;
-  onReady(): void;
-  onCast(revision: number): void;
-}
-
-/** The holder's part of a token's open vote. It needs a wallet, but neither an account nor a membership. */
-export default function HolderVote(props: Props) {
+/** The ballot of a token holder in an open vote. It needs a wallet, but neither an account nor a membership. */
+export default function HolderVote(props: BallotProps) {
   const { proposal, options, onReady } = props;
   const { data, problem, reload } = useElectorate(proposal.id);
   const status = useGet(account.value && data?.state === "READY" ? "/api/v1/proposals/{id}/ballot/status" : null, {
@@ -77,10 +66,10 @@ function WalletBallot({
   options,
   onCast,
   session,
-}: Props & { session: Schemas["BallotStatus"] | null }) {
+}: BallotProps & { session: Schemas["BallotStatus"] | null }) {
   const { id } = proposal;
   const [kept, setKept] = useState(() => signedBallots(id));
-  // Stands in for a wallet that is locked.
+  // A locked wallet does not tell its address, so the last known one is used.
   const [lastAddress, setLastAddress] = useState(session?.voter?.address ?? kept[0]?.voter ?? null);
   const address = useStore(connectedWallet)?.address ?? lastAddress;
   useEffect(() => void reconnect(), []);
@@ -120,7 +109,7 @@ function WalletBallot({
           }}
         />
       )}
-      {/* The weight comes late, and must not move the options under a finger. */}
+      {/* The weight loads late. Above the options, it would move them while the voter taps one. */}
       {holder && hasVote(holder) && <HolderWeight proposal={proposal} holder={holder} hasVoted={known !== null} />}
       <p class="row quiet small">
         {address ? (

@@ -34,6 +34,7 @@ export function useSigner(proposal: Schemas["Proposal"], isSignedIn: boolean): B
   return {
     action: text("cast"),
     facts: <SigningFacts proposal={proposal} />,
+    audience: "token",
     isSignedIn,
     resumed,
     takeResumed() {

@@ -49,7 +49,7 @@ export function LiveTally({ proposal, live: { tally, problem } }: Props) {
         <Section title={text("standing")}>
           <div class="card stack">
             <ScoreChart model={isExact ? model : short} />
-            <ThresholdList thresholds={open} ofToken={!!rules.token} />
+            <ThresholdList thresholds={open} rules={rules} />
             <p class="quiet small">
               {text("standing.ballots", { count: tally.ballots })}
               {model.cast !== BigInt(tally.ballots) * unitWeight(proposal) && (

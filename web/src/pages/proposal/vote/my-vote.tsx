@@ -2,13 +2,13 @@
 
 import { useEffect, useRef, useState } from "preact/hooks";
 import { useGet } from "../../../api/queries";
-import type { Schemas } from "../../../api/types";
 import { ErrorNotice } from "../../../components/loading/error-notice";
 import { lazy } from "../../../components/loading/lazy";
 import { Skeleton } from "../../../components/loading/skeleton";
 import { SignInLink } from "../../../components/page/sign-in-link";
 import { Icon } from "../../../components/picture/icon";
 import { messages } from "../../../i18n/messages";
+import type { VoteProps } from "../kind/vote-kind";
 import { BallotSteps } from "./cast/ballot-steps";
 import type { CastBallot } from "./cast/send-ballot";
 import { SealedOptions } from "./option-list";
@@ -17,15 +17,8 @@ import { VoterWeight } from "./voter-weight";
 
 const text = messages<typeof import("../../../i18n/vote.en.json")>("vote");
 const NoVoteReason = lazy(() => import("./no-vote-reason"), ["eligibility"], null);
-const HolderVote = lazy(
-  () => import("../token/holder-vote"),
-  ["token-vote"],
-  <Skeleton rows={2} lines={2} />,
-  "at-once",
-);
 
-interface Props {
-  proposal: Schemas["Proposal"];
+interface Props extends VoteProps {
   /** Called when loading has finished. */
   onReady(): void;
   /** Called when a ballot was stored. */
@@ -34,12 +27,13 @@ interface Props {
 
 export function MyVote(props: Props) {
   const { id } = useVoter();
+  const { Ballot } = props.kind;
   return (
     <section>
       <h2 class="hidden">{text("title")}</h2>
       <div class="card my-vote">
-        {props.proposal.rules?.token ? (
-          <HolderVote key={id} {...props} Steps={BallotSteps} options={<SealedOptions proposal={props.proposal} />} />
+        {Ballot ? (
+          <Ballot key={id} {...props} Steps={BallotSteps} options={<SealedOptions proposal={props.proposal} />} />
         ) : id === null ? (
           <GuestHint {...props} />
         ) : (
@@ -62,7 +56,7 @@ function GuestHint({ proposal, onReady }: Props) {
   );
 }
 
-function VoterBallot({ proposal, onReady, onCast }: Props) {
+function VoterBallot({ proposal, kind, onReady, onCast }: Props) {
   const { id } = proposal;
   const { hasOnlyLink } = useVoter();
   const status = useGet("/api/v1/proposals/{id}/ballot/status", { path: { id } });
@@ -87,7 +81,7 @@ function VoterBallot({ proposal, onReady, onCast }: Props) {
           {hasOnlyLink && voter === null ? (
             <span>{text("not-eligible")}</span>
           ) : (
-            <NoVoteReason proposal={proposal} hasEntry={voter !== null} />
+            <NoVoteReason proposal={proposal} kind={kind} hasEntry={voter !== null} />
           )}
         </div>
         <SealedOptions proposal={proposal} />

@@ -3,18 +3,18 @@ import { account } from "../../../api/account/session";
 import { useMembership } from "../../../api/membership";
 import type { Schemas } from "../../../api/types";
 import { messages } from "../../../i18n/messages";
+import type { VoteProps } from "../kind/vote-kind";
 
 const text = messages<typeof import("../../../i18n/eligibility.en.json")>("eligibility");
 
-interface Props {
-  proposal: Schemas["Proposal"];
+interface Props extends VoteProps {
   /** Whether the user is in the electorate, but has no weight left. */
   hasEntry?: boolean;
 }
 
-export default function NoVoteReason({ proposal, hasEntry = false }: Props) {
+export default function NoVoteReason({ proposal, kind, hasEntry = false }: Props) {
   const { member, isKnown } = useMembership(proposal.spaceId);
-  const isExcluded = proposal.meeting?.excluded.includes(account.value?.id ?? "");
+  const isExcluded = kind.excluded?.includes(account.value?.id ?? "");
   const reason = isExcluded ? "EXCLUDED" : hasEntry ? "NO_WEIGHT_LEFT" : isKnown && reasonOf(proposal, member);
   return (
     <span>

@@ -15,9 +15,9 @@ import { Section } from "../../../components/page/page";
 import { Icon } from "../../../components/picture/icon";
 import { messages } from "../../../i18n/messages";
 import { ResultView } from "../../../results/result-view";
-import { hallOf } from "../../../results/turnout";
 import { useStore } from "../../../store";
 import type { CountedQuorum } from "../facts/fact-texts";
+import type { VoteProps } from "../kind/vote-kind";
 import { signedBallots } from "./cast/send-ballot";
 import { CandidateProfiles, SealedOptions } from "./option-list";
 import { StoredBallot } from "./stored-ballot";
@@ -31,12 +31,11 @@ const SecretOpening = lazy(() => import("./secret/secret-opening"), ["secret"], 
 const VoterList = lazy(() => import("./voters/voter-list"), [], <Skeleton />);
 const DelegatedVotes = lazy(() => import("./voters/delegated-votes"), [], null, "at-once");
 
-interface Props {
-  proposal: Schemas["Proposal"];
+interface Props extends VoteProps {
   onQuorum?: ((quorum: CountedQuorum) => void) | undefined;
 }
 
-export default function VoteOutcome({ proposal, onQuorum }: Props) {
+export default function VoteOutcome({ proposal, kind, onQuorum }: Props) {
   const { id, rules } = proposal;
   const me = useStore(account);
   const isCounting = useIsCounting(proposal);
@@ -60,7 +59,7 @@ export default function VoteOutcome({ proposal, onQuorum }: Props) {
       <Section title={text("result")} more={<a href={`/p/${id}/check`}>{text("check")}</a>}>
         <div class="card">
           {data ? (
-            <ResultView {...data} rules={rules ?? {}} scale={proposal} hall={hallOf(proposal)} />
+            <ResultView {...data} rules={rules ?? {}} scale={proposal} hall={kind.hall} />
           ) : isCounting && rules?.secret ? (
             <div class="stack">
               <SecretOpening proposal={proposal} />
@@ -95,12 +94,12 @@ export default function VoteOutcome({ proposal, onQuorum }: Props) {
         )}
         {data && <CandidateProfiles proposal={proposal} />}
         {(data ? data.result.cast.ballots !== "0" : rules?.secret) && (
-          <WhoVotedHow proposal={proposal}>
-            {data && rules?.delegation?.depth !== "0" && <DelegatedVotes proposal={proposal} />}
+          <WhoVotedHow proposal={proposal} kind={kind}>
+            {data && rules?.delegation?.depth !== "0" && <DelegatedVotes proposal={proposal} kind={kind} />}
           </WhoVotedHow>
         )}
         {data && data.result.eligible.voters !== "0" && (
-          <Disclosure title={text("voters")}>{() => <VoterList proposal={proposal} />}</Disclosure>
+          <Disclosure title={text("voters")}>{() => <VoterList proposal={proposal} kind={kind} />}</Disclosure>
         )}
       </div>
     </div>

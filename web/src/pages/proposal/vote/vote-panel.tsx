@@ -2,7 +2,7 @@ import { lazy } from "../../../components/loading/lazy";
 import { Skeleton } from "../../../components/loading/skeleton";
 
 /**
- * The vote on the page of a proposal, loaded lazily with its messages: `<VotePanel proposal space />`. With
+ * The vote on the page of a proposal, loaded lazily with its messages: `<VotePanel proposal kind space />`. With
  * `voter`, it votes as the holder of a personal link.
  */
 export const VotePanel = lazy(

@@ -10,6 +10,7 @@ import { Notice } from "../../../components/page/notice";
 import { messages } from "../../../i18n/messages";
 import { useStore } from "../../../store";
 import type { CountedQuorum } from "../facts/fact-texts";
+import type { VoteProps } from "../kind/vote-kind";
 import { isSealed } from "./ballot-spec";
 import { LiveTally } from "./live-tally";
 import { MyVote } from "./my-vote";
@@ -30,11 +31,7 @@ const VoteOutcome = lazy(
 );
 const SecretTurnout = lazy(() => import("./secret/secret-turnout"), ["secret"], null);
 
-interface Props {
-  proposal: Schemas["Proposal"];
-}
-
-interface PhaseProps extends Props {
+interface PhaseProps extends VoteProps {
   /** Gets the quorum of each tally, and of the result. */
   onQuorum?: ((quorum: CountedQuorum) => void) | undefined;
 }
@@ -49,26 +46,26 @@ interface VoterProps extends PhaseProps {
  * Picks what to show for a vote by its state: upcoming, open, canceled or closed. The voter is the holder of a link if
  * `voter` is set, else the signed-in user.
  */
-export default function VoteSection({ proposal, voter, space = null, onQuorum }: VoterProps) {
+export default function VoteSection({ proposal, kind, voter, space = null, onQuorum }: VoterProps) {
   const id = useStore(account)?.id ?? null;
   if (!hasRightSides(proposal)) {
     return <Notice tone="danger">{text("wrong-sides")}</Notice>;
   }
   return (
     <VoterContext.Provider value={voter ? { ...voter, hasOnlyLink: true } : { id, space, hasOnlyLink: false }}>
-      <VotePhase proposal={proposal} onQuorum={onQuorum} />
+      <VotePhase proposal={proposal} kind={kind} onQuorum={onQuorum} />
     </VoterContext.Provider>
   );
 }
 
-/** The live tally learns of a new state before the proposal is reloaded. */
-function VotePhase({ proposal, onQuorum }: PhaseProps) {
+/** The live tally has a new state before the proposal is reloaded, so its state is preferred. */
+function VotePhase({ proposal, kind, onQuorum }: PhaseProps) {
   const { id, state } = proposal;
   const { hasOnlyLink } = useVoter();
   const live = useLiveTally(
     id,
     (state === "ACTIVE" || state === "CANCELED") && !isSealed(proposal),
-    state === "ACTIVE" && !hasOnlyLink && !proposal.rules?.token,
+    state === "ACTIVE" && !hasOnlyLink && kind.streamsOwnBallot,
   );
   const quorum = live.tally?.quorum;
   // biome-ignore lint/correctness/useExhaustiveDependencies: a new ballot alone must not render the whole page
@@ -78,14 +75,14 @@ function VotePhase({ proposal, onQuorum }: PhaseProps) {
     case "DRAFT":
     case "SIGNING":
     case "PENDING":
-      return <UpcomingVote proposal={proposal} />;
+      return <UpcomingVote proposal={proposal} kind={kind} />;
     case "ACTIVE":
-      return <OpenVote proposal={proposal} live={live} />;
+      return <OpenVote proposal={proposal} kind={kind} live={live} />;
     case "CANCELED":
       return live.tally && live.tally.ballots > 0 ? (
         <div class="vote">
           <LiveTally proposal={proposal} live={live} />
-          <WhoVotedHow proposal={proposal} />
+          <WhoVotedHow proposal={proposal} kind={kind} />
           <CandidateProfiles proposal={proposal} />
         </div>
       ) : (
@@ -109,30 +106,30 @@ function VotePhase({ proposal, onQuorum }: PhaseProps) {
           {text("outcome.NOT_OPEN")}
         </Notice>
       ) : (
-        <VoteOutcome proposal={proposal} onQuorum={onQuorum} />
+        <VoteOutcome proposal={proposal} kind={kind} onQuorum={onQuorum} />
       );
   }
 }
 
 /** The tally appears only after the ballot above it, to avoid layout shift. */
-function OpenVote({ proposal, live }: Props & { live: ReturnType<typeof useLiveTally> }) {
+function OpenVote({ proposal, kind, live }: VoteProps & { live: ReturnType<typeof useLiveTally> }) {
   const [isReady, setReady] = useState(false);
   const [revision, setRevision] = useState(0);
   const isSecret = !!proposal.rules?.secret;
   const isKnown = isReady && (isSealed(proposal) || live.tally !== null || live.problem !== null);
   return (
     <div class={isKnown ? "vote" : "vote waiting"}>
-      <MyVote proposal={proposal} onReady={() => setReady(true)} onCast={setRevision} />
+      <MyVote proposal={proposal} kind={kind} onReady={() => setReady(true)} onCast={setRevision} />
       {isKnown &&
         (isSecret ? (
           <SecretTurnout key={`turnout ${revision}`} id={proposal.id}>
-            <WhoVotedHow proposal={proposal} />
+            <WhoVotedHow proposal={proposal} kind={kind} />
           </SecretTurnout>
         ) : (
           <LiveTally proposal={proposal} live={live} />
         ))}
       {/* The key closes a list that does not have the voter's new ballot. */}
-      {isKnown && !isSecret && !!live.tally?.ballots && <WhoVotedHow key={revision} proposal={proposal} />}
+      {isKnown && !isSecret && !!live.tally?.ballots && <WhoVotedHow key={revision} proposal={proposal} kind={kind} />}
     </div>
   );
 }

@@ -5,7 +5,6 @@ import { Await } from "../../../components/loading/await";
 import { Skeleton } from "../../../components/loading/skeleton";
 import { ExecutionList } from "../../proposal/actions/actions-section";
 import { useProposalContext } from "../../proposal/proposal-context";
-import { allowedStopActions } from "../../proposal/stop-actions";
 import { StopButton } from "../../proposal/stop-button";
 
 /** An accepted proposal with its actions, and buttons to mark them as done, retry them, or stop them. */
@@ -22,7 +21,7 @@ export default function DecisionCard({ id }: { id: string }) {
 
 function Decision({ proposal, reload }: { proposal: Schemas["Proposal"]; reload(): void }) {
   const context = useProposalContext(proposal, useRecentSpaceOverview(proposal.spaceId));
-  const stopActions = allowedStopActions(proposal, context);
+  const stopActions = context.kind.stopActions(context);
   return (
     <>
       <h3 dir="auto">

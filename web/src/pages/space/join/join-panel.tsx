@@ -2,18 +2,18 @@ import { useState } from "preact/hooks";
 import { account } from "../../../api/account/session";
 import { api } from "../../../api/client";
 import { Problem } from "../../../api/problem";
-import type { Schemas } from "../../../api/types";
 import { ActionButton } from "../../../components/form/action-button";
 import { toast } from "../../../components/overlay/toast";
 import { messages } from "../../../i18n/messages";
 import { askToSignIn } from "../../../shell/sign-in/sign-in-outlet";
 import { useStore } from "../../../store";
+import type { SpaceContext } from "../space-context";
 import { JoinRequestDialog, PendingJoinRequest, readJoinRequestTime } from "./join-request";
 
 const text = messages<typeof import("../../../i18n/space.en.json")>("space");
 
 /** What non-members see in a space's header: a button to join or to ask, or a note that it takes an invitation. */
-export function JoinPanel({ space, onChange }: { space: Schemas["Space"]; onChange(): void }) {
+export function JoinPanel({ space, kind, onChange }: SpaceContext & { onChange(): void }) {
   const [isAsking, setAsking] = useState(false);
   const [asked, setAsked] = useState(() => readJoinRequestTime(space.id));
   const isGuest = useStore(account) === null;
@@ -31,7 +31,7 @@ export function JoinPanel({ space, onChange }: { space: Schemas["Space"]; onChan
   const join = async () => {
     try {
       await api.post("/api/v1/spaces/{idOrSlug}/join", { path: { idOrSlug: space.id } });
-      toast(text(space.token ? "followed" : "joined", { space: space.name }));
+      toast(text(kind.texts.joined, { space: space.name }));
       onChange();
     } catch (problem) {
       // People who were removed from an open space come back by asking.
@@ -48,7 +48,7 @@ export function JoinPanel({ space, onChange }: { space: Schemas["Space"]; onChan
     <>
       {space.joining === "OPEN" ? (
         <ActionButton kind="primary" onPress={join}>
-          {text(space.token ? "follow" : "join")}
+          {text(kind.texts.join)}
         </ActionButton>
       ) : (
         <button type="button" class="button primary" onClick={ask}>

@@ -1,49 +1,34 @@
 import { useList } from "../../../api/queries";
-import type { Schemas } from "../../../api/types";
 import { EmptyState } from "../../../components/list/empty-state";
 import { PagedList } from "../../../components/list/paged-list";
 import { PeopleTable, PersonRow } from "../../../components/list/people-table";
 import { SearchField } from "../../../components/list/search-field";
 import { usePreviousWhileLoading } from "../../../components/loading/await";
-import { lazy } from "../../../components/loading/lazy";
-import { Skeleton } from "../../../components/loading/skeleton";
 import { messages } from "../../../i18n/messages";
 import { formatWeight } from "../../../i18n/weights";
 import { roleText } from "../../../rules/role-names";
-import { canManage } from "../../../rules/roles";
 import type { PageProps } from "../../../shell/router";
 import { useUrlFilters } from "../../../shell/use-url-filters";
 import { SpaceLayout } from "../layout";
 import { MemberLink } from "../member-link";
+import type { SpaceContext } from "../space-context";
 import { TopDelegates } from "./top-delegates";
 
 const text = messages<typeof import("../../../i18n/members.en.json")>("members");
-
-const LargestHolders = lazy(
-  () => import("../../../connected/largest-holders"),
-  ["token-holders"],
-  <Skeleton />,
-  "at-once",
-);
 
 /** The page that lists a space's members and its top delegates. */
 export default function SpaceMembersPage({ params: { slug = "" }, query }: PageProps) {
   return (
     <SpaceLayout slug={slug} tab="members">
-      {({ space, member }) =>
-        space.token ? (
-          <LargestHolders space={space} isAdmin={canManage(member?.role)}>
-            <Members space={space} query={query} />
-          </LargestHolders>
-        ) : (
-          <Members space={space} query={query} />
-        )
-      }
+      {(context) => {
+        const list = <Members {...context} query={query} />;
+        return context.kind.membersTab?.(list) ?? list;
+      }}
     </SpaceLayout>
   );
 }
 
-function Members({ space, query }: { space: Schemas["Space"]; query: URLSearchParams }) {
+function Members({ space, kind, query }: SpaceContext & { query: URLSearchParams }) {
   const [{ q }, filter] = useUrlFilters(query, ["q"]);
   const path = { idOrSlug: space.id };
   const found = usePreviousWhileLoading(
@@ -63,7 +48,7 @@ function Members({ space, query }: { space: Schemas["Space"]; query: URLSearchPa
             of={found}
             lines={1}
             frame={(rows) => (
-              <PeopleTable columns={[text("role"), space.token ? "" : text("weight")]}>{rows}</PeopleTable>
+              <PeopleTable columns={[text("role"), kind.listsWeights ? text("weight") : ""]}>{rows}</PeopleTable>
             )}
             keyOf={({ userId }) => userId}
             empty={<EmptyState icon="search" title={text("nobody", { q })} />}
@@ -73,15 +58,13 @@ function Members({ space, query }: { space: Schemas["Space"]; query: URLSearchPa
                 person={<MemberLink id={member.userId} of={member} space={space.slug} />}
                 cells={[
                   member.role !== "MEMBER" && roleText(member.role),
-                  !space.token && formatWeight(member.weight, space),
+                  kind.listsWeights && formatWeight(member.weight, space),
                 ]}
               />
             )}
           </PagedList>
         </div>
-        <div hidden={found.data === null}>
-          <TopDelegates space={space} q={q} />
-        </div>
+        <div hidden={found.data === null}>{kind.listsWeights && <TopDelegates space={space} q={q} />}</div>
       </div>
     </>
   );

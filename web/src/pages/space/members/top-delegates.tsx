@@ -15,12 +15,11 @@ import { formatWeight } from "../../../i18n/weights";
 
 const text = messages<typeof import("../../../i18n/members.en.json")>("members");
 const INITIAL_COUNT = 5;
-/** So many names fit into one request. */
+/** The most names that one request can look up. */
 const MAX_DELEGATES = 50;
 
 export function TopDelegates({ space, q, empty }: { space: Schemas["Space"]; q: string; empty?: ComponentChildren }) {
-  // A token space lists its delegates on a tab of their own.
-  const ranking = useGet(space.token ? null : "/api/v1/spaces/{idOrSlug}/delegates", {
+  const ranking = useGet("/api/v1/spaces/{idOrSlug}/delegates", {
     path: { idOrSlug: space.id },
     query: { limit: MAX_DELEGATES },
   });

@@ -6,7 +6,6 @@ import { Skeleton } from "../../../../components/loading/skeleton";
 import type { Rules } from "../../../../count/model";
 import type { WeightScale } from "../../../../i18n/weights";
 import { ResultView } from "../../../../results/result-view";
-import { hallOf } from "../../../../results/turnout";
 
 interface Props {
   id: string;
@@ -26,7 +25,8 @@ export default function LoadedResult({ id, known }: Props) {
     return () => clearTimeout(timer);
   }, [problem, isEarly, reload]);
   const vote = known ?? proposal.data;
-  const hall = known?.voted === undefined ? hallOf(proposal.data ?? {}) : known;
+  const isInHall = (proposal.data?.meeting?.form ?? "POSTAL") !== "POSTAL";
+  const hall = known?.voted !== undefined ? known : isInHall ? {} : undefined;
   return (
     <Await
       of={{ data: vote && result.data, problem: isEarly ? null : problem, reload }}

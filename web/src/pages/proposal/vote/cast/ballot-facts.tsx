@@ -7,6 +7,7 @@ import { formatWeight, unitWeight } from "../../../../i18n/weights";
 import { useStore } from "../../../../store";
 import type { BallotProposal } from "../ballot-spec";
 import { useVoter } from "../voter-context";
+import type { BallotSigner } from "./ballot-signer";
 import { checkedKeys } from "./checked-key";
 
 const text = messages<typeof import("../../../../i18n/vote.en.json")>("vote");
@@ -15,11 +16,12 @@ interface Props {
   proposal: BallotProposal;
   /** Left out where the page has said it already. */
   weight?: string | undefined;
+  signer?: BallotSigner | undefined;
   /** Further items of the list. */
   children?: ComponentChildren;
 }
 
-export function BallotFacts({ proposal, weight, children }: Props) {
+export function BallotFacts({ proposal, weight, signer, children }: Props) {
   const { rules } = proposal;
   const { space } = useVoter();
   const secret = useStore(checkedKeys)[proposal.id];
@@ -57,13 +59,14 @@ export function BallotFacts({ proposal, weight, children }: Props) {
       ) : (
         <li>
           <Icon name="people" />
-          <span>{text(`fact.${when}.${rules?.token ? "token" : (space?.visibility ?? "PUBLIC")}`)}</span>
+          <span>{text(`fact.${when}.${signer?.audience ?? space?.visibility ?? "PUBLIC"}`)}</span>
         </li>
       )}
       <li>
         <Icon name={change === "NONE" ? "alert" : "clock"} />
         <span>{text(`fact.${change}`, { count: Number(rules?.finalMinutes ?? 0) })}</span>
       </li>
+      {signer?.facts}
       {children}
     </ul>
   );

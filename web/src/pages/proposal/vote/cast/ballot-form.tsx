@@ -163,7 +163,7 @@ export function BallotForm({ proposal, ballot, onConnect, onStored, onCancel, si
             error={error}
           />
           {!isSecret && <ReasonDisclosure value={draft.reason} onChange={(reason) => setDraft({ ...draft, reason })} />}
-          {isLastStep && <BallotFacts proposal={proposal}>{signer?.facts}</BallotFacts>}
+          {isLastStep && <BallotFacts proposal={proposal} signer={signer} />}
         </fieldset>
       )}
       <div role="alert">

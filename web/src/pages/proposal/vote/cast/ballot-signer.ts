@@ -9,7 +9,9 @@ export interface BallotSigner {
   action: string;
   /** Items for the list of facts above that button. */
   facts: ComponentChildren;
-  /** Whether the session is a holder's, which the credential of a secret vote needs. */
+  /** Selects the message that says who will see the ballot, in place of the space's visibility. */
+  audience: "token";
+  /** Whether a token holder is signed in. A secret vote needs that for its credential. */
   isSignedIn: boolean;
   /** The secret choice for which the wallet has just signed in. A sign-in replaces the form by a new one. */
   resumed: Choice | null;

@@ -6,13 +6,14 @@ import { Await } from "../../../../components/loading/await";
 import { PersonById } from "../../../../connected/person";
 import { messages } from "../../../../i18n/messages";
 import { DelegationChart } from "../../../../results/charts/delegation-chart";
+import type { VoteProps } from "../../kind/vote-kind";
 import { ballotSpecOf } from "../ballot-spec";
 
 const text = messages<typeof import("../../../../i18n/vote.en.json")>("vote");
 const MAX_DELEGATES = 5;
 
 /** Shows how the top delegates of a vote voted, and whose weight they cast. */
-export default function DelegatedVotes({ proposal }: { proposal: Schemas["Proposal"] }) {
+export default function DelegatedVotes({ proposal, kind }: VoteProps) {
   const { id, spaceId, runoffOf } = proposal;
   const delegates = useGet("/api/v1/spaces/{idOrSlug}/delegates", {
     path: { idOrSlug: spaceId },
@@ -20,14 +21,14 @@ export default function DelegatedVotes({ proposal }: { proposal: Schemas["Propos
   });
   const ballots = useGet("/api/v1/proposals/{id}/ballots", {
     path: { id },
-    query: { limit: 100, largestFirst: !!proposal.rules?.token || undefined },
+    query: { limit: 100, largestFirst: kind.ranksBallots || undefined },
   });
   return (
     <Await of={delegates} fallback={null}>
       {({ items }) =>
         items.length === 0 ? null : (
           <div class="stack">
-            <h3>{text(proposal.rules?.token ? "delegated.token" : "delegated")}</h3>
+            <h3>{text(kind.texts.delegates)}</h3>
             {items.map(({ userId }) => (
               <DelegateVote key={userId} proposal={proposal} userId={userId} ballots={ballots.data?.items ?? []} />
             ))}
@@ -44,7 +45,7 @@ interface Props {
   ballots: readonly Schemas["PublicBallot"][];
 }
 
-/** Nothing for those who were no delegates when the vote opened. */
+/** Shows nothing for a person who held no delegations when the vote opened. */
 function DelegateVote({ proposal, userId, ballots }: Props) {
   const { data } = useGet("/api/v1/proposals/{id}/electorate/{userId}", { path: { id: proposal.id, userId } });
   const ballot = ballots.find(({ voterId }) => voterId === userId);

@@ -1,23 +1,22 @@
 import "../../../chunks/ballot";
 import { useList } from "../../../../api/queries";
-import type { Schemas } from "../../../../api/types";
 import { ChoiceSummary } from "../../../../ballots/choice-summary";
 import { PagedList } from "../../../../components/list/paged-list";
 import { PeopleTable, PersonRow } from "../../../../components/list/people-table";
 import { PersonById, PersonName } from "../../../../connected/person";
 import { messages } from "../../../../i18n/messages";
 import { formatWeight } from "../../../../i18n/weights";
+import type { VoteProps } from "../../kind/vote-kind";
 import { ballotSpecOf, isOnPaper } from "../ballot-spec";
 import { useVoter } from "../voter-context";
 
 const text = messages<typeof import("../../../../i18n/vote.en.json")>("vote");
 
 /** Lists the public ballots of a vote: voter, weight, choice and reason. */
-export default function PublicBallots({ proposal }: { proposal: Schemas["Proposal"] }) {
-  const ofToken = !!proposal.rules?.token;
+export default function PublicBallots({ proposal, kind }: VoteProps) {
   const ballots = useList("/api/v1/proposals/{id}/ballots", {
     path: { id: proposal.id },
-    query: { largestFirst: ofToken || undefined },
+    query: { largestFirst: kind.ranksBallots || undefined },
   });
   const slug = useVoter().space?.slug;
   const spec = ballotSpecOf(proposal);
@@ -34,7 +33,7 @@ export default function PublicBallots({ proposal }: { proposal: Schemas["Proposa
         // The profile behind the name has the exact weight, except that of a secret ballot.
         const amount = (
           <span title={formatWeight(weight, proposal)}>
-            {formatWeight(weight, { ...proposal, short: ofToken && !spec.rules.secret })}
+            {formatWeight(weight, { ...proposal, short: kind.ranksBallots && !spec.rules.secret })}
           </span>
         );
         const ballot = (

@@ -1,22 +1,20 @@
 import { useList } from "../../../../api/queries";
-import type { Schemas } from "../../../../api/types";
 import { PagedList } from "../../../../components/list/paged-list";
 import { PeopleTable, PersonRow } from "../../../../components/list/people-table";
 import { Person } from "../../../../components/picture/avatar";
 import { PersonById } from "../../../../connected/person";
 import { messages } from "../../../../i18n/messages";
 import { formatWeight } from "../../../../i18n/weights";
+import type { VoteProps } from "../../kind/vote-kind";
 
 const text = messages<typeof import("../../../../i18n/vote.en.json")>("vote");
 
 /** Lists who was entitled to vote, with the weights from the start of the vote. */
-export default function VoterList({ proposal }: { proposal: Schemas["Proposal"] }) {
+export default function VoterList({ proposal, kind }: VoteProps) {
   const voters = useList("/api/v1/proposals/{id}/electorate/voters", { path: { id: proposal.id } });
   const weightOf = (own: string, received: string) =>
     formatWeight(own, proposal) +
-    (received === "0"
-      ? ""
-      : ` ${text(proposal.rules?.token ? "voters.received.token" : "voters.received", { weight: formatWeight(received, proposal) })}`);
+    (received === "0" ? "" : ` ${text(kind.texts.receivedWeight, { weight: formatWeight(received, proposal) })}`);
   return (
     <PagedList
       of={voters}

@@ -1,15 +1,15 @@
-import { api } from "../../../api/client";
-import type { Schemas } from "../../../api/types";
-import { ActionButton } from "../../../components/form/action-button";
-import { Field } from "../../../components/form/field";
-import { FormButton } from "../../../components/form/form-button";
-import { confirm } from "../../../components/overlay/dialog";
-import { toast } from "../../../components/overlay/toast";
-import { formatTime, formatZone, localZone } from "../../../i18n/dates";
-import { messages } from "../../../i18n/messages";
-import { fromZonedInput, toInstant, toZonedInput } from "../../write/time/time-zone";
+import { api } from "../../api/client";
+import type { Schemas } from "../../api/types";
+import { ActionButton } from "../../components/form/action-button";
+import { Field } from "../../components/form/field";
+import { FormButton } from "../../components/form/form-button";
+import { confirm } from "../../components/overlay/dialog";
+import { toast } from "../../components/overlay/toast";
+import { formatTime, formatZone, localZone } from "../../i18n/dates";
+import { messages } from "../../i18n/messages";
+import { fromZonedInput, toInstant, toZonedInput } from "../write/time/time-zone";
 
-const text = messages<typeof import("../../../i18n/meeting.en.json")>("meeting");
+const text = messages<typeof import("../../i18n/meeting.en.json")>("meeting");
 
 const DAY = 86_400_000;
 

@@ -1,18 +1,18 @@
 import type { ComponentChildren } from "preact";
-import { api } from "../api/client";
-import { useGet } from "../api/queries";
-import type { Schemas } from "../api/types";
-import { ActionButton } from "../components/form/action-button";
-import { PeopleTable, PersonRow } from "../components/list/people-table";
-import { Await } from "../components/loading/await";
-import { Skeleton } from "../components/loading/skeleton";
-import { Section } from "../components/page/page";
-import { messages } from "../i18n/messages";
-import { shortAddress } from "../i18n/names";
-import { formatWeight } from "../i18n/weights";
-import { PersonById } from "./person";
+import { api } from "../../../api/client";
+import { useGet } from "../../../api/queries";
+import type { Schemas } from "../../../api/types";
+import { ActionButton } from "../../../components/form/action-button";
+import { PeopleTable, PersonRow } from "../../../components/list/people-table";
+import { Await } from "../../../components/loading/await";
+import { Skeleton } from "../../../components/loading/skeleton";
+import { Section } from "../../../components/page/page";
+import { PersonById } from "../../../connected/person";
+import { messages } from "../../../i18n/messages";
+import { shortAddress } from "../../../i18n/names";
+import { formatWeight } from "../../../i18n/weights";
 
-const text = messages<typeof import("../i18n/token-holders.en.json")>("token-holders");
+const text = messages<typeof import("../../../i18n/token-holders.en.json")>("token-holders");
 
 /** Addresses with so many zeros that no key for them can be found. */
 const BURN_ADDRESS = /^0x(0{32}|dead0{18})/;

@@ -12,8 +12,7 @@ import { NotInNotice } from "../../meeting/core/subject/item-marks";
 import { MarkedChanges } from "../../meeting/core/subject/marked-changes";
 import { baseTextOf, repeatOf, subjectOf } from "../../meeting/core/subject/subjects";
 import { CancelVoteButton } from "../../meeting/core/vote/cancel-vote-button";
-import type { ProposalContext } from "../proposal-context";
-import { allowedStopActions } from "../stop-actions";
+import type { Viewer } from "../stop-actions";
 
 const text = messages<typeof import("../../../i18n/meeting.en.json")>("meeting");
 const officersText = messages<typeof import("../../../i18n/meeting-officers.en.json")>("meeting-officers");
@@ -21,21 +20,23 @@ const officersText = messages<typeof import("../../../i18n/meeting-officers.en.j
 interface Props {
   proposal: Schemas["Proposal"];
   part: Schemas["MeetingPart"];
-  context: ProposalContext;
+  viewer: Viewer;
+  /** Whether the sidebar already has a button to cancel the vote. */
+  hasCancelButton: boolean;
   onChange(): void;
 }
 
-/** Leads from a vote to its meeting, and says what is special about the vote. */
-export default function MeetingLine({ proposal, part, context, onChange }: Props) {
+/** Links a vote to its meeting, and says what is special about the vote. */
+export default function MeetingLine({ proposal, part, viewer, hasCancelButton, onChange }: Props) {
   const { meetingId, itemId, amendmentId, kind, inNotice, heldAt, excluded } = part;
   const meeting = useGet("/api/v1/meetings/{id}", { path: { id: meetingId } }).data;
   const subject = meeting && subjectOf(meeting, amendmentId ?? itemId);
   const repeat = subject && repeatOf(proposal.id, subject);
-  // A vote that waits for paper is TALLYING here. The sidebar has the button for those who may cancel any proposal.
+  // A vote that waits for paper ballots is TALLYING here.
   const mayCancel =
-    (context.id === meeting?.officers.chairId || canManage(context.role)) &&
+    (viewer.id === meeting?.officers.chairId || canManage(viewer.role)) &&
     isCancelable(proposal.state, !!(proposal.rules?.secret || proposal.rules?.paper)) &&
-    !allowedStopActions(proposal, context).includes("cancel");
+    !hasCancelButton;
   return (
     <div class="card stack">
       {part.rehearsal && <RehearsalBanner realId={meeting?.origin?.meetingId} />}

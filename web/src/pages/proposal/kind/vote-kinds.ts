@@ -1,0 +1,18 @@
+// Chooses the kind of a vote. No other ordinary file of a proposal's page imports meeting/ or token/.
+import type { Schemas } from "../../../api/types";
+import { meetingVote } from "../meeting/meeting-vote";
+import { tokenSpaceParts, tokenVote } from "../token/token-vote";
+import { ordinaryVote, type VoteKind } from "./vote-kind";
+
+export function voteKindOf(proposal: Schemas["Proposal"]): VoteKind {
+  const { meeting, rules } = proposal;
+  if (meeting) {
+    return meetingVote(proposal, meeting);
+  }
+  return rules?.token ? tokenVote(proposal, rules.token) : ordinaryVote(proposal);
+}
+
+/** What the kind of the space adds to the page. It is chosen by the space, because a draft has no final rules yet. */
+export function spacePartsOf(space: Schemas["Space"] | undefined) {
+  return space?.token ? tokenSpaceParts(space) : null;
+}

@@ -1,0 +1,36 @@
+// Chooses how the list of a space shows each vote. It is apart from the space's kind, which every tab loads.
+import type { Schemas } from "../../../api/types";
+import { lazy } from "../../../components/loading/lazy";
+import { VoteCard } from "../../../connected/vote-card";
+import { bySectionAndDate, type Position, positionOf } from "../entries";
+import { type MeetingEntry, meetingEntries } from "../meeting/meeting-entries";
+import { MeetingRow } from "../meeting/meeting-row";
+
+const MeetingVoteCard = lazy(() => import("../../../connected/meeting-vote-card"), ["meeting-card"], null, "at-once");
+
+type Vote = Schemas["ProposalSummary"];
+export type Entry = (Position & { vote: Vote }) | MeetingEntry;
+
+export function entriesOf(votes: readonly Vote[], meetings: Schemas["MeetingSummary"][], now: number): Entry[] {
+  // A vote that has closed between the requests for two pages is on both.
+  const singles = new Map(votes.filter(({ meeting }) => !meeting).map((vote) => [vote.id, vote]));
+  const ofVotes = [...singles.values()].map((vote) => ({ ...positionOf(vote), vote }));
+  return [...meetingEntries(votes, meetings, now), ...ofVotes].sort(bySectionAndDate);
+}
+
+export function EntryCard({ entry, isMember }: { entry: Entry; isMember: boolean }) {
+  return "vote" in entry ? (
+    <VoteCard {...entry.vote} hidesState={entry.section !== "past"} saysNotVoted={isMember} />
+  ) : (
+    <MeetingRow entry={entry} isMember={isMember} />
+  );
+}
+
+/** A filtered list shows the votes of a meeting one by one. */
+export function FilteredCard({ vote, among, isMember }: { vote: Vote; among: Vote[]; isMember: boolean }) {
+  return vote.meeting ? (
+    <MeetingVoteCard id={vote.id} vote={vote} among={among} />
+  ) : (
+    <VoteCard {...vote} saysNotVoted={isMember} />
+  );
+}
