@@ -50,6 +50,7 @@ import "./components/text/badge";
 import "./components/text/copy-button";
 import "./components/text/time";
 import "./connected/person";
+import "./count/whole-threshold";
 import "./files/signed-urls";
 import "./files/space-files-provider";
 import "./i18n/choice-name";

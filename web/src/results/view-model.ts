@@ -2,6 +2,7 @@
 import type { Schemas } from "../api/types";
 import type { ResultDocument, Rules, VotingSystem } from "../count/model";
 import { Ratio } from "../count/ratio";
+import { wholeThreshold } from "../count/whole-threshold";
 import { choiceName } from "../i18n/choice-name";
 import type { WeightScale } from "../i18n/weights";
 
@@ -99,14 +100,14 @@ export function modelOfTally(
   };
 }
 
-/** A live tally has the weight of all voters only within a majority that is measured by it. */
+/** A live tally lacks the weight of all voters. It can be derived only if the majority is a share of that weight. */
 function eligibleOf({ approval: bar }: Schemas["TallyView"], { approval }: Rules): bigint | null {
   const factor =
     bar?.base === "ELIGIBLE" ? BigInt(approval?.numerator ?? 0) * Ratio.parse(bar.measured).denominator : 0n;
   return bar && factor > 0n ? BigInt(bar.right) / factor : null;
 }
 
-/** Victories are counted, whatever the weights. Points grow with the weights, quadratic ones too, but have no unit. */
+/** Pairwise wins are plain numbers. Points, including quadratic ones, have the decimals of weights but no unit. */
 function scoreScaleOf(system: VotingSystem, { method }: Rules, scale: WeightScale): WeightScale {
   if (system === "schulze" || (system === "copeland" && !method?.normalised)) {
     return {};
@@ -125,8 +126,7 @@ function thresholdOf(
 ): ThresholdStatus {
   const exact = Ratio.parse(measured);
   const scale = BigInt(denominator) * exact.denominator;
-  // Whole votes are compared: at least 66.7 is at least 67, and more than 66.7 is more than 66.
-  const needed = (BigInt(right) + (comparison === "GE" ? scale - 1n : 0n)) / scale;
+  const needed = wholeThreshold(BigInt(right), scale, comparison);
   const countsPeople = base === "TURNOUT" || base === "PRESENT_OR_REPRESENTED" || base === "PRESENT";
   const boundary = Ratio.of(BigInt(right), scale);
   return { name, base, measured: exact, needed, boundary, comparison, holds, scale: countsPeople ? {} : weights };

@@ -1,5 +1,6 @@
 // The tally on a vote's card: a bar, turnout, and the leader or outcome. Its line keeps its height while empty.
 
+import { wholeThreshold } from "../../count/whole-threshold";
 import { choiceName } from "../../i18n/choice-name";
 import { intlFormatter } from "../../i18n/intl-cache";
 import { messages } from "../../i18n/messages";
@@ -97,14 +98,13 @@ function Turnout({ ballots, voters, quorum: bar, isOver }: CardTally & { isOver:
   );
 }
 
-/** People and votes are whole: of a quorum of 1.5, one is a half. */
+/** The votes cast and the whole votes that reach the quorum. A quorum of 1.5 needs two, so one vote is 50 %. */
 function inWholeVotes({ comparison, measured, left, right }: CardTally["quorum"]): [string, string] {
   if (!/^[1-9]\d*$/.test(measured) || right === "0" || left === "0") {
     return [left, right];
   }
-  const scale = BigInt(left);
-  const needed = (BigInt(right) * BigInt(measured) + scale - (comparison === "GE" ? 1n : 0n)) / scale;
-  return [measured, String(needed)];
+  const threshold = wholeThreshold(BigInt(right) * BigInt(measured), BigInt(left), comparison);
+  return [measured, String(comparison === "GE" ? threshold : threshold + 1n)];
 }
 
 function Leader({ leading, winners, isOver }: CardTally & { isOver: boolean }) {

@@ -1,6 +1,7 @@
 // States the majority and the quorum of a vote in a few words.
 import type { Schemas } from "../../../api/types";
 import { isElection } from "../../../count/model";
+import { wholeThreshold } from "../../../count/whole-threshold";
 import { messages } from "../../../i18n/messages";
 import { formatWeight, type WeightScale } from "../../../i18n/weights";
 import type { Rules } from "../../../rules/presets";
@@ -63,19 +64,18 @@ function withSide(base: string, much: string): string {
   return text.find(`fact.quorum.${base}`, { much }) ?? much;
 }
 
-/** Whole units are compared: at least 66.7 is at least 67, and more than 66.7 is more than 66. */
 function neededFor(rule: NonNullable<Rules["quorum"]>, counted?: CountedQuorum, totals?: Totals | null): bigint | null {
   const { amount, numerator = "0", denominator = "1", comparison } = rule;
-  const divide = (whole: bigint, by: bigint) => (whole + (comparison === "GE" ? by - 1n : 0n)) / by;
   if (amount !== undefined) {
     return BigInt(amount);
   }
   if (counted) {
-    return divide(BigInt(counted.right), BigInt(denominator) * BigInt(counted.measured.split("/")[1] ?? 1));
+    const scale = BigInt(denominator) * BigInt(counted.measured.split("/")[1] ?? 1);
+    return wholeThreshold(BigInt(counted.right), scale, comparison);
   }
   if (totals?.totalWeight == null) {
     return null;
   }
   const all = countsPeople(rule) ? (totals.voters ?? 0) - (totals.proxies ?? 0) : totals.totalWeight;
-  return divide(BigInt(all) * BigInt(numerator), BigInt(denominator));
+  return wholeThreshold(BigInt(all) * BigInt(numerator), BigInt(denominator), comparison);
 }
