@@ -1,6 +1,6 @@
 // The field for a new password, with a checkbox that reveals it instead of a second field.
 import { useState } from "preact/hooks";
-import { Field } from "../components/form/field";
+import { VerbatimField } from "../components/form/field";
 import { messages } from "../i18n/messages";
 
 const text = messages<typeof import("../i18n/account.en.json")>("account");
@@ -12,18 +12,14 @@ export function NewPasswordField({ name, label }: { name: string; label: string 
   const [isShown, setShown] = useState(false);
   return (
     <div class="new-password">
-      <Field
+      <VerbatimField
         name={name}
         label={label}
         hint={text("password.hint", { count: MIN_LENGTH })}
         type={isShown ? "text" : "password"}
         autocomplete="new-password"
-        autocapitalize="none"
-        spellcheck={false}
         minLength={MIN_LENGTH}
         maxLength={128}
-        dir="ltr"
-        required
       />
       <label class="check">
         <input type="checkbox" checked={isShown} onChange={() => setShown(!isShown)} />

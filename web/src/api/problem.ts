@@ -45,6 +45,11 @@ export async function readProblem(response: Response): Promise<Problem> {
   return new Problem(body.code, response.status, body.detail, body.errors ?? [], wait, body.traceId ?? null, body);
 }
 
+/** An error that the app has found in the input. A form shows it at `field`. */
+export function fieldProblem(field: string, message: string): Problem {
+  return new Problem("malformed-request", 400, message, [{ field, rule: "", message }]);
+}
+
 /** The `Problem` for a request that got no response. */
 export function networkProblem(cause: unknown): Problem {
   return new Problem("no-answer", 0, cause instanceof Error ? cause.message : String(cause));

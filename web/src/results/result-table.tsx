@@ -1,3 +1,4 @@
+import type { ComponentChildren } from "preact";
 import { Icon, type IconName } from "../components/picture/icon";
 import type { ResultDocument } from "../count/model";
 import { Ratio } from "../count/ratio";
@@ -23,40 +24,24 @@ function ScoreTable({ model }: { model: TallyViewModel }) {
   const isWeight = !["score", "borda", "copeland", "schulze"].includes(system);
   const unit = scoreScale.weightUnit ?? text(isWeight ? "column.votes" : "column.points");
   return (
-    <table class="table numbers">
-      <caption class="hidden">{text("numbers")}</caption>
-      <thead>
-        <tr>
-          <th scope="col">{text("option")}</th>
-          <th scope="col" class="number">
-            {unit}
+    <NumberTable columns={isWeight ? [unit, describeShareBase(model)] : [unit]}>
+      {scores.map(({ choice, label, value }) => (
+        <tr key={choice}>
+          <th scope="row" dir="auto">
+            {label}
+            {model.withdrawn?.includes(choice) && ` (${text("badge.withdrawn")})`}
           </th>
+          <td class="number" data-label={unit}>
+            {formatScore(value, scoreScale, 3)}
+          </td>
           {isWeight && (
-            <th scope="col" class="number">
-              {describeShareBase(model)}
-            </th>
+            <td class="number" data-label={describeShareBase(model)}>
+              {formatOptionShare(model, choice) ?? "–"}
+            </td>
           )}
         </tr>
-      </thead>
-      <tbody>
-        {scores.map(({ choice, label, value }) => (
-          <tr key={choice}>
-            <th scope="row" dir="auto">
-              {label}
-              {model.withdrawn?.includes(choice) && ` (${text("badge.withdrawn")})`}
-            </th>
-            <td class="number" data-label={unit}>
-              {formatScore(value, scoreScale, 3)}
-            </td>
-            {isWeight && (
-              <td class="number" data-label={describeShareBase(model)}>
-                {formatOptionShare(model, choice) ?? "–"}
-              </td>
-            )}
-          </tr>
-        ))}
-      </tbody>
-    </table>
+      ))}
+    </NumberTable>
   );
 }
 
@@ -72,6 +57,38 @@ function RoundTable({ result, rounds, scale }: RoundProps) {
   );
   const columns = rounds.map((_, round) => text("round", { round: round + 1 }));
   return (
+    <NumberTable columns={columns}>
+      {result.scores.map(({ choice, label }) => (
+        <tr key={choice}>
+          <th scope="row" dir="auto">
+            {label}
+          </th>
+          {rounds.map(({ standing, elected, eliminated }, round) => {
+            const weight = standing.find((one) => one.choice === choice)?.weight;
+            return (
+              <td key={round} class="number" data-label={columns[round]}>
+                {weight === undefined ? "–" : formatScore(Ratio.parse(weight), scale, 3)}
+                {elected.includes(choice) && <Mark icon="check" word={text("round.elected")} />}
+                {eliminated.includes(choice) && <Mark icon="close" word={text("round.eliminated")} />}
+              </td>
+            );
+          })}
+        </tr>
+      ))}
+      <tr>
+        <th scope="row">{text("inactive")}</th>
+        {inactive.map((weight, round) => (
+          <td key={round} class="number" data-label={columns[round]}>
+            {formatScore(weight, scale, 3)}
+          </td>
+        ))}
+      </tr>
+    </NumberTable>
+  );
+}
+
+function NumberTable({ columns, children }: { columns: string[]; children: ComponentChildren }) {
+  return (
     <table class="table numbers">
       <caption class="hidden">{text("numbers")}</caption>
       <thead>
@@ -84,33 +101,7 @@ function RoundTable({ result, rounds, scale }: RoundProps) {
           ))}
         </tr>
       </thead>
-      <tbody>
-        {result.scores.map(({ choice, label }) => (
-          <tr key={choice}>
-            <th scope="row" dir="auto">
-              {label}
-            </th>
-            {rounds.map(({ standing, elected, eliminated }, round) => {
-              const weight = standing.find((one) => one.choice === choice)?.weight;
-              return (
-                <td key={round} class="number" data-label={columns[round]}>
-                  {weight === undefined ? "–" : formatScore(Ratio.parse(weight), scale, 3)}
-                  {elected.includes(choice) && <Mark icon="check" word={text("round.elected")} />}
-                  {eliminated.includes(choice) && <Mark icon="close" word={text("round.eliminated")} />}
-                </td>
-              );
-            })}
-          </tr>
-        ))}
-        <tr>
-          <th scope="row">{text("inactive")}</th>
-          {inactive.map((weight, round) => (
-            <td key={round} class="number" data-label={columns[round]}>
-              {formatScore(weight, scale, 3)}
-            </td>
-          ))}
-        </tr>
-      </tbody>
+      <tbody>{children}</tbody>
     </table>
   );
 }

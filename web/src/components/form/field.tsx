@@ -25,6 +25,16 @@ export function Field({ label, hint, ...input }: InputProps) {
   );
 }
 
+/** An input for a mail address. The browser suggests none, unless `autocomplete` is set. */
+export function EmailField(props: InputProps) {
+  return <Field type="email" dir="ltr" autocomplete="off" {...props} />;
+}
+
+/** A required input for text that the browser must not correct, such as a code or a wallet address. */
+export function VerbatimField(props: InputProps) {
+  return <Field dir="ltr" autocomplete="off" autocapitalize="none" spellcheck={false} required {...props} />;
+}
+
 type TextAreaProps = FieldProps & Omit<JSX.TextareaHTMLAttributes<HTMLTextAreaElement>, keyof FieldProps | "id">;
 
 /** It grows with its text in browsers that support that. */
@@ -74,20 +84,10 @@ export function ChoiceGroup({
   onChoose?(value: string): void;
 }) {
   const { id, described } = useField(name);
-  const error = useContext(FieldErrors).get(name);
   return (
     <fieldset class="field choices" id={id} tabIndex={-1} aria-describedby={described}>
       <legend>{label}</legend>
-      {hint && (
-        <p class="hint" id={`${id}-hint`}>
-          {hint}
-        </p>
-      )}
-      {error && (
-        <p class="error" id={`${id}-error`}>
-          {error}
-        </p>
-      )}
+      <HintAndError id={id} name={name} hint={hint} />
       {options.map((option) => (
         <label key={option.value} class="choice">
           <input
@@ -108,10 +108,19 @@ export function ChoiceGroup({
 }
 
 function Labelled({ id, name, label, hint, children }: FieldProps & { id: string; children: ComponentChildren }) {
-  const error = useContext(FieldErrors).get(name);
   return (
     <div class="field">
       <label for={id}>{label}</label>
+      <HintAndError id={id} name={name} hint={hint} />
+      {children}
+    </div>
+  );
+}
+
+function HintAndError({ id, name, hint }: Omit<FieldProps, "label"> & { id: string }) {
+  const error = useContext(FieldErrors).get(name);
+  return (
+    <>
       {hint && (
         <p class="hint" id={`${id}-hint`}>
           {hint}
@@ -122,8 +131,7 @@ function Labelled({ id, name, label, hint, children }: FieldProps & { id: string
           {error}
         </p>
       )}
-      {children}
-    </div>
+    </>
   );
 }
 

@@ -4,7 +4,7 @@ import type { DisplayError } from "../../i18n/errors";
 import { Dialog } from "../overlay/dialog";
 import { Form, type FormValues } from "./form";
 
-interface Props {
+export interface FormDialogProps {
   title: string;
   /** The label of the submit button. */
   action: string;
@@ -19,23 +19,14 @@ interface Props {
   children: ComponentChildren;
 }
 
-export function FormDialog({
-  title,
-  action,
-  isDangerous = false,
-  draft,
-  onSubmit,
-  onClose,
-  errorText,
-  children,
-}: Props) {
+export function FormDialog({ title, draft, onSubmit, onClose, children, ...form }: FormDialogProps) {
   const send = async (values: FormValues, all: FormData) => {
     await onSubmit(values, all);
     onClose();
   };
   return (
     <Dialog title={title} onClose={onClose}>
-      <Form action={action} onSubmit={send} isDangerous={isDangerous} errorText={errorText} {...(draft && { draft })}>
+      <Form {...form} onSubmit={send} {...(draft && { draft })}>
         {children}
       </Form>
     </Dialog>

@@ -10,7 +10,6 @@ const text = messages<typeof import("../../i18n/common.en.json")>("common");
 
 interface Props<T> {
   of: LoadedList<T>;
-  keyOf(item: T): string;
   /** Shown if the list is empty. */
   empty: ComponentChildren;
   /** The lines of a row, for a skeleton of the same height. */
@@ -22,7 +21,11 @@ interface Props<T> {
   children(item: T): ComponentChildren;
 }
 
-export function PagedList<T>({ of, keyOf, empty, lines = 2, isPlain = false, frame, children }: Props<T>) {
+/** Items are keyed by their `id`. Items without one need `keyOf`. */
+type KeyProp<T> = { keyOf(item: T): string } | { of: LoadedList<{ id: string }>; keyOf?: undefined };
+
+export function PagedList<T>(props: Props<T> & KeyProp<T>) {
+  const { of, keyOf = (item) => (item as { id: string }).id, empty, lines = 2, isPlain, frame, children } = props;
   return (
     <Await of={of} fallback={<Skeleton rows={6} lines={lines} />}>
       {(items) =>

@@ -1,6 +1,6 @@
 import { useState } from "preact/hooks";
 import { api } from "../../api/client";
-import { Field } from "../../components/form/field";
+import { EmailField } from "../../components/form/field";
 import { Form } from "../../components/form/form";
 import { Disclosure } from "../../components/page/disclosure";
 import { Page } from "../../components/page/page";
@@ -22,7 +22,7 @@ export default function ForgotPasswordPage() {
   return (
     <Page key="ask" title={text("forgot")} narrow>
       <Form action={text("forgot.send")} onSubmit={send} secondaryAction={<a href="#sign-in">{text("sign-in")}</a>}>
-        <Field name="email" label={text("email")} type="email" autocomplete="email" dir="ltr" required />
+        <EmailField name="email" label={text("email")} autocomplete="email" required />
       </Form>
     </Page>
   );

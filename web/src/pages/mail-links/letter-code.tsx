@@ -1,7 +1,7 @@
 import { useEffect, useRef } from "preact/hooks";
 import { api } from "../../api/client";
 import { Problem } from "../../api/problem";
-import { Field } from "../../components/form/field";
+import { VerbatimField } from "../../components/form/field";
 import { Form, type FormValues } from "../../components/form/form";
 import { Page } from "../../components/page/page";
 import { messages } from "../../i18n/messages";
@@ -23,16 +23,12 @@ export default function LetterCodePage() {
     <Page title={text("code")} narrow>
       <div ref={root} key={scanned}>
         <Form action={text("code.open")} onSubmit={open}>
-          <Field
+          <VerbatimField
             name="code"
             label={text("code.label")}
             defaultValue={scanned}
-            autocomplete="off"
             autocapitalize="characters"
-            spellcheck={false}
             maxLength={100}
-            dir="ltr"
-            required
           />
         </Form>
       </div>

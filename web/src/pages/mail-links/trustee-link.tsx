@@ -1,5 +1,5 @@
 import { useEffect, useState } from "preact/hooks";
-import { Problem } from "../../api/problem";
+import { fieldProblem } from "../../api/problem";
 import { Field } from "../../components/form/field";
 import { Form } from "../../components/form/form";
 import { Page } from "../../components/page/page";
@@ -22,7 +22,7 @@ export default function TrusteeLinkPage() {
   }
   const confirm = async ({ start = "" }) => {
     if (!beginsWith(sheet.code, start)) {
-      throw new Problem("malformed-request", 400, "", [{ field: "start", rule: "", message: text("link.wrong") }]);
+      throw fieldProblem("start", text("link.wrong"));
     }
     keepSheet(sheet);
     setKept(true);

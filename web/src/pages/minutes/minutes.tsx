@@ -81,7 +81,6 @@ function VoteChoice({ spaceId }: { spaceId: string }) {
       )}
       <PagedList
         of={{ ...found, data: decided?.length === 0 && found.hasMore ? found.data : decided }}
-        keyOf={({ id }) => id}
         empty={<EmptyState icon="vote" title={text("none")} />}
       >
         {({ id, number, title, state, system, endsAt }) => (

@@ -39,7 +39,6 @@ function AccountList({ query }: Pick<PageProps, "query">) {
         frame={(rows) => (
           <PeopleTable columns={[text("status"), text("spaces"), text("created"), ""]}>{rows}</PeopleTable>
         )}
-        keyOf={({ id }) => id}
         empty={
           <EmptyState icon="search" title={text("accounts.none")}>
             <p class="quiet">{text("accounts.none.hint")}</p>

@@ -60,7 +60,7 @@ function AuditEntryList({ about }: { about: { userId: string | undefined; spaceI
           </a>
         )}
       </div>
-      <PagedList of={entries} keyOf={({ id }) => id} empty={<EmptyState icon="search" title={text("log.none")} />}>
+      <PagedList of={entries} empty={<EmptyState icon="search" title={text("log.none")} />}>
         {(entry) => <AuditEntryCard entry={entry} />}
       </PagedList>
     </>

@@ -1,5 +1,5 @@
 import { api } from "../../api/client";
-import { Problem } from "../../api/problem";
+import { fieldProblem } from "../../api/problem";
 import type { Schemas } from "../../api/types";
 import { ActionButton } from "../../components/form/action-button";
 import { Field } from "../../components/form/field";
@@ -39,8 +39,7 @@ function AppointButton({ onDone }: { onDone(): void }) {
     const found = await api.get("/api/v1/users", { query: { handle: handle.trim().replace(/^@/, "") } });
     const person = found.data.items[0];
     if (person === undefined) {
-      const message = text("appoint.unknown");
-      throw new Problem("malformed-request", 400, message, [{ field: "handle", rule: "known", message }]);
+      throw fieldProblem("handle", text("appoint.unknown"));
     }
     await api.put("/api/v1/operator/operators/{userId}", { path: { userId: person.id } });
     toast(text("appointed", { name: person.displayName }));

@@ -37,7 +37,6 @@ function SpaceList() {
         frame={(rows) => (
           <PeopleTable columns={[text("status"), text("limits.members"), text("created"), ""]}>{rows}</PeopleTable>
         )}
-        keyOf={({ id }) => id}
         empty={<EmptyState icon="search" title={text("spaces.none")} />}
       >
         {(space) => <SpaceRow space={space} reload={spaces.reload} />}

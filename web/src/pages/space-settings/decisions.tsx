@@ -39,7 +39,7 @@ function Decisions({ spaceId }: { spaceId: string }) {
       {lists.length === 0 && <EmptyState title={text("none")} />}
       {lists.map(({ state, found }) => (
         <Section key={state} title={text(state)}>
-          <PagedList of={found} keyOf={({ id }) => id} lines={3} empty={null} isPlain>
+          <PagedList of={found} lines={3} empty={null} isPlain>
             {({ id }) => <DecisionCard id={id} />}
           </PagedList>
         </Section>

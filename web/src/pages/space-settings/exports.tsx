@@ -69,7 +69,7 @@ function VoteExports({ spaceId }: { spaceId: string }) {
   const votes = { ...all, data: all.data?.filter(({ state }) => !WITHOUT_RESULT.includes(state)) ?? null };
   return votes.data?.length === 0 ? null : (
     <Section title={text("exports.votes")}>
-      <PagedList of={votes} keyOf={({ id }) => id} lines={3} empty={null}>
+      <PagedList of={votes} lines={3} empty={null}>
         {({ id, title, state, system, endsAt }) => (
           <div class="card">
             <h3 dir="auto">

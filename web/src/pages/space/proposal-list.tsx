@@ -73,7 +73,6 @@ export function ProposalList({ context, query }: { context: SpaceContext; query:
       ) : (
         <PagedList
           of={{ ...found, data: entries }}
-          keyOf={({ id }) => id}
           empty={<NoProposals context={context} />}
           frame={() => <EntrySections entries={entries ?? []} isMember={!!context.member} />}
         >

@@ -51,7 +51,7 @@ export default function SpaceDirectoryPage({ query }: PageProps) {
           {!hasOnlyMine && (
             <Section title={text(mine.data?.length ? "others" : "public")}>
               <div class="in-two">
-                <PagedList of={others} keyOf={({ id }) => id} lines={3} empty={<NothingFound q={q} />}>
+                <PagedList of={others} lines={3} empty={<NothingFound q={q} />}>
                   {(space) => <SpaceCard space={space} />}
                 </PagedList>
               </div>

@@ -3,7 +3,7 @@
 import "../chunks/verdict";
 import type { ComponentChildren } from "preact";
 import { useEffect, useRef, useState } from "preact/hooks";
-import { Problem } from "../../api/problem";
+import { fieldProblem } from "../../api/problem";
 import { parseFingerprint } from "../../audit/log/note";
 import type { Names } from "../../audit/register/people-file";
 import type { ArchiveSource } from "../../audit/verify/files/archive";
@@ -161,7 +161,7 @@ function KeyForm({ onKey }: { onKey(fingerprint: string): void }) {
   const send = async ({ key = "" }) => {
     const fingerprint = parseFingerprint(key);
     if (fingerprint === null) {
-      throw new Problem("malformed-request", 400, "", [{ field: "key", rule: "", message: text("key.wrong") }]);
+      throw fieldProblem("key", text("key.wrong"));
     }
     onKey(fingerprint);
   };

@@ -5,7 +5,7 @@ import { useState } from "preact/hooks";
 import { type SecondStep, signInByCode } from "../../api/account/sign-in";
 import { api } from "../../api/client";
 import { ActionButton } from "../../components/form/action-button";
-import { Field } from "../../components/form/field";
+import { EmailField, Field } from "../../components/form/field";
 import { Form } from "../../components/form/form";
 import { toast } from "../../components/overlay/toast";
 import { Disclosure } from "../../components/page/disclosure";
@@ -49,13 +49,11 @@ export default function MailSignIn({ address = "", otherWays, onDone }: Props) {
     return (
       <>
         <Form key="address" takesFocus action={text("mail")} onSubmit={send}>
-          <Field
+          <EmailField
             name="email"
             label={text("name")}
-            type="email"
             autocomplete="username webauthn"
             defaultValue={typed}
-            dir="ltr"
             required
             autofocus
           />

@@ -1,6 +1,6 @@
 import { useEffect, useState } from "preact/hooks";
-import { Problem } from "../../api/problem";
-import { Field } from "../../components/form/field";
+import { fieldProblem } from "../../api/problem";
+import { VerbatimField } from "../../components/form/field";
 import { Form } from "../../components/form/form";
 import { useId } from "../../components/form/use-id";
 import { type DisplayError, useDescribeError } from "../../i18n/errors";
@@ -35,7 +35,7 @@ export function CodeForm({ action, isRight, onSheet }: Props) {
   };
   const send = async (typed: string) => {
     if (!(await take(typed))) {
-      throw new Problem("malformed-request", 400, "", [{ field: "code", rule: "", message: text("code.wrong") }]);
+      throw fieldProblem("code", text("code.wrong"));
     }
   };
   const read = async (file: File | undefined) => {
@@ -45,17 +45,7 @@ export function CodeForm({ action, isRight, onSheet }: Props) {
   return (
     <>
       <Form action={action} onSubmit={({ code }) => send(String(code))}>
-        <Field
-          name="code"
-          label={text("code")}
-          hint={text("code.hint")}
-          dir="ltr"
-          autocomplete="off"
-          autocapitalize="off"
-          autocorrect="off"
-          spellcheck={false}
-          required
-        />
+        <VerbatimField name="code" label={text("code")} hint={text("code.hint")} autocorrect="off" />
       </Form>
       <div class="field">
         <label for={id}>{text("code.file")}</label>

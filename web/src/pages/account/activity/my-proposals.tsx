@@ -17,7 +17,7 @@ export default function MyProposalsPage() {
 function MyProposalList() {
   const proposals = useList("/api/v1/proposals", { query: { authorId: "me" } });
   return (
-    <PagedList of={proposals} keyOf={({ id }) => id} empty={<NothingWritten />}>
+    <PagedList of={proposals} empty={<NothingWritten />}>
       {(proposal) => <MyProposalCard proposal={proposal} />}
     </PagedList>
   );

@@ -48,7 +48,7 @@ function Inbox({ onlyUnread }: { onlyUnread: boolean }) {
         />
       )}
       <h2 class="hidden">{text(onlyUnread ? "unread" : "all")}</h2>
-      <PagedList of={notifications} keyOf={({ id }) => id} empty={<EmptyInbox onlyUnread={onlyUnread} />}>
+      <PagedList of={notifications} empty={<EmptyInbox onlyUnread={onlyUnread} />}>
         {(one) => <NotificationCard of={one} onOpen={() => markOpened(one)} />}
       </PagedList>
     </Page>

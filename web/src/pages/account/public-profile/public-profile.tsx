@@ -43,7 +43,7 @@ function Profile({ person, space }: { person: Schemas["PublicAccount"]; space: s
   const proposals = useList("/api/v1/proposals", { query: { authorId: person.id } });
   const written = proposals.data?.length !== 0 && (
     <Section title={text("proposals")}>
-      <PagedList of={proposals} keyOf={({ id }) => id} lines={3} empty={null}>
+      <PagedList of={proposals} lines={3} empty={null}>
         {(vote) => <ProposalCard vote={vote} />}
       </PagedList>
     </Section>

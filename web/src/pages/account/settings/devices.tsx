@@ -49,7 +49,7 @@ function Sessions() {
         </ActionButton>
       }
     >
-      <PagedList of={sessions} keyOf={({ id }) => id} empty={null}>
+      <PagedList of={sessions} empty={null}>
         {(session) => <Session session={session} onEnd={sessions.reload} />}
       </PagedList>
     </Section>

@@ -4,7 +4,7 @@ import { CurrentPasswordField } from "../../../account/recent-sign-in";
 import { api } from "../../../api/client";
 import { useGet } from "../../../api/queries";
 import { ActionButton } from "../../../components/form/action-button";
-import { Field } from "../../../components/form/field";
+import { EmailField } from "../../../components/form/field";
 import { FormButton } from "../../../components/form/form-button";
 import { ListItem } from "../../../components/list/list-item";
 import { Await } from "../../../components/loading/await";
@@ -101,14 +101,12 @@ function NoAddress() {
 function NewAddress() {
   return (
     <>
-      <Field
+      <EmailField
         name="email"
         label={text("address.new")}
         hint={text("address.new.hint")}
-        type="email"
         autocomplete="email"
         maxLength={254}
-        dir="ltr"
         required
         autofocus
       />

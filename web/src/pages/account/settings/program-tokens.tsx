@@ -24,7 +24,7 @@ export function ProgramTokens() {
       <p class="quiet">
         {text("programs.hint")} <a href="/docs">{text("programs.docs")}</a>
       </p>
-      <PagedList of={tokens} keyOf={({ id }) => id} empty={null}>
+      <PagedList of={tokens} empty={null}>
         {(token) => <TokenCard token={token} onRevoke={tokens.reload} />}
       </PagedList>
       <button type="button" class="button" onClick={() => setAdding(true)}>

@@ -5,7 +5,7 @@ import { Problem } from "../../../api/problem";
 import { useGet } from "../../../api/queries";
 import type { Schemas } from "../../../api/types";
 import { ActionButton } from "../../../components/form/action-button";
-import { Field } from "../../../components/form/field";
+import { EmailField } from "../../../components/form/field";
 import { FormButton } from "../../../components/form/form-button";
 import { ListItem } from "../../../components/list/list-item";
 import { Await } from "../../../components/loading/await";
@@ -68,14 +68,12 @@ function NotificationAddress({ wallet }: Props) {
                   action={settings("address.send")}
                   onSubmit={change}
                 >
-                  <Field
+                  <EmailField
                     name="email"
                     label={settings("address.new")}
                     hint={text("address.sign")}
-                    type="email"
                     autocomplete="email"
                     maxLength={254}
-                    dir="ltr"
                     required
                     autofocus
                   />

@@ -4,7 +4,7 @@ import { signIn } from "../../../api/account/sign-in";
 import { api } from "../../../api/client";
 import { Problem } from "../../../api/problem";
 import { useIdempotencyKey } from "../../../api/use-idempotency-key";
-import { Field } from "../../../components/form/field";
+import { EmailField, Field, VerbatimField } from "../../../components/form/field";
 import { Form } from "../../../components/form/form";
 import { language } from "../../../i18n/language";
 import { messages } from "../../../i18n/messages";
@@ -54,25 +54,13 @@ export function RegisterForm({ create }: { create: RunRegistration }) {
         secondaryAction={<a href="#sign-in">{text("have-account")}</a>}
       >
         <Field name="displayName" label={text("name")} autocomplete="name" maxLength={100} required />
-        <Field
-          name="email"
-          label={text("email")}
-          type="email"
-          autocomplete="email"
-          maxLength={254}
-          dir="ltr"
-          required
-        />
-        <Field
+        <EmailField name="email" label={text("email")} autocomplete="email" maxLength={254} required />
+        <VerbatimField
           name="handle"
           label={text("handle")}
           hint={text("handle.hint")}
           autocomplete="username"
-          autocapitalize="none"
-          spellcheck={false}
           maxLength={32}
-          dir="ltr"
-          required
         />
         <NewPasswordField name="password" label={text("password")} />
       </Form>

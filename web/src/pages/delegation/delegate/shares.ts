@@ -1,5 +1,6 @@
 // Splits a delegation between delegates, and validates their shares.
-import { Problem } from "../../../api/problem";
+
+import { fieldProblem } from "../../../api/problem";
 import type { Schemas } from "../../../api/types";
 import { messages } from "../../../i18n/messages";
 
@@ -32,8 +33,4 @@ export function toValidShares(chosen: readonly DelegateShare[]): Schemas["Delega
     throw fieldProblem(`part-${chosen[0]?.id}`, text("part.too-much"));
   }
   return chosen.map(({ id, percent }) => ({ delegateId: id, basisPoints: Math.round(percent * 100) }));
-}
-
-function fieldProblem(field: string, message: string): Problem {
-  return new Problem("malformed-request", 400, message, [{ field, rule: "", message }]);
 }

@@ -1,12 +1,12 @@
 // The buttons by which the desk enters a line about one person.
 import { useEffect, useState } from "preact/hooks";
+import { fieldProblem } from "../../../api/problem";
 import type { Schemas } from "../../../api/types";
 import { ActionButton } from "../../../components/form/action-button";
 import { Field } from "../../../components/form/field";
 import type { FormValues } from "../../../components/form/form";
 import { FormButton } from "../../../components/form/form-button";
 import { messages } from "../../../i18n/messages";
-import { fieldProblem } from "../register/officer-input";
 import { MembersField } from "../register/person-picker";
 import type { RegisterEntry } from "../register/use-register";
 import type { OfficerProps } from "../register/with-register";

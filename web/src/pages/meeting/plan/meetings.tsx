@@ -27,7 +27,6 @@ function MeetingList({ space }: SpaceContext) {
       <h2 class="hidden">{text("meetings")}</h2>
       <PagedList
         of={{ ...meetings, data: meetings.data && byDate(meetings.data, Date.now()) }}
-        keyOf={({ id }) => id}
         empty={<EmptyState icon="calendar" title={text("meetings.none")} />}
       >
         {({ id, state, title, form, startsAt, endsAt, place, rehearsal }) => (

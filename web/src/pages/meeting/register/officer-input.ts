@@ -1,16 +1,11 @@
 // Reads the times that officers type, and explains why an entry was refused.
 
-import { Problem } from "../../../api/problem";
+import { fieldProblem } from "../../../api/problem";
 import { type DisplayError, describeFieldError } from "../../../i18n/errors";
 import { messages } from "../../../i18n/messages";
 import { fromZonedInput, toInstant } from "../../write/time/time-zone";
 
 const text = messages<typeof import("../../../i18n/meeting-officers.en.json")>("meeting-officers");
-
-/** An error that a form shows at this field. */
-export function fieldProblem(field: string, message: string): Problem {
-  return new Problem("malformed-request", 400, message, [{ field, rule: "", message }]);
-}
 
 /** The instant of a `datetime-local` input. */
 export function requireTime(field: string, typed: string, zone: string): string {

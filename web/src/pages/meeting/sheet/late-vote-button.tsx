@@ -1,5 +1,6 @@
 import { useState } from "preact/hooks";
 import { api } from "../../../api/client";
+import { fieldProblem } from "../../../api/problem";
 import { Field, Select } from "../../../components/form/field";
 import type { FormValues } from "../../../components/form/form";
 import { FormButton } from "../../../components/form/form-button";
@@ -8,7 +9,7 @@ import { formatNumber } from "../../../i18n/numbers";
 import { nextExcluded, type VoteKind, votesToOpen } from "../chair/order";
 import { type Subject, subjectOf } from "../core/subject/subjects";
 import type { Floor } from "../core/types";
-import { fieldProblem, requireTime } from "../register/officer-input";
+import { requireTime } from "../register/officer-input";
 import { MembersField } from "../register/person-picker";
 import { useSpaceZone } from "../register/use-space-zone";
 import type { OfficerProps } from "../register/with-register";

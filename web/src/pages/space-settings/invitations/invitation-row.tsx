@@ -3,7 +3,7 @@ import { api } from "../../../api/client";
 import { invitationLink } from "../../../api/invitation-link";
 import type { Schemas } from "../../../api/types";
 import { ActionButton } from "../../../components/form/action-button";
-import { Field } from "../../../components/form/field";
+import { EmailField } from "../../../components/form/field";
 import type { FormValues } from "../../../components/form/form";
 import { FormButton } from "../../../components/form/form-button";
 import { PersonRow, WideRow } from "../../../components/list/people-table";
@@ -91,14 +91,11 @@ export function InvitationRow({ invitation: loaded, slug, scale }: Props) {
                 action={text("correct.send")}
                 onSubmit={correct}
               >
-                <Field
+                <EmailField
                   name="email"
-                  type="email"
                   label={text("correct.email")}
                   hint={text("correct.what")}
                   defaultValue={invitation.email}
-                  dir="ltr"
-                  autocomplete="off"
                   required
                 />
               </FormButton>

@@ -1,5 +1,5 @@
 // Reads the file or text of a list import, and describes why it cannot be read.
-import { Problem } from "../../../api/problem";
+import { fieldProblem, Problem } from "../../../api/problem";
 import { messages } from "../../../i18n/messages";
 import { formatSize } from "../../../i18n/numbers";
 
@@ -33,9 +33,4 @@ export function toBase64(content: Blob): Promise<string> {
 export function describeFileError(problem: unknown): string | null {
   const rule = problem instanceof Problem ? problem.fields.find(({ field }) => field === "file")?.rule : undefined;
   return text.find(`file.${rule}`);
-}
-
-/** A `Problem` that the form shows at `field`. */
-export function fieldProblem(field: string, message: string): Problem {
-  return new Problem("malformed-request", 400, message, [{ field, rule: "lines", message }]);
 }

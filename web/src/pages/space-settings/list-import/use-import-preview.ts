@@ -1,9 +1,10 @@
 // Loads the server's preview of a list import, and again after each answer or correction. `field` names the form
 // field that shows errors. `clear` also drops a response that is still pending.
 import { useRef, useState } from "preact/hooks";
+import { fieldProblem } from "../../../api/problem";
 import type { Schemas } from "../../../api/types";
 import type { DisplayError } from "../../../i18n/errors";
-import { describeFileError, fieldProblem, readListFile, toBase64 } from "./list-file";
+import { describeFileError, readListFile, toBase64 } from "./list-file";
 import { FIRST_READING, keepAnswered, merge, type Question, type Reading } from "./reading";
 
 export type ListPreview = Schemas["ListPreview"];

@@ -4,7 +4,7 @@ import { api } from "../../../api/client";
 import { forget, useGet } from "../../../api/queries";
 import type { Schemas } from "../../../api/types";
 import { useIdempotencyKey } from "../../../api/use-idempotency-key";
-import { Field } from "../../../components/form/field";
+import { EmailField, Field } from "../../../components/form/field";
 import type { FormValues } from "../../../components/form/form";
 import { FormButton } from "../../../components/form/form-button";
 import { WeightField } from "../../../components/form/weight-field";
@@ -14,7 +14,6 @@ import { toast } from "../../../components/overlay/toast";
 import { language } from "../../../i18n/language";
 import { messages } from "../../../i18n/messages";
 import { requireWeight } from "../../../i18n/weight-input";
-
 import { DetailFields, StoredDetailFields, saveDetails } from "./member-details";
 
 const text = messages<typeof import("../../../i18n/manage-members.en.json")>("manage-members");
@@ -107,15 +106,7 @@ function StoredFields({ member: { userId, weight }, space }: Omit<EditProps, "on
             <input type="hidden" name="emailBefore" value={own} />
             <input type="hidden" name="sharedBefore" value={shared} />
             <Fields name={name} sharedAddress={shared} weight={weight} space={space}>
-              <Field
-                name="email"
-                label={text("own")}
-                hint={text("own.hint")}
-                defaultValue={own}
-                type="email"
-                autocomplete="off"
-                dir="ltr"
-              />
+              <EmailField name="email" label={text("own")} hint={text("own.hint")} defaultValue={own} />
             </Fields>
           </>
         );
@@ -138,14 +129,11 @@ function Fields({ name, sharedAddress, weight, space, children }: FieldsProps) {
       <Field name="name" label={text("name")} defaultValue={name} autocomplete="off" maxLength={100} required />
       <WeightField name="weight" label={text("weight.label")} weight={weight} scale={space} />
       {children}
-      <Field
+      <EmailField
         name="sharedAddress"
         label={text("shared")}
         hint={text("shared.hint")}
         defaultValue={sharedAddress ?? ""}
-        type="email"
-        autocomplete="off"
-        dir="ltr"
       />
     </>
   );

@@ -1,5 +1,5 @@
 import { useState } from "preact/hooks";
-import { Problem } from "../../../api/problem";
+import { fieldProblem, Problem } from "../../../api/problem";
 import type { Schemas } from "../../../api/types";
 import { Form } from "../../../components/form/form";
 import { lazy } from "../../../components/loading/lazy";
@@ -84,9 +84,7 @@ function atTokenField(problem: unknown, { token }: SpaceSettings): unknown {
   }
   const address = token?.excluded[Number(match[1])];
   const message = address ? `${address}: ${describeFieldError(error)}` : describeFieldError(error);
-  return new Problem("malformed-request", 400, message, [
-    { field: `settings.token.${address ? "excluded" : "minimum"}`, rule: "", message },
-  ]);
+  return fieldProblem(`settings.token.${address ? "excluded" : "minimum"}`, message);
 }
 
 /** The form's values, with the saved value in place of an invalid number, which the preview cannot show. */

@@ -1,6 +1,6 @@
 import { useState } from "preact/hooks";
 import { api } from "../../../api/client";
-import { Problem } from "../../../api/problem";
+import { fieldProblem } from "../../../api/problem";
 import { useGet } from "../../../api/queries";
 import { Select } from "../../../components/form/field";
 import { Form } from "../../../components/form/form";
@@ -44,9 +44,7 @@ export function NameTrustees({ spaceId, replacing, onNamed }: Props) {
   const send = async (threshold: number) => {
     const ids = chosen.map(({ userId }) => userId);
     if (chosen.length < (replacing ? 1 : 2)) {
-      throw new Problem("malformed-request", 400, "", [
-        { field: replacing ? "who" : "threshold", rule: "", message: text(replacing ? "replace.who" : "name.too-few") },
-      ]);
+      throw fieldProblem(replacing ? "who" : "threshold", text(replacing ? "replace.who" : "name.too-few"));
     }
     const body = replacing
       ? {

@@ -27,7 +27,7 @@ export function DeliveryLog({ path }: { path: Path }) {
           {text("log.again")}
         </ActionButton>
       </p>
-      <PagedList of={deliveries} keyOf={({ id }) => id} empty={<p class="quiet">{text("log.none")}</p>}>
+      <PagedList of={deliveries} empty={<p class="quiet">{text("log.none")}</p>}>
         {(delivery) => <Delivery delivery={delivery} path={path} />}
       </PagedList>
     </>

@@ -50,7 +50,7 @@ export function ChangeLog({ space, query, more }: Props) {
           </FilterSelect>
         </div>
       )}
-      <PagedList of={entries} keyOf={({ id }) => id} empty={<EmptyState title={text("changes.empty")} />}>
+      <PagedList of={entries} empty={<EmptyState title={text("changes.empty")} />}>
         {(entry) => <ChangeCard of={entry} space={space} />}
       </PagedList>
     </Section>

@@ -17,7 +17,7 @@ export function ModerationLog({ spaceId, more }: { spaceId: string; more: Compon
   const entries = useList("/api/v1/proposals/moderation-log", { query: { spaceId } });
   return (
     <Section title={text("title")} more={more}>
-      <PagedList of={entries} keyOf={({ id }) => id} empty={<EmptyState title={text("empty")} />}>
+      <PagedList of={entries} empty={<EmptyState title={text("empty")} />}>
         {(entry) => <LogEntryCard of={entry} />}
       </PagedList>
     </Section>

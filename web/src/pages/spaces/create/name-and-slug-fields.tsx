@@ -1,5 +1,5 @@
 import { useState } from "preact/hooks";
-import { Field } from "../../../components/form/field";
+import { Field, VerbatimField } from "../../../components/form/field";
 import type { FormValues } from "../../../components/form/form";
 import { messages } from "../../../i18n/messages";
 import { partialSlug, toSlug } from "./slug";
@@ -28,7 +28,7 @@ export function NameAndSlugFields({ draft }: { draft: FormValues }) {
         required
         onInput={(event) => follow(event.currentTarget.value)}
       />
-      <Field
+      <VerbatimField
         name="slug"
         label={text("address")}
         hint={
@@ -40,11 +40,6 @@ export function NameAndSlugFields({ draft }: { draft: FormValues }) {
           </>
         }
         value={slug}
-        dir="ltr"
-        autocapitalize="none"
-        autocomplete="off"
-        spellcheck={false}
-        required
         onInput={(event) => change(event.currentTarget.value)}
       />
     </>

@@ -3,7 +3,7 @@ import { api } from "../../../api/client";
 import { Problem } from "../../../api/problem";
 import { useGet } from "../../../api/queries";
 import type { Schemas } from "../../../api/types";
-import { Field, Select } from "../../../components/form/field";
+import { Select, VerbatimField } from "../../../components/form/field";
 import type { FormValues } from "../../../components/form/form";
 import { WeightField } from "../../../components/form/weight-field";
 import { Await } from "../../../components/loading/await";
@@ -45,18 +45,13 @@ export default function TokenFields({ draft }: { draft: FormValues }) {
                   ))}
                 </Select>
               </div>
-              <Field
+              <VerbatimField
                 name="token.contract"
                 label={text("contract")}
                 hint={text("contract.hint", { chain: chain.name })}
                 value={typed}
                 pattern="\s*([\w\-]+:)?0x[0-9a-fA-F]{40}\s*"
                 title={text("contract.form")}
-                dir="ltr"
-                autocapitalize="none"
-                autocomplete="off"
-                spellcheck={false}
-                required
                 onInput={(event) => setTyped(event.currentTarget.value)}
               />
               {/* Shown while typing: on leaving the field, it would move the button under the finger. */}

@@ -1,5 +1,5 @@
 import { api } from "../../../api/client";
-import { Problem } from "../../../api/problem";
+import { fieldProblem, Problem } from "../../../api/problem";
 import type { Schemas } from "../../../api/types";
 import { useIdempotencyKey } from "../../../api/use-idempotency-key";
 import type { FormValues } from "../../../components/form/form";
@@ -29,12 +29,14 @@ export function useCreateSpace(): (values: FormValues) => Promise<Schemas["Space
       countRepresented: true,
     };
     if (body.slug.length < 3) {
-      throw slugProblem(text("address.short"));
+      throw fieldProblem("slug", text("address.short"));
     }
     try {
       return (await api.post("/api/v1/spaces", { body, key: idempotencyKey(body) })).data;
     } catch (problem) {
-      throw problem instanceof Problem && problem.code === "slug-taken" ? slugProblem(describeError(problem)) : problem;
+      throw problem instanceof Problem && problem.code === "slug-taken"
+        ? fieldProblem("slug", describeError(problem))
+        : problem;
     }
   };
 }
@@ -47,8 +49,4 @@ function tokenFromForm(values: FormValues): Schemas["NewSpaceToken"] {
     contract: values["token.contract"]?.trim() ?? "",
     ...(threshold && { proposalThreshold: requireWeight("token.proposalThreshold", threshold, scale) }),
   };
-}
-
-function slugProblem(message: string): Problem {
-  return new Problem("malformed-request", 400, message, [{ field: "slug", rule: "", message }]);
 }

@@ -17,7 +17,7 @@ export function WeightChanges({ audit: { auditorLink, period, space } }: { audit
     <Section title={text("changes")}>
       <div class="stack">
         <p>{text("changes.word", daysOf(period, space.timeZone))}</p>
-        <PagedList of={changes} keyOf={({ id }) => id} empty={<p class="quiet">{text("changes.none")}</p>}>
+        <PagedList of={changes} empty={<p class="quiet">{text("changes.none")}</p>}>
           {(change) => <Change {...change} zone={space.timeZone ?? undefined} />}
         </PagedList>
       </div>
