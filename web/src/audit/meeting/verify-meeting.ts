@@ -1,4 +1,4 @@
-// Verifies a meeting with its archive. `./dao verify` does the same: docs/formats/meeting.md.
+// Verifies the archive of a meeting, as `./dao verify` does. The format is in docs/formats/meeting.md.
 import { sha256Hex } from "../../crypto/sha256";
 import { statementInMeeting } from "../statement/officer-shares";
 import { decidesNothing, type Statement } from "../statement/statement";
@@ -25,14 +25,16 @@ import { checkTerms, termsOf } from "./terms";
 export interface VerifiedMeeting extends Signed {
   id: string;
   title: string;
-  /** The entries of the meeting and of each vote, by their ids. */
+  /** The log entries of the meeting and of each vote, by the id of the meeting or vote. */
   entries: Map<string, Entries>;
   /** The latest notice. */
   notice: Fields;
   corrections: Correction[];
-  /** Each with the number of its item if the notice has that, and with its statement if nothing is wrong. */
+  /** `number` is null if the item is not in the notice. `statement` is null if any check has failed. */
   votes: (MeetingVote & { number: number | null; statement: Statement | null })[];
+  /** When each vote opened and ended in the log, by its id. */
   spans: Map<string, Span>;
+  /** Whether the officers were changed after they were first named. */
   hasOtherOfficers: boolean;
   canceled: CanceledVote[];
   /** The titles of the notice's items that have no result. */
@@ -43,15 +45,16 @@ export interface VerifiedMeeting extends Signed {
 
 type OnProgress = (part: number) => void;
 
-interface Run {
+interface RunOptions {
   onProgress: OnProgress;
   isQuick: boolean;
 }
 
-const STEPS: unknown[] = ["OFFICERS", "OPENED", "AMENDED"];
+/** The kinds of records, besides corrections, that may stand between the notice and the minutes. */
+const INNER_RECORDS: unknown[] = ["OFFICERS", "OPENED", "AMENDED"];
 
 /**
- * The checks that need only the archive.
+ * Runs the checks that need only the archive.
  *
  * @param isQuick as for {@link verifyArchive}
  */
@@ -61,12 +64,12 @@ export async function verifyMeeting(
   isQuick = false,
 ): Promise<Verification<VerifiedMeeting>> {
   const findings = new Findings();
-  const read = await check(archive, findings, { onProgress, isQuick }).catch(() => null);
+  const read = await checkMeeting(archive, findings, { onProgress, isQuick }).catch(() => null);
   findings.require(read !== null, "unreadable");
   return { findings, read, anchor: null };
 }
 
-/** Ties the meeting and each of its votes to the log of the platform that serves this page. */
+/** Checks that the public log of the platform that serves this page has the meeting and each of its votes. */
 export async function withMeetingLog(
   verified: Verification<VerifiedMeeting>,
   onProgress: OnProgress,
@@ -75,18 +78,18 @@ export async function withMeetingLog(
   if (!read?.signer) {
     return verified;
   }
-  const areWhole: boolean[] = [];
+  const searchedWholeLog: boolean[] = [];
   for (const [id, entries] of read.entries) {
-    areWhole.push(
+    searchedWholeLog.push(
       await searchLog(id, { ...read, entries }, findings, (part) =>
-        onProgress((areWhole.length + part) / read.entries.size),
+        onProgress((searchedWholeLog.length + part) / read.entries.size),
       ),
     );
   }
-  return { findings, read, anchor: areWhole.includes(false) ? "part-of-log" : "log" };
+  return { findings, read, anchor: searchedWholeLog.includes(false) ? "part-of-log" : "log" };
 }
 
-async function check(archive: Archive, findings: Findings, run: Run): Promise<VerifiedMeeting | null> {
+async function checkMeeting(archive: Archive, findings: Findings, run: RunOptions): Promise<VerifiedMeeting | null> {
   const { format, meetingId: id } = readForm("meeting", await archive.text("meeting.json"), findings);
   if (format !== 4) {
     return null;
@@ -111,15 +114,15 @@ async function check(archive: Archive, findings: Findings, run: Run): Promise<Ve
     undecided: [],
     others: [...archive.others],
   };
-  const isWhole =
+  const hasValidOrder =
     first.kind === "NOTICE" &&
     !isCorrection(first) &&
     minutes.kind === "MINUTES" &&
-    records.slice(1, -1).every((record) => STEPS.includes(record.kind) || isCorrection(record));
-  if (findings.require(isWhole, "entries")) {
+    records.slice(1, -1).every((record) => INNER_RECORDS.includes(record.kind) || isCorrection(record));
+  if (findings.require(hasValidOrder, "entries")) {
     findings.require((await sha256Hex(await archive.text("journal.jsonl"))) === minutes.journalHash, "minutes");
     findings.require((await sha256Hex(await archive.text("notes.json"))) === minutes.notesHash, "minutes");
-    await follow(archive, records, read, findings, run);
+    await replayRecords(archive, records, read, findings, run);
     checkOrder(logged, entries, read.spans, findings);
     findings.require(
       archive.votes.every((voteId) => voteId !== id && read.entries.has(voteId)),
@@ -133,12 +136,13 @@ async function check(archive: Archive, findings: Findings, run: Run): Promise<Ve
   return read;
 }
 
-async function follow(
+/** Replays corrections, amendments and votes in their order, and checks each against the terms then in force. */
+async function replayRecords(
   archive: Archive,
   records: readonly Fields[],
   read: VerifiedMeeting,
   findings: Findings,
-  { onProgress, isQuick }: Run,
+  { onProgress, isQuick }: RunOptions,
 ): Promise<void> {
   const terms = termsOf(records);
   let items = agendaOf(terms.notice, findings);
@@ -153,7 +157,7 @@ async function follow(
     if (isCorrection(step)) {
       read.corrections.push(checkCorrection(notice, step, findings));
       notice = step;
-      // No vote before a correction has decided anything, so its items begin anew.
+      // In a hall, a correction comes before any decision, so the agenda is read anew.
       items = step.form === "POSTAL" ? items : agendaOf(step, findings);
       continue;
     }
@@ -191,13 +195,13 @@ function agendaOf(notice: Fields, findings: Findings): Map<unknown, Item> {
   return items;
 }
 
-/** Null for a vote that was canceled, or cannot be compared with the meeting. */
+/** Verifies the nested archive of one vote. Returns null if it was canceled, is missing, or is not this meeting's. */
 async function checkVote(
   archive: Archive,
   id: string,
   read: VerifiedMeeting,
   findings: Findings,
-  { onProgress, isQuick }: Run,
+  { onProgress, isQuick }: RunOptions,
 ): Promise<MeetingVote | null> {
   if (!findings.require(!read.entries.has(id) && archive.votes.includes(id), "votes", id)) {
     return null;
@@ -215,11 +219,11 @@ async function checkVote(
   }
   const verified = await verifyArchive(zip, await readVote(zip), onProgress, findings, isQuick);
   const vote = verified.read?.ofMeeting ?? null;
-  const isOurs = vote?.shown.id === id && vote.records.first("PUBLISHED").meetingId === read.id;
-  if (isOurs) {
+  const belongsToMeeting = vote?.shown.id === id && vote.records.first("PUBLISHED").meetingId === read.id;
+  if (belongsToMeeting) {
     const { result } = vote.shown;
     const isEmpty = decidesNothing(result) && read.notice.form !== "POSTAL";
     read.spans.set(id, spanOf(vote.records.all, entries, isEmpty ? "EMPTY" : result.sealed ? "SEALED" : "DECIDED"));
   }
-  return findings.require(isOurs, "votes", id) ? vote : null;
+  return findings.require(belongsToMeeting, "votes", id) ? vote : null;
 }

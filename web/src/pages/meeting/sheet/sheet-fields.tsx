@@ -15,6 +15,7 @@ import { type Sheet, type SheetValues, takingPart, weightsWith, withAllOthers, w
 
 const text = messages<typeof import("../../../i18n/meeting-officers.en.json")>("meeting-officers");
 
+/** With fewer paper ballots, the totals of an urn can reveal how people voted. */
 const ENOUGH_FOR_SECRECY = 5;
 const MAX_WITHOUT_SEARCH = 10;
 
@@ -25,19 +26,19 @@ interface Props extends OfficerProps {
   onChange(values: SheetValues): void;
 }
 
-/** The voters without a ballot: each with a choice, or with a tick and the totals of the urn. */
+/** Lists the voters without an online ballot. Tellers enter each voter's choice or, for an urn, who took part. */
 export function SheetFields(props: Props) {
   const { live, register, sheet, vote, values, onChange } = props;
   const { isUrn, hands, choices, voters } = values;
-  const [typed, setTyped] = useState("");
-  const taking = takingPart(values);
-  const weights = weightsWith(taking, sheet);
-  const listed = [...new Set([...weights.keys(), ...taking])];
+  const [search, setSearch] = useState("");
+  const participants = takingPart(values);
+  const weights = weightsWith(participants, sheet);
+  const listed = [...new Set([...weights.keys(), ...participants])];
   const setAside = new Set(sheet.rows.flatMap((row) => (row.setAside ? row.voterId : [])));
-  // By post, most of those without a ballot have not voted at all.
+  // In a postal vote, most people without an online ballot did not vote, so no buttons fill in all the rest.
   const isInHall = live.meeting.details.form !== "POSTAL";
-  const hasOthers = isInHall && taking.length < listed.length;
-  const tick = (id: string, isOn: boolean) =>
+  const hasVotersLeft = isInHall && participants.length < listed.length;
+  const setTookPart = (id: string, isOn: boolean) =>
     onChange({ ...values, voters: isOn ? [...voters, id] : voters.filter((one) => one !== id) });
   if (listed.length === 0) {
     return <p>{text("sheet.nobody")}</p>;
@@ -68,11 +69,11 @@ export function SheetFields(props: Props) {
           label={text("search")}
           type="search"
           autocomplete="off"
-          value={typed}
-          onInput={({ currentTarget }) => setTyped(currentTarget.value)}
+          value={search}
+          onInput={({ currentTarget }) => setSearch(currentTarget.value)}
         />
       )}
-      <ShortList of={inRegisterOrder(listed, register, typed)}>
+      <ShortList of={inRegisterOrder(listed, register, search)}>
         {(id) => (
           <li key={id}>
             <fieldset>
@@ -87,7 +88,11 @@ export function SheetFields(props: Props) {
                 </span>
               </legend>
               {isUrn ? (
-                <Toggle label={text("took-part")} isOn={voters.includes(id)} onChange={(isOn) => tick(id, isOn)} />
+                <Toggle
+                  label={text("took-part")}
+                  isOn={voters.includes(id)}
+                  onChange={(isOn) => setTookPart(id, isOn)}
+                />
               ) : (
                 <ChoiceInput
                   vote={vote}
@@ -105,7 +110,7 @@ export function SheetFields(props: Props) {
             <button
               type="button"
               class="button small"
-              disabled={!hasOthers}
+              disabled={!hasVotersLeft}
               onClick={() => onChange({ ...values, voters: listed })}
             >
               {text("took-part.all")}
@@ -118,7 +123,7 @@ export function SheetFields(props: Props) {
                 key={choice}
                 type="button"
                 class="button small"
-                disabled={!hasOthers}
+                disabled={!hasVotersLeft}
                 onClick={() =>
                   onChange(withAllOthers(values, sheet, BALLOT_KINDS[vote.system] === "one" ? i + 1 : [i + 1]))
                 }
@@ -127,7 +132,7 @@ export function SheetFields(props: Props) {
               </button>
             ))
           )}
-          {taking.length > 1 && (
+          {participants.length > 1 && (
             <button
               type="button"
               class="button small"
@@ -141,9 +146,9 @@ export function SheetFields(props: Props) {
       <p role="status">
         <strong>
           {text("sheet.sum", {
-            people: taking.filter((id) => weights.has(id)).length,
+            people: participants.filter((id) => weights.has(id)).length,
             weight: formatWeight(
-              taking.reduce((sum, id) => sum + (weights.get(id) ?? 0n), 0n),
+              participants.reduce((sum, id) => sum + (weights.get(id) ?? 0n), 0n),
               vote.scale,
             ),
           })}
@@ -154,7 +159,7 @@ export function SheetFields(props: Props) {
   );
 }
 
-/** The sum that was entered and the sum that is needed; null if there is none to compare. */
+/** Compares the sum of the urn's totals with the sum expected from its voters; null if no sum is expected. */
 export function describeSums(values: SheetValues, sheet: Sheet, vote: PaperVote): string | null {
   const sums = urnSums(values, sheet, vote);
   return (
@@ -169,7 +174,7 @@ export function describeSums(values: SheetValues, sheet: Sheet, vote: PaperVote)
 
 function UrnFields({ sheet, vote, values, onChange }: Props) {
   const { voters, totals, blank, hands } = values;
-  const number = { inputMode: "decimal", dir: "ltr", placeholder: "0", autocomplete: "off" } as const;
+  const decimalInput = { inputMode: "decimal", dir: "ltr", placeholder: "0", autocomplete: "off" } as const;
   const setTotal = (at: number, total: string) =>
     onChange({ ...values, totals: vote.choices.map((_, i) => (i === at ? total : (totals[i] ?? ""))) });
   return (
@@ -179,7 +184,7 @@ function UrnFields({ sheet, vote, values, onChange }: Props) {
         {vote.choices.map((label, i) => (
           <Field
             key={label}
-            {...number}
+            {...decimalInput}
             name={`totals[${i}]`}
             label={label}
             value={totals[i] ?? ""}
@@ -187,7 +192,7 @@ function UrnFields({ sheet, vote, values, onChange }: Props) {
           />
         ))}
         <Field
-          {...number}
+          {...decimalInput}
           name="blank"
           label={text("blank")}
           value={blank}

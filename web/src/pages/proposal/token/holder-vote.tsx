@@ -68,9 +68,9 @@ function WalletBallot({
   session,
 }: BallotProps & { session: Schemas["BallotStatus"] | null }) {
   const { id } = proposal;
-  const [kept, setKept] = useState(() => signedBallots(id));
+  const [saved, setSaved] = useState(() => signedBallots(id));
   // A locked wallet does not tell its address, so the last known one is used.
-  const [lastAddress, setLastAddress] = useState(session?.voter?.address ?? kept[0]?.voter ?? null);
+  const [lastAddress, setLastAddress] = useState(session?.voter?.address ?? saved[0]?.voter ?? null);
   const address = useStore(connectedWallet)?.address ?? lastAddress;
   useEffect(() => void reconnect(), []);
   const holder = useGet(address ? "/api/v1/proposals/{id}/holders/{address}" : null, {
@@ -78,7 +78,7 @@ function WalletBallot({
   }).data;
   const signer = useSigner(proposal, !!session?.voter);
   const known = newer(
-    kept.find(({ voter }) => voter === address),
+    saved.find(({ voter }) => voter === address),
     session?.voter?.address === address ? session.ballot : null,
   );
   const [hasCast, setHasCast] = useState(false);
@@ -104,7 +104,7 @@ function WalletBallot({
           signer={signer}
           onStored={({ receipt }) => {
             setHasCast(true);
-            setKept(signedBallots(id));
+            setSaved(signedBallots(id));
             onCast(receipt.revision);
           }}
         />

@@ -4,18 +4,23 @@ import type { Schemas } from "../../../api/types";
 import { isSealed } from "../vote/ballot-spec";
 import type { CastBallot } from "../vote/cast/send-ballot";
 
-/** Detects by revision numbers that another device has replaced this ballot. Hidden ballots cannot be checked. */
-export function useIsReplaced(proposal: Schemas["Proposal"], voter: string | null, kept: CastBallot | null): boolean {
+/**
+ * Whether the voter has replaced the ballot that this device has saved, by voting on another device. The server names
+ * the revision to sign next, which is then more than one ahead. Always false while the ballots are hidden.
+ */
+export function useIsReplaced(proposal: Schemas["Proposal"], voter: string | null, saved: CastBallot | null): boolean {
   const [replaced, setReplaced] = useState<CastBallot>();
   const id = isSealed(proposal) ? null : proposal.id;
   useEffect(() => {
-    if (id && voter && kept) {
-      api.post("/api/v1/proposals/{id}/ballot/typed-data", { path: { id }, body: { voter, choice: kept.choice } }).then(
-        ({ data }) => data.typedData.message.revision > kept.receipt.revision + 1 && setReplaced(kept),
-        // Without an answer, the kept ballot is the newest that is known.
-        () => {},
-      );
+    if (id && voter && saved) {
+      api
+        .post("/api/v1/proposals/{id}/ballot/typed-data", { path: { id }, body: { voter, choice: saved.choice } })
+        .then(
+          ({ data }) => data.typedData.message.revision > saved.receipt.revision + 1 && setReplaced(saved),
+          // If the request fails, the saved ballot is treated as current.
+          () => {},
+        );
     }
-  }, [id, voter, kept]);
-  return replaced === kept;
+  }, [id, voter, saved]);
+  return replaced === saved;
 }
