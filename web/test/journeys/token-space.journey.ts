@@ -43,6 +43,25 @@ it("shows the token and the progress while founding, and says why a token is ref
   await page.getByText("do not add up to its supply").waitFor();
 });
 
+it("removes the error of a contract address once it is corrected, and keeps the other errors", async () => {
+  Object.assign(mock().data, { hasWallets: true });
+  const page = await open("/spaces/new?for=token", { as: "newcomer" });
+  const contract = page.getByLabel("Token contract");
+  await contract.fill(TOKEN.contract.slice(0, -1));
+  await page.getByRole("button", { name: "Create the space" }).click();
+  const summary = page.locator("form [role=alert]");
+  await summary.getByRole("link", { name: /^Token contract/ }).waitFor();
+  await expect.poll(() => summary.evaluate((element) => element === document.activeElement)).toBe(true);
+
+  await contract.fill(TOKEN.contract);
+  await page.getByLabel("Tokens needed to propose").waitFor();
+
+  expect(await contract.getAttribute("aria-invalid")).toBe("false");
+  expect(await summary.getByRole("link", { name: /^Token contract/ }).count()).toBe(0);
+  expect(await summary.getByRole("link", { name: /^Name/ }).count()).toBe(1);
+  expect(await contract.evaluate((element) => element === document.activeElement)).toBe(true);
+});
+
 it("lets people follow, and offers no meetings or proxies", async () => {
   giveToken(mock().data, spaceOf("harbour"));
   const page = await open("/s/harbour", { as: "newcomer" });

@@ -27,6 +27,8 @@ interface Props {
   takesFocus?: boolean;
   /** A more exact message for an error that no field shows; null uses the general one. */
   errorText?: ((problem: DisplayError) => string | null) | undefined;
+  /** The name of a field that checks its input while the user types. Editing it removes its error. */
+  checksItself?: string;
   children: ComponentChildren;
 }
 
@@ -43,12 +45,15 @@ export function Form({
   secondaryAction,
   takesFocus,
   errorText,
+  checksItself,
   children,
 }: Props) {
   const describeError = useDescribeError();
   const form = useRef<HTMLFormElement>(null);
   const summary = useRef<HTMLDivElement>(null);
-  const [errors, setErrors] = useState<FieldError[]>([]);
+  const [submitErrors, setErrors] = useState<FieldError[]>([]);
+  const [isCorrected, setCorrected] = useState(false);
+  const errors = submitErrors.filter(({ name }) => !(isCorrected && name === checksItself));
   const [problem, setProblem] = useState<DisplayError | null>(null);
   const [isSending, setSending] = useState(false);
   useFormDraft(form, draft);
@@ -59,11 +64,12 @@ export function Form({
     }
   }, [takesFocus]);
   useEffect(() => {
-    if (errors.length > 0 || problem !== null) {
+    if (submitErrors.length > 0 || problem !== null) {
       summary.current?.focus();
     }
-  }, [errors, problem]);
+  }, [submitErrors, problem]);
 
+  const noteCorrection = ({ target }: Event) => (target as Control).name === checksItself && setCorrected(true);
   const send = async (event: Event) => {
     event.preventDefault();
     if (form.current === null || isSending) {
@@ -71,6 +77,7 @@ export function Form({
     }
     const missing = validate(form.current);
     setErrors(missing);
+    setCorrected(false);
     setProblem(null);
     if (missing.length > 0) {
       return;
@@ -94,7 +101,7 @@ export function Form({
   };
 
   return (
-    <form ref={form} class="form" onSubmit={send} noValidate>
+    <form ref={form} class="form" onSubmit={send} onInput={noteCorrection} noValidate>
       {(errors.length > 0 || problem) && (
         <div ref={summary} class="notice danger" tabIndex={-1} role="alert">
           <Icon name="alert" />

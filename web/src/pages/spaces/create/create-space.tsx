@@ -49,7 +49,7 @@ function CreateSpaceForm() {
   return (
     <Page title={text("title")} narrow>
       <OwnSpacesNotice />
-      <Form action={text("found")} onSubmit={send} draft={DRAFT}>
+      <Form action={text("found")} onSubmit={send} draft={DRAFT} checksItself="token.contract">
         <NameAndSlugFields draft={draft} />
         <TemplatePicker first={draft["template"]} onChoose={choose} />
 
