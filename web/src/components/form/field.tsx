@@ -61,6 +61,22 @@ export function Select({ label, hint, children, ...select }: SelectProps) {
   );
 }
 
+interface OptionsProps<T> {
+  of: readonly T[];
+  label(value: T): ComponentChildren;
+  /** The option to select, if the select itself has no `value`. */
+  selected?: T | null | undefined;
+}
+
+/** The options of a select, one for each value. */
+export function Options<T extends string | number>({ of, label, selected }: OptionsProps<T>) {
+  return of.map((value) => (
+    <option key={value} value={value} selected={selected === undefined ? undefined : value === selected}>
+      {label(value)}
+    </option>
+  ));
+}
+
 interface Option {
   value: string;
   label: string;

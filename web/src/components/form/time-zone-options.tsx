@@ -1,5 +1,6 @@
 // The `option`s for a select of time zones, grouped by continent.
 import { localZone } from "../../i18n/dates";
+import { Options } from "./field";
 
 /** Selects the device's zone if `chosen` is null. */
 export function TimeZoneOptions({ chosen }: { chosen: string | null }) {
@@ -8,11 +9,7 @@ export function TimeZoneOptions({ chosen }: { chosen: string | null }) {
     <>
       {[...byContinent(allZones(zone))].map(([continent, zones]) => (
         <optgroup key={continent} label={continent}>
-          {zones.map((one) => (
-            <option key={one} value={one} selected={one === zone}>
-              {cityOf(one)}
-            </option>
-          ))}
+          <Options of={zones} selected={zone} label={cityOf} />
         </optgroup>
       ))}
     </>

@@ -2,6 +2,7 @@ import { useState } from "preact/hooks";
 import { usePerson, usePlatformSpace } from "../../api/lookups";
 import { useList } from "../../api/queries";
 import type { Schemas } from "../../api/types";
+import { Options } from "../../components/form/field";
 import { EmptyState } from "../../components/list/empty-state";
 import { FilterSelect } from "../../components/list/filter-select";
 import { PagedList } from "../../components/list/paged-list";
@@ -44,11 +45,7 @@ function AuditEntryList({ about }: { about: { userId: string | undefined; spaceI
       <div class="filters">
         <FilterSelect label={text("log.kind")} value={kind} onChange={setKind}>
           <option value="">{text("log.all")}</option>
-          {KINDS.map((one) => (
-            <option key={one} value={one}>
-              {text(`kind.${one}`)}
-            </option>
-          ))}
+          <Options of={KINDS} label={(one) => text(`kind.${one}`)} />
         </FilterSelect>
         <label class="field until">
           {text("log.until")}

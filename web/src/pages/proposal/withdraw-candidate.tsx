@@ -1,6 +1,6 @@
 import { api } from "../../api/client";
 import type { Schemas } from "../../api/types";
-import { Select } from "../../components/form/field";
+import { Options, Select } from "../../components/form/field";
 import { FormButton } from "../../components/form/form-button";
 import { noneOption, optionNumbers } from "../../count/model";
 import { messages } from "../../i18n/messages";
@@ -32,11 +32,7 @@ export default function WithdrawCandidate({ proposal: { id, choices, rules, with
     >
       <Select name="choice" label={text("candidate.who")} hint={text("candidate.hint")} required>
         <option value="" />
-        {standing.map((option) => (
-          <option key={option} value={option}>
-            {choices[option - 1]}
-          </option>
-        ))}
+        <Options of={standing} label={(option) => choices[option - 1]} />
       </Select>
     </FormButton>
   );

@@ -2,6 +2,7 @@ import { useState } from "preact/hooks";
 import { api } from "../../api/client";
 import { useGet, useList } from "../../api/queries";
 import { ActionButton } from "../../components/form/action-button";
+import { Options } from "../../components/form/field";
 import { FilterSelect } from "../../components/list/filter-select";
 import { PagedList } from "../../components/list/paged-list";
 import { PeopleTable } from "../../components/list/people-table";
@@ -58,11 +59,7 @@ function InvitationSections({ managed }: { managed: ManagedSpace }) {
           title={text("sent")}
           more={
             <FilterSelect label={text("show")} value={state} onChange={(next) => setState(next || "PENDING")}>
-              {STATES.map((one) => (
-                <option key={one} value={one}>
-                  {text(one)}
-                </option>
-              ))}
+              <Options of={STATES} label={(one) => text(one)} />
             </FilterSelect>
           }
         >

@@ -1,5 +1,6 @@
 // Filters a list of proposals by state.
 import type { Schemas } from "../../api/types";
+import { Options } from "../../components/form/field";
 import { FilterSelect } from "../../components/list/filter-select";
 import { messages } from "../../i18n/messages";
 
@@ -21,11 +22,7 @@ export function StateFilter({ value, onChange }: { value: Stage | ""; onChange(s
   return (
     <FilterSelect label={text("state")} value={value} onChange={onChange}>
       <option value="">{text("state.all")}</option>
-      {STAGES.map((stage) => (
-        <option key={stage} value={stage}>
-          {common(`state.${stage.toLowerCase() as Lowercase<Stage>}`)}
-        </option>
-      ))}
+      <Options of={STAGES} label={(stage) => common(`state.${stage.toLowerCase() as Lowercase<Stage>}`)} />
     </FilterSelect>
   );
 }

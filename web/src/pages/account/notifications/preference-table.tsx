@@ -1,5 +1,6 @@
 // The table that sets, for each kind of notification, when it is shown in the app and when it is mailed.
 import type { Schemas } from "../../../api/types";
+import { Options } from "../../../components/form/field";
 import { messages } from "../../../i18n/messages";
 import { type NotificationKind, type Preferences, preferenceOf, withPreference } from "./preferences";
 
@@ -84,11 +85,7 @@ function TimingSelect({ label, chosen, onChoose }: { label: string; chosen: Timi
       value={chosen}
       onChange={({ currentTarget }) => onChoose(TIMINGS.find((one) => one === currentTarget.value) ?? "AT_ONCE")}
     >
-      {TIMINGS.map((one) => (
-        <option key={one} value={one}>
-          {text(one)}
-        </option>
-      ))}
+      <Options of={TIMINGS} label={(one) => text(one)} />
     </select>
   );
 }

@@ -2,7 +2,7 @@ import { useState } from "preact/hooks";
 import { CurrentPasswordField } from "../../../account/recent-sign-in";
 import { api } from "../../../api/client";
 import type { Schemas } from "../../../api/types";
-import { ChoiceGroup, Field, Select } from "../../../components/form/field";
+import { ChoiceGroup, Field, Options, Select } from "../../../components/form/field";
 import { Form } from "../../../components/form/form";
 import { Dialog } from "../../../components/overlay/dialog";
 import { Notice } from "../../../components/page/notice";
@@ -45,11 +45,7 @@ export function NewTokenDialog({ onCreated, onClose }: { onCreated(): void; onCl
             value={["READ"]}
           />
           <Select name="days" label={text("token.days")}>
-            {DAYS.map((count) => (
-              <option key={count} value={count} selected={count === DEFAULT_DAYS}>
-                {text("days", { count })}
-              </option>
-            ))}
+            <Options of={DAYS} selected={DEFAULT_DAYS} label={(count) => text("days", { count })} />
           </Select>
           <CurrentPasswordField />
         </Form>

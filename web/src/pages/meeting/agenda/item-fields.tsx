@@ -1,5 +1,5 @@
 import { useRef } from "preact/hooks";
-import { Select } from "../../../components/form/field";
+import { Options, Select } from "../../../components/form/field";
 import { lazy } from "../../../components/loading/lazy";
 import { messages } from "../../../i18n/messages";
 import type { Register } from "../register/use-register";
@@ -42,11 +42,7 @@ export function ItemFields<T extends ItemValues>(props: Props<T>) {
         onChange={({ currentTarget }) => change(withItemKind(item, currentTarget.value as ItemKind, settings))}
       >
         {kind === null && <option value="">{writeText("rules.other")}</option>}
-        {ITEM_KINDS.map((one) => (
-          <option key={one} value={one}>
-            {text(`kind.${one}`)}
-          </option>
-        ))}
+        <Options of={ITEM_KINDS} label={(one) => text(`kind.${one}`)} />
       </Select>
       <ItemDetails {...{ path, item, register, change }} />
     </div>

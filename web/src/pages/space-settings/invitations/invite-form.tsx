@@ -2,7 +2,7 @@ import { useRef, useState } from "preact/hooks";
 import { api } from "../../../api/client";
 import type { Schemas } from "../../../api/types";
 import { useDraft } from "../../../components/form/drafts";
-import { Field, Select, TextArea } from "../../../components/form/field";
+import { Field, Options, Select, TextArea } from "../../../components/form/field";
 import { FoldedFields } from "../../../components/form/folded-fields";
 import { Form, type FormValues } from "../../../components/form/form";
 import { LanguageSelect } from "../../../components/form/language-select";
@@ -90,11 +90,7 @@ export function InviteForm({ managed, onSent }: { managed: ManagedSpace; onSent(
           <LanguageSelect label={text("language")} />
           <FoldedFields title={text("more")}>
             <Select name="role" label={text("role")}>
-              {assignableRoles(managed.role).map((role) => (
-                <option key={role} value={role}>
-                  {roleText(role)}
-                </option>
-              ))}
+              <Options of={assignableRoles(managed.role)} label={roleText} />
             </Select>
             <TextArea name="message" label={text("message")} maxLength={1000} />
             {!managed.space.token && <Field name="weight" label={text("weight")} inputMode="decimal" dir="ltr" />}

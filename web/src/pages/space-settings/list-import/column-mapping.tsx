@@ -1,6 +1,6 @@
 // Lets the user change which sheet and columns of an imported list are used for what.
 import type { Schemas } from "../../../api/types";
-import { Select } from "../../../components/form/field";
+import { Options, Select } from "../../../components/form/field";
 import { messages } from "../../../i18n/messages";
 import type { PreviewedList } from "./use-import-preview";
 
@@ -40,11 +40,7 @@ export function ColumnMapping({ list, meanings, isOpen }: Props) {
             onChange={({ currentTarget }) => answer({ sheet: currentTarget.value })}
           >
             <option value="*">{text("sheet.all")}</option>
-            {sheets.map((name) => (
-              <option key={name} value={name}>
-                {name}
-              </option>
-            ))}
+            <Options of={sheets} label={String} />
           </Select>
         )}
         {columns.map((column) => (
@@ -56,11 +52,7 @@ export function ColumnMapping({ list, meanings, isOpen }: Props) {
             value={column.meaning}
             onChange={({ currentTarget }) => answer({ column: [`${column.number}:${currentTarget.value}`] })}
           >
-            {meanings.map((meaning) => (
-              <option key={meaning} value={meaning}>
-                {text(`meaning.${meaning}`)}
-              </option>
-            ))}
+            <Options of={meanings} label={(meaning) => text(`meaning.${meaning}`)} />
           </Select>
         ))}
       </div>

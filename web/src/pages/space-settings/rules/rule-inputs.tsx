@@ -1,4 +1,4 @@
-import { Field, Select } from "../../../components/form/field";
+import { Field, Options, Select } from "../../../components/form/field";
 import { formatDuration } from "../../../i18n/durations";
 import { messages } from "../../../i18n/messages";
 import { roleText } from "../../../rules/role-names";
@@ -42,13 +42,11 @@ export function DurationSelect({ name, label, seconds, allowsZero, unsetLabel }:
   return (
     <Select name={name} label={label} defaultValue={seconds === null ? "" : String(seconds)}>
       {unsetLabel && <option value="">{unsetLabel}</option>}
-      {[...all]
-        .sort((a, b) => a - b)
-        .map((one) => (
-          <option key={one} value={String(one)} selected={one === seconds}>
-            {one === 0 ? text("not-at-all") : formatDuration(one)}
-          </option>
-        ))}
+      <Options
+        of={[...all].sort((a, b) => a - b)}
+        selected={seconds}
+        label={(one) => (one === 0 ? text("not-at-all") : formatDuration(one))}
+      />
     </Select>
   );
 }
@@ -84,11 +82,11 @@ export function CountField({ name, label, value, min = 1, max = 10_000, isOption
 export function MinRoleSelect({ name, label, value }: { name: string; label: string; value: Role }) {
   return (
     <Select name={name} label={label}>
-      {ROLES.filter((role) => role !== "GUARDIAN" || role === value).map((role) => (
-        <option key={role} value={role} selected={role === value}>
-          {roleText(`from.${role}`)}
-        </option>
-      ))}
+      <Options
+        of={ROLES.filter((role) => role !== "GUARDIAN" || role === value)}
+        selected={value}
+        label={(role) => roleText(`from.${role}`)}
+      />
     </Select>
   );
 }

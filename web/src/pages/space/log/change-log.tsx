@@ -2,6 +2,7 @@ import type { ComponentChildren } from "preact";
 import { account } from "../../../api/account/session";
 import { useList } from "../../../api/queries";
 import type { Schemas } from "../../../api/types";
+import { Options } from "../../../components/form/field";
 import { EmptyState } from "../../../components/list/empty-state";
 import { FilterSelect } from "../../../components/list/filter-select";
 import { PagedList } from "../../../components/list/paged-list";
@@ -42,11 +43,7 @@ export function ChangeLog({ space, query, more }: Props) {
           >
             <option value="">{text("show.all")}</option>
             {me && <option value="mine">{text("show.mine")}</option>}
-            {KINDS.map((one) => (
-              <option key={one} value={one}>
-                {text(`show.${one}`)}
-              </option>
-            ))}
+            <Options of={KINDS} label={(one) => text(`show.${one}`)} />
           </FilterSelect>
         </div>
       )}

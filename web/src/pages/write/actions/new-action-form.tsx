@@ -1,7 +1,7 @@
 import "../../chunks/draft";
 import { useState } from "preact/hooks";
 import type { Schemas } from "../../../api/types";
-import { ChoiceGroup, Field, Select, TextArea } from "../../../components/form/field";
+import { ChoiceGroup, Field, Options, Select, TextArea } from "../../../components/form/field";
 import { Form, type FormValues } from "../../../components/form/form";
 import { messages } from "../../../i18n/messages";
 import type { WeightScale } from "../../../i18n/weights";
@@ -45,11 +45,7 @@ export default function NewActionForm({ spaceId, scale, onAdd }: Props) {
         <>
           <MemberField spaceId={spaceId} />
           <Select name="role" label={text("role")}>
-            {ROLES.map((role) => (
-              <option key={role} value={role}>
-                {roleText(role)}
-              </option>
-            ))}
+            <Options of={ROLES} label={roleText} />
           </Select>
         </>
       )}

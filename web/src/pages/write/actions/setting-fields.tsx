@@ -1,5 +1,5 @@
 // The fields of an action that changes one setting of the space.
-import { Field, Select, TextArea } from "../../../components/form/field";
+import { Field, Options, Select, TextArea } from "../../../components/form/field";
 import type { FormValues } from "../../../components/form/form";
 import { WeightField } from "../../../components/form/weight-field";
 import { messages } from "../../../i18n/messages";
@@ -40,19 +40,14 @@ export function SettingFields({ setting, scale, onSetting }: Props) {
         value={setting}
         onChange={({ currentTarget }) => onSetting(currentTarget.value)}
       >
-        {[...SETTING_PATHS, ...(scale.token ? TOKEN_PATHS : [])].map((one) => (
-          <option key={one} value={one}>
-            {actions(`setting.${one}`)}
-          </option>
-        ))}
+        <Options
+          of={[...SETTING_PATHS, ...(scale.token ? TOKEN_PATHS : [])]}
+          label={(one) => actions(`setting.${one}`)}
+        />
       </Select>
       {setting === "proposing.role" ? (
         <Select name="value" label={text("setting.value")}>
-          {ROLES.filter((role) => role !== "GUARDIAN").map((role) => (
-            <option key={role} value={role}>
-              {roleText(`from.${role}`)}
-            </option>
-          ))}
+          <Options of={ROLES.filter((role) => role !== "GUARDIAN")} label={(role) => roleText(`from.${role}`)} />
         </Select>
       ) : setting === "token.excluded" ? (
         <TextArea name="value" label={text("setting.value")} dir="ltr" spellcheck={false} />

@@ -1,4 +1,4 @@
-import { Field, Select } from "../../../components/form/field";
+import { Field, Options, Select } from "../../../components/form/field";
 import { Time } from "../../../components/text/time";
 import { formatZone } from "../../../i18n/dates";
 import { formatDuration } from "../../../i18n/durations";
@@ -23,11 +23,7 @@ export function EndFields({ values, settings, change }: DraftFieldsProps) {
         value={String(values.length ?? "")}
         onChange={({ currentTarget }) => change({ length: Number(currentTarget.value) || null })}
       >
-        {[...lengths].map((seconds) => (
-          <option key={seconds} value={seconds}>
-            {formatDuration(seconds)}
-          </option>
-        ))}
+        <Options of={[...lengths]} label={(seconds) => formatDuration(seconds)} />
         <option value="">{text("length.own")}</option>
       </Select>
       {values.length === null && (

@@ -1,4 +1,4 @@
-import { Select } from "../../../components/form/field";
+import { Options, Select } from "../../../components/form/field";
 import { messages } from "../../../i18n/messages";
 import type { DraftFieldsProps } from "../draft/draft-values";
 import { withKind } from "../draft/draft-values";
@@ -62,11 +62,7 @@ export function SystemField({
     >
       {GROUPS.map(([name, systems]) => (
         <optgroup key={name} label={text(`system.${name}`)}>
-          {systems.map((one) => (
-            <option key={one} value={one}>
-              {rulesText(`system.${one}`)}
-            </option>
-          ))}
+          <Options of={systems} label={(one) => rulesText(`system.${one}`)} />
         </optgroup>
       ))}
     </Select>

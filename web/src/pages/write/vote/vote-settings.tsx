@@ -2,7 +2,7 @@
 import type { ComponentChildren } from "preact";
 import type { Schemas } from "../../../api/types";
 import { Checkbox } from "../../../components/form/checkbox";
-import { Field, Select } from "../../../components/form/field";
+import { Field, Options, Select } from "../../../components/form/field";
 import { messages } from "../../../i18n/messages";
 import type { WeightScale } from "../../../i18n/weights";
 import type { MotionFieldsProps } from "../draft/draft-values";
@@ -106,11 +106,7 @@ export function VoteSettings(props: VoteSettingsProps) {
             value={String(least)}
             onChange={({ currentTarget }) => setRule({ leastBallots: currentTarget.value })}
           >
-            {offered.map((number) => (
-              <option key={number} value={number}>
-                {number}
-              </option>
-            ))}
+            <Options of={offered} label={String} />
           </Select>
         )}
         {fields}

@@ -1,5 +1,5 @@
 import { Checkbox } from "../../../../components/form/checkbox";
-import { Field, Select, TextArea } from "../../../../components/form/field";
+import { Field, Options, Select, TextArea } from "../../../../components/form/field";
 import { FoldedFields } from "../../../../components/form/folded-fields";
 import { formatZone, localZone } from "../../../../i18n/dates";
 import { messages } from "../../../../i18n/messages";
@@ -93,11 +93,7 @@ export function PlanFields({ values, sent, register, change }: Props) {
           value={values.form}
           onChange={({ currentTarget }) => chooseForm(currentTarget.value as PlanValues["form"])}
         >
-          {FORMS.filter((form) => !sent || form !== "POSTAL").map((form) => (
-            <option key={form} value={form}>
-              {text(`form.${form}`)}
-            </option>
-          ))}
+          <Options of={FORMS.filter((form) => !sent || form !== "POSTAL")} label={(form) => text(`form.${form}`)} />
         </Select>
         {isPostal ? end : start}
       </div>
