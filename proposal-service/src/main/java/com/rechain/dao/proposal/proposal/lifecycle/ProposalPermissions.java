@@ -121,7 +121,7 @@ public class ProposalPermissions {
         if (unfitWeights.isPresent()) {
             return unfitWeights;
         }
-        BigInteger least = facts.leastWeight();
+        BigInteger least = weights.requiredWeight(facts);
         if (facts.ownWeight().compareTo(least) < 0) {
             return Optional.of(belowThreshold(least, facts, weights));
         }

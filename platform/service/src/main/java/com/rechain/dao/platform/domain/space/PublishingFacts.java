@@ -59,15 +59,6 @@ public record PublishingFacts(
         return role == null ? new Membership.NotMember() : new Membership.Member(role);
     }
 
-    /**
-     * The own weight that this user needs. In a token space, any role above a member's replaces it.
-     */
-    public BigInteger leastWeight() {
-        boolean isAppointed =
-                token != null && token.isObject() && role != null && role != SpaceRole.MEMBER;
-        return isAppointed ? BigInteger.ZERO : settings.settings().proposing().leastWeight();
-    }
-
     /** The own weight; 0 if the settings require none. */
     public BigInteger ownWeight() {
         return weight == null ? BigInteger.ZERO : new BigInteger(weight);

@@ -4,6 +4,7 @@ import com.rechain.dao.platform.domain.space.PublishingFacts;
 import com.rechain.dao.platform.problem.Problem;
 import com.rechain.dao.proposal.proposal.ProposalRow;
 import com.rechain.dao.tally.rules.Rules;
+import java.math.BigInteger;
 import java.util.Optional;
 
 /** Where the voting weights of a space come from, and what that means for publishing a draft. */
@@ -12,6 +13,11 @@ public interface WeightSource {
 
     /** Why the draft cannot be put to a vote with these weights. */
     Optional<Problem> refusal(ProposalRow draft, PublishingFacts space);
+
+    /** The weight that the author needs to publish a proposal. */
+    default BigInteger requiredWeight(PublishingFacts space) {
+        return space.settings().settings().proposing().leastWeight();
+    }
 
     /** The name, in error messages, of the author's weight that counts toward the threshold. */
     String thresholdWeightName();

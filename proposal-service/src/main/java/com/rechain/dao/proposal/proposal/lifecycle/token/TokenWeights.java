@@ -3,6 +3,7 @@ package com.rechain.dao.proposal.proposal.lifecycle.token;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.rechain.dao.platform.domain.space.PublishingFacts;
+import com.rechain.dao.platform.domain.space.SpaceRole;
 import com.rechain.dao.platform.problem.Problem;
 import com.rechain.dao.proposal.ProposalProblem;
 import com.rechain.dao.proposal.proposal.ProposalRow;
@@ -15,6 +16,7 @@ import com.rechain.dao.tally.json.StrictJson;
 import com.rechain.dao.tally.rules.Rules;
 import com.rechain.dao.tally.rules.TokenRule;
 import jakarta.enterprise.context.ApplicationScoped;
+import java.math.BigInteger;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -39,6 +41,13 @@ class TokenWeights implements WeightSource {
     @Override
     public Optional<Problem> refusal(ProposalRow draft, PublishingFacts space) {
         return Optional.ofNullable(space.tokenProblem()).map(ProposalProblem.TOKEN_NOT_READY::with);
+    }
+
+    /** Authors, moderators and admins are appointed, so they need no tokens. */
+    @Override
+    public BigInteger requiredWeight(PublishingFacts space) {
+        boolean isAppointed = space.role() != null && space.role() != SpaceRole.MEMBER;
+        return isAppointed ? BigInteger.ZERO : WeightSource.super.requiredWeight(space);
     }
 
     @Override
