@@ -90,7 +90,7 @@ async function shrink(file: File, kind: MediaType | null, limits: SizeLimits): P
   const mustChange = kind === null || picture.width * picture.height > MAX_PIXELS;
   picture.close();
   const isOpaque = kind === "image/jpeg" || !hasTransparency(canvas);
-  // Photographs. Browsers write a JPEG in a tenth of the time of a WebP (ADR 0057).
+  // Photographs. Browsers write a JPEG in a tenth of the time of a WebP (ADR 0054).
   if (kind === "image/jpeg" || (kind === null && isOpaque)) {
     const blob = await write(canvas, "image/jpeg", BEST_QUALITY);
     if (blob.size < file.size || mustChange) {
