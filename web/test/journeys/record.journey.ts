@@ -95,6 +95,8 @@ it("prints a proposal in light colours, without what can only be pressed", async
   await page.locator(".verdict").waitFor();
   await page.evaluate(() => document.documentElement.setAttribute("data-theme", "dark"));
 
+  // A browser sends this event before it prints, and emulating the medium does not.
+  await page.evaluate(() => dispatchEvent(new Event("beforeprint")));
   await page.emulateMedia({ media: "print" });
 
   const controls = page.locator(":is(button:not(.enlarge), nav, textarea):visible");

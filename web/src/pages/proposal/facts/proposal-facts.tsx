@@ -1,6 +1,5 @@
 // The rules of a proposal: four facts, the rest folded, and buttons to share, duplicate or stop it.
 
-import { useEffect, useRef } from "preact/hooks";
 import type { Schemas } from "../../../api/types";
 import { lazy } from "../../../components/loading/lazy";
 import { CopyButton } from "../../../components/text/copy-button";
@@ -30,18 +29,12 @@ interface Props {
 
 export function ProposalFacts({ proposal, context, quorum, onChange, onWithdrawn }: Props) {
   const { state, system, rules, endsAt, scheduledEndsAt } = proposal;
-  const details = useRef<HTMLDetailsElement>(null);
-  useEffect(() => {
-    const unfold = () => details.current?.setAttribute("open", "");
-    addEventListener("beforeprint", unfold);
-    return () => removeEventListener("beforeprint", unfold);
-  }, []);
   const write = `/write?space=${proposal.spaceId}`;
   const stopActions = context.kind.stopActions(context);
   return (
     <aside aria-label={text("about")}>
       {state !== "DRAFT" && <KeyFacts {...{ proposal, quorum }} kind={context.kind} />}
-      <details ref={details} open={state === "DRAFT"}>
+      <details open={state === "DRAFT"}>
         <summary>{text("rules")}</summary>
         <div class="stack small">
           <ol class="timeline">
