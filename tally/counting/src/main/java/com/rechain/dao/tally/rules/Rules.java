@@ -127,7 +127,7 @@ public record Rules(
     }
 
     public static Parsed<Rules> parse(JsonNode json) {
-        return new RulesReader(json).read();
+        return new RulesReader(json).read(AddedRule.ALL);
     }
 
     /**

@@ -1,8 +1,10 @@
 package com.rechain.dao.tally.rules;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.rechain.dao.tally.json.Fault;
 import com.rechain.dao.tally.json.ObjectReader;
 import com.rechain.dao.tally.json.Parsed;
+import java.util.List;
 import java.util.Optional;
 
 /** Reads {@link Rules}, and collects all faults. */
@@ -16,7 +18,11 @@ final class RulesReader {
         this.reader = ObjectReader.of(json);
     }
 
-    Parsed<Rules> read() {
+    Parsed<Rules> read(List<AddedRule> added) {
+        List<Fault> refusals = AddedRule.refusals(json, added);
+        if (!refusals.isEmpty()) {
+            return new Parsed.Refused<>(refusals);
+        }
         reader.only(
                 "system",
                 "method",

@@ -2,21 +2,15 @@ package com.rechain.dao.tally.cli;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import com.rechain.dao.tally.ballot.BallotCheck;
 import com.rechain.dao.tally.ballot.Count;
 import com.rechain.dao.tally.ballot.Sums;
-import com.rechain.dao.tally.ballot.Tally;
 import com.rechain.dao.tally.ballot.Weights;
+import com.rechain.dao.tally.engine.ExtendedRules;
+import com.rechain.dao.tally.engine.VoteCount;
 import com.rechain.dao.tally.json.Fault;
-import com.rechain.dao.tally.meeting.Urn;
-import com.rechain.dao.tally.outcome.DecidedBy;
-import com.rechain.dao.tally.outcome.Decision;
+import com.rechain.dao.tally.json.Parsed;
 import com.rechain.dao.tally.outcome.Eligibility;
-import com.rechain.dao.tally.outcome.Present;
-import com.rechain.dao.tally.outcome.ResultJson;
-import com.rechain.dao.tally.outcome.Ruling;
 import com.rechain.dao.tally.rules.Rules;
-import com.rechain.dao.tally.system.VotingSystem;
 import java.math.BigInteger;
 import java.util.List;
 import java.util.Map;
@@ -25,14 +19,10 @@ import org.jspecify.annotations.Nullable;
 
 /** Counts the ballots of a vote file one by one, or rejects them with the rule that they break. */
 final class BallotCounter {
-    private final Rules rules;
     private final Eligibility eligible;
-    private final int options;
-    private final VotingSystem system;
-    private final Tally tally;
+    private final VoteCount votes;
     private final RejectedBallots rejected;
-    private @Nullable Urn urn;
-    private Count inUrn = Count.ZERO;
+    private @Nullable Sums urn;
     private long position;
 
     /**
@@ -40,11 +30,8 @@ final class BallotCounter {
      */
     BallotCounter(Rules rules, Eligibility eligible, int options, String placeFormat) {
         rejected = new RejectedBallots(placeFormat);
-        this.rules = rules;
         this.eligible = eligible;
-        this.options = options;
-        system = VotingSystem.of(rules.system());
-        tally = system.emptyTally(options);
+        votes = new VoteCount(new ExtendedRules(rules, Map.of()), options);
     }
 
     void add(JsonNode ballot) throws BadFileException {
@@ -64,22 +51,11 @@ final class BallotCounter {
 
     /** Counts a choice, or returns the rule that it breaks. */
     Optional<Fault> add(JsonNode choice, Count count) {
-        return switch (system.check(choice, options, rules)) {
-            case BallotCheck.Valid(var valid) -> {
-                tally.add(valid, count);
-                yield Optional.empty();
-            }
-            case BallotCheck.Invalid(Fault broken) -> Optional.of(broken);
-        };
+        return votes.add(choice, count);
     }
 
-    void addUrn(Sums counted) throws BadFileException {
-        urn = new Urn(counted.options(), counted.blank());
-        inUrn = counted.cast();
-        List<Fault> faults = urn.faults(rules, options, inUrn.weight());
-        if (!faults.isEmpty()) {
-            throw BadFileException.of("urn", faults.getFirst());
-        }
+    void addUrn(Sums counted) {
+        urn = counted;
     }
 
     void reject(long place, Count count, Fault broken) {
@@ -88,67 +64,13 @@ final class BallotCounter {
 
     /** The result, with a warning if ballots were rejected. */
     CountResult counted(List<String> choices) throws BadFileException {
-        requireEligible(tally.total().plus(inUrn));
-        requirePresent(tally.total().plus(inUrn));
-        if (!rules.candidates(options).containsAll(eligible.withdrawn())) {
-            throw BadFileException.at(
-                    "eligible.withdrawn",
-                    "Only candidates of an election with seats can withdraw.");
+        Parsed<ObjectNode> decided = votes.result(choices, eligible, urn);
+        if (decided instanceof Parsed.Refused<ObjectNode>(var faults)) {
+            throw BadFileException.at(faults.getFirst().place(), faults.getFirst().message());
         }
-        Decision decision =
-                urn == null
-                        ? system.decide(tally, options, rules, eligible)
-                        : urn.decide(rules, tally, inUrn, eligible);
-        ObjectNode result = ResultJson.of(rules, choices, eligible, Ruling.counted(decision));
-        result.put("decidedBy", DecidedBy.of(result).name());
+        ObjectNode result = decided.orElseThrow();
         rejected.write(result.putArray("rejected"));
-        return new CountResult(result, rejected.warning(tally.total()));
-    }
-
-    private void requirePresent(Count cast) throws BadFileException {
-        Present present = eligible.attendance().orElse(null);
-        if (present == null && rules.countsPresent()) {
-            throw BadFileException.at(
-                    "eligible.present",
-                    "The rules count those present. Give their voters and weight.");
-        }
-        if (present != null
-                && (present.weight().compareTo(cast.weight()) < 0
-                        || present.weight().compareTo(eligible.weight()) > 0
-                        || present.voters() < eligible.present(cast)
-                        || present.voters() > eligible.voters())) {
-            throw BadFileException.at(
-                    "eligible.present",
-                    "Those present must be at least those with a ballot, and at most the eligible.");
-        }
-    }
-
-    private void requireEligible(Count cast) throws BadFileException {
-        if (cast.weight().compareTo(eligible.weight()) > 0) {
-            throw BadFileException.at(
-                    "eligible.weight",
-                    "%s is less than the weight of the ballots, which is %s."
-                            .formatted(eligible.weight(), cast.weight()));
-        }
-        if (eligible.proxyBallots() > cast.ballots()) {
-            throw BadFileException.at(
-                    "eligible.proxyBallots",
-                    "%d is more than the number of ballots, which is %d."
-                            .formatted(eligible.proxyBallots(), cast.ballots()));
-        }
-        if (eligible.present(cast) > eligible.voters()) {
-            throw BadFileException.at(
-                    "eligible.voters",
-                    "%d is less than the number of ballots, which is %d."
-                            .formatted(eligible.voters(), eligible.present(cast)));
-        }
-        long absent = eligible.voters() - eligible.present(cast);
-        if (eligible.represented() > absent) {
-            throw BadFileException.at(
-                    "eligible.represented",
-                    "%d is more than the number of voters without a ballot, which is %d."
-                            .formatted(eligible.represented(), absent));
-        }
+        return new CountResult(result, rejected.warning(votes.tally().total()));
     }
 
     private static Count count(JsonNode ballot, String place) throws BadFileException {

@@ -1,0 +1,41 @@
+package com.rechain.dao.tally.api;
+
+import java.math.BigDecimal;
+import java.math.BigInteger;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** The result of a vote. Options are given by their numbers, from 1. */
+public interface VoteResult {
+    Outcome outcome();
+
+    DecidingRule decidedBy();
+
+    /** The options that have won; in a basic vote that passes, option 1. */
+    List<Integer> winners();
+
+    /** The options that share the lead, or that are tied for the last seats. */
+    List<Integer> tied();
+
+    /** The candidates who stand again; empty if no second round follows. */
+    List<Integer> secondRound();
+
+    /** The number of seats that an election has left empty, for each reason. */
+    Map<EmptySeatReason, Integer> emptySeats();
+
+    /** The score of each option, in the order of the options, with at most 18 decimals. */
+    List<BigDecimal> scores();
+
+    long ballots();
+
+    BigInteger castWeight();
+
+    ThresholdCheck quorum();
+
+    /** Empty if the rules require no share in favour. */
+    Optional<ThresholdCheck> approval();
+
+    /** Canonical JSON (RFC 8785) with every number that led to the result, such as all rounds. */
+    String toJson();
+}
