@@ -28,8 +28,8 @@ import java.util.stream.Stream;
 /** Meetings whose agenda an operator forges, and signs in a log that agrees with itself. */
 final class ForgedMeetings {
 
-    private static final String FIFTY = "A fee of 50";
-    private static final String OTHER_TEXT = "not that of the notice";
+    static final String FIFTY = "A fee of 50";
+    static final String OTHER_TEXT = "not that of the notice";
     static final String MAJORITY =
             ",'approval':{'base':'PRESENT_WEIGHT','comparison':'GT','numerator':'1','denominator':'2'}";
     private static final Item TREASURER =
@@ -42,7 +42,7 @@ final class ForgedMeetings {
         return Stream.of(
                         List.of(of("honest", "VERIFIED: ", "", meeting -> example(meeting, group))),
                         texts(),
-                        amendments(),
+                        ForgedAmendments.all(),
                         hiddenVotes(),
                         terms(),
                         ForgedConduct.all(group),
@@ -182,112 +182,6 @@ final class ForgedMeetings {
                 MeetingRecords.openedSecondRound(
                         OperatedMeeting.ID, TREASURER.id(), second.id, first.id);
         second.open().cast("[1]", ADA).finish();
-    }
-
-    private static List<HostileCase> amendments() {
-        String notAccepted = "that no vote has accepted";
-        return List.of(
-                of(
-                        "honest-adopted-by-chair",
-                        "has amended an item without a vote.",
-                        "",
-                        m -> pass(m.draft(m.begin(FEE).amend(FEE, FIFTY, null)))),
-                of(
-                        "adopted-by-a-member",
-                        "neither a vote nor a chair",
-                        "officers",
-                        m -> m.begin(FEE).forging(Kind.AMENDED, "by", EVA).amend(FEE, FIFTY, null)),
-                of(
-                        "fee-of-55",
-                        notAccepted,
-                        "notice",
-                        m ->
-                                pass(
-                                        m.draft(
-                                                m.begin(FEE)
-                                                        .amend(
-                                                                FEE,
-                                                                "A fee of 55",
-                                                                pass(m.amendment(FEE, FIFTY)))))),
-                of(
-                        "defeated-amendment-applied",
-                        notAccepted,
-                        "notice",
-                        m ->
-                                m.begin(FEE)
-                                        .amend(
-                                                FEE,
-                                                FIFTY,
-                                                m.amendment(FEE, FIFTY).open().finish())),
-                of(
-                        "amendment-of-another-text",
-                        OTHER_TEXT,
-                        "notice",
-                        m -> m.begin(FEE).amend(FEE.titled("A fee of 90"), FIFTY, null)),
-                of(
-                        "amendment-ignored",
-                        "accepted, and not applied",
-                        "notice",
-                        m -> {
-                            pass(m.begin(FEE).amendment(FEE, FIFTY));
-                            pass(m.draft(FEE));
-                        }),
-                of(
-                        "amended-after-the-vote",
-                        "amended after its vote",
-                        "order",
-                        m -> {
-                            pass(m.begin(FEE).draft(FEE));
-                            m.amend(FEE, FIFTY, null);
-                        }),
-                of(
-                        "amendment-by-three-quarters",
-                        "by simple majority",
-                        "notice",
-                        m -> amendUnder(m, FEE)),
-                of(
-                        "amendment-as-survey",
-                        "by simple majority",
-                        "notice",
-                        m ->
-                                pass(
-                                        m.begin(FEE)
-                                                .amendment(FEE, FIFTY)
-                                                .with(vote ->
-                                                        vote.rules =
-                                                                Item.of("", "{'survey':true}")
-                                                                        .rules()))),
-                of(
-                        "amendment-with-swapped-options",
-                        "by simple majority",
-                        "notice",
-                        m ->
-                                m.begin(FEE)
-                                        .amend(
-                                                FEE,
-                                                FIFTY,
-                                                pass(
-                                                        m.amendment(FEE, FIFTY)
-                                                                .with(vote ->
-                                                                        vote.choices =
-                                                                                vote.choices
-                                                                                        .reversed())))),
-                of(
-                        "amendment-without-quorum",
-                        "without the quorum",
-                        "notice",
-                        m ->
-                                amendUnder(
-                                        m,
-                                        Item.of(
-                                                "",
-                                                "{'quorum':{'base':'CAST','comparison':'GE','amount':'0'}}"))));
-    }
-
-    private static void amendUnder(OperatedMeeting meeting, Item other) {
-        HallVote vote = meeting.begin(FEE).amendment(FEE, FIFTY);
-        vote.rules = other.rules();
-        pass(meeting.draft(meeting.amend(FEE, FIFTY, pass(vote))));
     }
 
     private static List<HostileCase> hiddenVotes() {
