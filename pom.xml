@@ -122,6 +122,7 @@
         <jspecify.version>1.0.0</jspecify.version>
         <assertj.version>3.27.7</assertj.version>
         <archunit.version>1.4.1</archunit.version>
+        <japicmp.version>0.27.0</japicmp.version>
         <jqwik.version>1.9.3</jqwik.version>
         <webp-imageio.version>0.1.6</webp-imageio.version>
         <openhtmltopdf.version>1.1.31</openhtmltopdf.version>
@@ -421,6 +422,11 @@
                 <groupId>com.tngtech.archunit</groupId>
                 <artifactId>archunit-junit5</artifactId>
                 <version>${archunit.version}</version>
+            </dependency>
+            <dependency>
+                <groupId>com.github.siom79.japicmp</groupId>
+                <artifactId>japicmp</artifactId>
+                <version>${japicmp.version}</version>
             </dependency>
             <dependency>
                 <groupId>net.jqwik</groupId>

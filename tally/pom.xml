@@ -41,6 +41,11 @@
             <artifactId>assertj-core</artifactId>
             <scope>test</scope>
         </dependency>
+        <dependency>
+            <groupId>com.github.siom79.japicmp</groupId>
+            <artifactId>japicmp</artifactId>
+            <scope>test</scope>
+        </dependency>
     </dependencies>
 
     <properties>
