@@ -16,7 +16,7 @@ public final class GatewayMain {
     private GatewayMain() {}
 
     public static void main(String... args) throws IOException {
-        // Logos are drawn without a screen.
+        // Logos are drawn with AWT, which must not look for a display.
         System.setProperty("java.awt.headless", "true");
         if (args.length == 2 && args[0].equals("site")) {
             WebAppExport.write(Path.of(args[1]));

@@ -45,7 +45,7 @@ public enum MediaProblem implements ProblemType {
                 .retryAfter(SOON);
     }
 
-    /** The problem of a file of which another service does not say whether it uses it. */
+    /** The problem if another service cannot report whether it uses a file. */
     public static Problem usesUnknown() {
         return PlatformProblem.UNAVAILABLE
                 .with(
@@ -53,7 +53,7 @@ public enum MediaProblem implements ProblemType {
                 .retryAfter(SOON);
     }
 
-    /** The problem of an upload that would be one too many at the same time. */
+    /** The problem if the limit of concurrent uploads is reached. */
     public static Problem busy() {
         return UPLOADS_BUSY
                 .with("Too many files are being uploaded at the moment. Try again in some seconds.")

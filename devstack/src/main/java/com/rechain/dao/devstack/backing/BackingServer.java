@@ -10,36 +10,34 @@ public interface BackingServer {
 
     String name();
 
-    /** Its port, which stays the same after a restart. */
+    /** The server's port, which stays the same after a restart. */
     int port();
 
     boolean alive();
 
-    /**
-     * Starts it with the data it had before. It may not answer until {@link #awaitReady} returns.
-     */
+    /** Starts the server with its existing data; {@link #awaitReady} waits for it. */
     void start();
 
-    /** Waits until it answers; throws if it ends or the time is up. */
+    /** Waits until the server responds; throws if it exits or the timeout passes. */
     void awaitReady(Duration limit);
 
-    /** Waits until it answers, long enough for a machine that is busy with other work. */
+    /** Waits until the server responds, with a timeout that suits a busy machine. */
     default void awaitReady() {
         awaitReady(Duration.ofMinutes(5));
     }
 
-    /** Shuts it down. */
+    /** Shuts the server down cleanly. */
     void stop();
 
-    /** Kills it, as a crash would. */
+    /** Kills the server, as a crash would. */
     void kill();
 
-    /** Freezes it: connections stay open, but it does not respond. */
+    /** Freezes the server: connections stay open, but it does not respond. */
     void pause();
 
     void resume();
 
-    /** Its address as {@code host:port}. */
+    /** The server's address as {@code host:port}. */
     default String address() {
         return "127.0.0.1:" + port();
     }

@@ -14,7 +14,7 @@ public interface BackingServices extends AutoCloseable {
 
     BackingServer kafka();
 
-    /** The passwords of the database accounts, among others. */
+    /** The generated secrets, including the passwords of the database accounts. */
     Secrets secrets();
 
     /**

@@ -14,7 +14,7 @@ public record Database(BackingServer server, Account admin) {
     private static final String URL =
             "jdbc:mysql://%s/%s?sslMode=DISABLED&allowPublicKeyRetrieval=true&connectTimeout=2000&socketTimeout=20000";
 
-    /** The JDBC address for services, without an account. */
+    /** The JDBC URL for services, without credentials. */
     public String jdbcUrl(Schema schema) {
         return "jdbc:mysql://%s/%s?sslMode=DISABLED&allowPublicKeyRetrieval=true"
                 .formatted(server.address(), schema.schemaName());

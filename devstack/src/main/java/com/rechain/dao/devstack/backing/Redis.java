@@ -21,7 +21,7 @@ public final class Redis {
         return server("redis", state, program, port, List.of());
     }
 
-    /** One of several Redis servers, with its own settings. */
+    /** A Redis server with extra settings, for a cluster or a replica setup. */
     static ProcessServer server(
             String name, Path state, Path program, int port, List<String> settings) {
         List<String> common =
@@ -48,7 +48,7 @@ public final class Redis {
         return new ProcessServer(spec, port, () -> answers(port));
     }
 
-    /** Whether it answers a ping. */
+    /** Whether the server on this port answers a ping. */
     public static boolean answers(int port) {
         try (Socket socket = new Socket(InetAddress.ofLiteral("127.0.0.1"), port)) {
             socket.setSoTimeout(TIMEOUT_MILLIS);

@@ -17,14 +17,14 @@ public final class RedisCluster implements AutoCloseable {
     private static final Duration LIMIT = Duration.ofSeconds(60);
     private static final int MASTERS = 3;
     private static final int SLOTS = 16_384;
-    // Each node uses a second port for the others, which is higher by this number.
+    // A node's cluster bus listens on the node's port plus this offset.
     private static final int BUS = 10_000;
 
     private final List<ProcessServer> nodes;
 
     /**
-     * @param ports ports of the nodes. An object for the same folder and ports controls the same
-     *     servers.
+     * @param ports ports of the nodes. Instances created with the same folder and ports control the
+     * same servers.
      */
     public RedisCluster(Path state, Binaries binaries, List<Integer> ports) {
         Path program = binaries.redis();
@@ -113,7 +113,7 @@ public final class RedisCluster implements AutoCloseable {
         Parallel.run(nodes.stream().<Runnable>map(node -> node::kill).toList());
     }
 
-    /** A line contains a node's id, its address, six other fields, and its slots. */
+    /** Parses a CLUSTER NODES line: node id, address, six other fields, then slots. */
     private static boolean owns(String line, int port, int slot) {
         List<String> words = List.of(line.split(" "));
         return words.get(1).startsWith("127.0.0.1:" + port + "@")
@@ -145,7 +145,7 @@ public final class RedisCluster implements AutoCloseable {
                 && info.contains("cluster_state:ok");
     }
 
-    /** Free ports for the nodes, whose second ports are free too. */
+    /** Finds free ports for the nodes, such that their cluster bus ports are free too. */
     public static List<Integer> freePorts() {
         List<Integer> ports = new ArrayList<>();
         while (ports.size() < MASTERS) {

@@ -32,8 +32,8 @@ public final class RedisSentinels implements AutoCloseable {
     private final List<ProcessServer> sentinels;
 
     /**
-     * @param ports ports of the primary, the replica and the sentinels. An object for the same
-     *     folder and ports controls the same servers.
+     * @param ports ports of the primary, the replica and the sentinels. Instances created with the
+     * same folder and ports control the same servers.
      */
     public RedisSentinels(Path state, Binaries binaries, List<Integer> ports) {
         Path program = binaries.redis();

@@ -11,8 +11,8 @@ import java.time.Duration;
 import java.util.Arrays;
 
 /**
- * Creates the schema and the accounts of every service, on MariaDB and MySQL. Can run again without
- * effect. The replica gets both by replication.
+ * Creates the schema and the accounts of every service, on MariaDB and MySQL. Idempotent. The
+ * replica gets both by replication.
  */
 public final class SchemaProvisioner {
     private static final Duration REPLICATION_LIMIT = Duration.ofSeconds(30);

@@ -33,7 +33,7 @@ public final class Secrets {
         return new Secrets(folder.resolve(FILE_NAME));
     }
 
-    /** The secret with this name in standard base64. Every call returns the same value. */
+    /** The named secret in standard base64. The first call generates and stores it. */
     public synchronized String value(String name) {
         try (FileChannel channel = open();
                 FileLock _ = channel.lock()) {

@@ -32,7 +32,7 @@ public final class BackupProgram {
         this.files = files;
     }
 
-    /** Runs it with arguments such as {@code backup monday.zip}. Returns its exit code. */
+    /** Runs the program, e.g. with {@code backup monday.zip}; returns its exit code. */
     public int run(Redirect output, String... arguments) {
         List<String> command = new ArrayList<>();
         command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());

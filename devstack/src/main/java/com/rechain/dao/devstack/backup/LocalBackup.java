@@ -29,7 +29,7 @@ final class LocalBackup implements AutoCloseable {
         return backing;
     }
 
-    /** Runs the program in this terminal. Returns its exit code. */
+    /** Runs the backup program in this terminal. Returns its exit code. */
     int run(String... arguments) {
         return new BackupProgram(workspace.root(), backing, workspace.state().resolve("media"))
                 .run(Redirect.INHERIT, arguments);

@@ -59,7 +59,7 @@ public final class RestoreCommand implements Callable<Integer> {
         }
     }
 
-    /** The next start must not create demo data beside those of the backup. */
+    /** Sets the demo marker if the backup has demo data, so they are not seeded twice. */
     private static void noteDemo(Workspace workspace, Database database)
             throws SQLException, IOException {
         Files.deleteIfExists(workspace.demoMarker());

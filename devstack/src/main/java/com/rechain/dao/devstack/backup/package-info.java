@@ -1,4 +1,4 @@
-/** Backs up and restores the platform on this machine, with the program of the module backup. */
+/** Backs up and restores the local platform by running the {@code backup} module. */
 @NullMarked
 package com.rechain.dao.devstack.backup;
 

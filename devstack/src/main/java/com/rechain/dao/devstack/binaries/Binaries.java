@@ -44,7 +44,7 @@ public final class Binaries {
         this.folder = folder.toAbsolutePath();
     }
 
-    /** The file in which the JVM of Kafka keeps its loaded classes. It may not exist yet. */
+    /** The class data sharing archive of Kafka's JVM. It may not exist yet. */
     public Path kafkaClasses() {
         return folder.resolve("kafka.jsa");
     }
@@ -57,7 +57,7 @@ public final class Binaries {
                 .or(() -> SharedLibraries.obstacle(unpackedMariaDb().resolve("bin/mariadbd")));
     }
 
-    /** The folder with MariaDB's {@code bin} and {@code share}. */
+    /** Unpacks MariaDB if needed; returns the folder with {@code bin} and {@code share}. */
     public Path mariaDb() {
         refuse(obstacle());
         return unpackedMariaDb();
@@ -76,7 +76,7 @@ public final class Binaries {
                 });
     }
 
-    /** The Redis server program. */
+    /** Unpacks the Redis server if needed and returns the path of its executable. */
     public Path redis() {
         refuse(otherSystem("amd64", "aarch64"));
         String name = REDIS_IN_JAR.getOrDefault(System.getProperty("os.arch"), "");

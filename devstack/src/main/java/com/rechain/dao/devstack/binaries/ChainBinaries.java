@@ -37,7 +37,7 @@ public final class ChainBinaries {
 
     private ChainBinaries() {}
 
-    /** The program anvil. */
+    /** Downloads anvil if needed and returns the path of its executable. */
     public static synchronized Path anvil() {
         NpmPackage anvil =
                 anvilFor(System.getProperty("os.name", ""), System.getProperty("os.arch", ""));

@@ -21,13 +21,13 @@ import java.util.stream.Stream;
  * ones, and the program may then run without ever being ready.
  */
 public final class JarFiles {
-    /** What to do about libraries that Maven downloads. */
+    /** The advice to show when libraries downloaded by Maven are missing or damaged. */
     public static final String FETCHED =
             "Delete them and the folder devstack/target, and ./dao up downloads them again.";
 
     private static final int SHOWN = 3;
 
-    /** The record at the end of each jar, which a file that was only copied in part lacks. */
+    /** Size of the ZIP end record, which a truncated jar lacks. */
     private static final int END_SIZE = 22;
 
     private static final int END_SIGNATURE = 0x06054b50;
@@ -35,9 +35,8 @@ public final class JarFiles {
     private JarFiles() {}
 
     /**
-     * Throws an exception that names missing and damaged files.
-     *
-     * @param remedy a sentence that says what to do then
+     * Throws if any of the files is missing or damaged, and names those files.
+     * @param remedy a sentence that tells the user how to fix it
      */
     public static void require(String program, List<Path> files, String remedy) {
         List<Path> unusable = files.stream().filter(file -> !isWhole(file)).toList();
@@ -61,7 +60,7 @@ public final class JarFiles {
         return Stream.of(classPath.split(File.pathSeparator)).map(Path::of).toList();
     }
 
-    /** A jar and those that its manifest names. */
+    /** A jar and the libraries on its manifest's class path. */
     public static List<Path> withLibraries(Path runner) {
         List<Path> files = new ArrayList<>(List.of(runner));
         try (JarFile jar = new JarFile(runner.toFile())) {
@@ -99,7 +98,7 @@ public final class JarFiles {
         }
     }
 
-    /** Slower, and only needed for the few jars with a comment at their end. */
+    /** A slower check, only needed for the few jars that end with a ZIP comment. */
     private static boolean opens(Path path) {
         try (JarFile _ = new JarFile(path.toFile())) {
             return true;

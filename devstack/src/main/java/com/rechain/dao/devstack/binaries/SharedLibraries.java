@@ -19,7 +19,7 @@ final class SharedLibraries {
                         "The embedded servers need %s, which is not installed.".formatted(missing));
     }
 
-    /** The names before {@code => not found}. */
+    /** The libraries that the output of {@code ldd} marks as {@code not found}. */
     static List<String> missing(String listing) {
         return listing.lines()
                 .filter(line -> line.contains("not found"))

@@ -41,7 +41,7 @@ final class CacheAdminClients implements Iterable<CacheAdminClient> {
         return new CacheAdminClients(clients);
     }
 
-    /** The instances at these addresses, which accept the secret in {@code file}. */
+    /** The instances at these URLs, which accept the secret in {@code file}. */
     static CacheAdminClients at(List<URI> addresses, @Nullable Path file) {
         if (file == null) {
             throw new LaunchException("--url also needs --secret-file with the internal secret.");
@@ -59,7 +59,7 @@ final class CacheAdminClients implements Iterable<CacheAdminClient> {
         }
     }
 
-    /** The instances that have this cache, only of {@code service} if it is not null. */
+    /** The instances that have this cache; a non-null {@code service} narrows them down. */
     CacheAdminClients holding(String cache, @Nullable String service) {
         List<CacheAdminClient> holding =
                 clients.stream()

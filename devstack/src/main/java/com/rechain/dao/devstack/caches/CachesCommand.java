@@ -143,7 +143,7 @@ public final class CachesCommand implements Callable<Integer> {
                 description = "Name of the cache, such as proposals or user-service/spaces.")
         private String name = "";
 
-        /** The request to one instance. */
+        /** Sends the command's request to one instance. */
         interface Step {
             Reply at(CacheAdminClient client);
         }

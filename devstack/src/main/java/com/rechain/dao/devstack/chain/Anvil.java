@@ -64,7 +64,7 @@ public final class Anvil implements AutoCloseable {
                 state,
                 port,
 
-                // Each start makes block 0 anew. With another time, it would get another hash.
+                // Every start recreates block 0; a fixed time keeps its hash the same.
                 "--timestamp=1700000000",
                 "--state=state.json",
                 "--state-interval=60",
@@ -73,7 +73,7 @@ public final class Anvil implements AutoCloseable {
 
     /** Starts the chain and waits until it can be used. */
     public void launch() {
-        // Anvil writes this cache anew at every start.
+        // Anvil rebuilds this cache at every start.
         Folders.delete(cache);
         server.start();
         server.awaitReady();
@@ -99,7 +99,7 @@ public final class Anvil implements AutoCloseable {
         return server;
     }
 
-    /** The address for a platform: seen through it, the final block keeps up with the clock. */
+    /** The mining proxy's URL. Through it, the finalized block keeps up with the clock. */
     public String advancingUrl() {
         return "http://127.0.0.1:" + proxyPort;
     }

@@ -39,7 +39,7 @@ public final class LocalChain {
         return url;
     }
 
-    /** Returns the result of a JSON-RPC call, and throws its error. */
+    /** Makes a JSON-RPC call and returns its result; throws if it returns an error. */
     public JsonNode rpc(String method, Object... params) {
         try {
             byte[] request =
@@ -55,7 +55,7 @@ public final class LocalChain {
         }
     }
 
-    /** Sends a request as it is, and returns the body of the answer. */
+    /** Sends a raw JSON-RPC request and returns the response body. */
     public byte[] exchange(byte[] body) throws IOException {
         HttpRequest request =
                 HttpRequest.newBuilder(URI.create(url))
@@ -108,7 +108,7 @@ public final class LocalChain {
         transact(Map.of("from", from, "to", to, "data", data));
     }
 
-    /** Returns the address of the new contract. */
+    /** Deploys a contract and returns its address. */
     public String deploy(String from, String code) {
         return transact(Map.of("from", from, "data", code)).path("contractAddress").asText();
     }

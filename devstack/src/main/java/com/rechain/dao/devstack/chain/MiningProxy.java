@@ -12,9 +12,9 @@ import java.util.concurrent.Executors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Lets the chain advance when the platform asks for its final block. Anvil keeps a copy of the
- * whole state for each block, so mining by a timer would soon fill the memory or push out the
- * states that earlier votes are checked against.
+ * Mines blocks on demand, when the platform asks for the finalized block. Anvil keeps a copy of the
+ * whole state for each block, so mining on a timer would soon fill the memory or evict the states
+ * that earlier votes are checked against.
  */
 final class MiningProxy implements AutoCloseable {
 
@@ -33,7 +33,7 @@ final class MiningProxy implements AutoCloseable {
         }
         server.setExecutor(Executors.newVirtualThreadPerTaskExecutor());
         server.createContext("/", this::forward);
-        // The server's thread inherits being a daemon, so it keeps no JVM alive.
+        // The server's thread inherits the daemon flag, so it does not keep the JVM alive.
         Thread.ofVirtual().start(server::start);
     }
 
@@ -58,7 +58,7 @@ final class MiningProxy implements AutoCloseable {
     private synchronized void advance() {
         long now = Instant.now().getEpochSecond();
         if (chain.latest().time().getEpochSecond() < now) {
-            // Names the time, because anvil's own clock can be a second behind.
+            // Passes the timestamp explicitly, because anvil's clock can be a second behind.
             chain.rpc("evm_mine", now);
         }
         if (!chain.latest().equals(lastMined)) {

@@ -50,7 +50,7 @@ public final class Signer implements Wallet {
         this.address = Encoding.address(hex(keccak(Arrays.copyOfRange(point, 1, point.length))));
     }
 
-    /** One of anvil's ten well-known accounts, from 0. */
+    /** One of anvil's ten well-known accounts; the index starts at 0. */
     public static Signer demo(int index) {
         return new Signer(number(WELL_KNOWN_KEYS.get(index)));
     }

@@ -7,7 +7,7 @@ public interface Wallet {
 
     String address();
 
-    /** Signs 32 bytes as they are. */
+    /** Signs a 32-byte hash without adding a prefix. */
     String sign(byte[] hash);
 
     /** Signs as {@code personal_sign} does. */

@@ -20,7 +20,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 
-/** The demo data of the local platform. */
+/** Creates the demo data of the local platform in stages, and marks it complete. */
 final class LocalDemo {
     private final Workspace workspace;
     private final boolean wanted;
@@ -28,8 +28,8 @@ final class LocalDemo {
     private final DemoScript script = DemoScript.shipped();
 
     /**
-     * @param wanted whether the demo data are created if they are missing
-     * @param operators the operators that the user has named; empty for none
+     * @param wanted whether to create the demo data if it is missing
+     * @param operators the operators that the user has configured; empty for none
      */
     LocalDemo(Workspace workspace, boolean wanted, String operators) {
         this.workspace = workspace;
@@ -41,12 +41,12 @@ final class LocalDemo {
         return script;
     }
 
-    /** Whether the platform has the accounts of the demo, or gets them now. */
+    /** Whether the demo accounts already exist or will be created by this start. */
     boolean exists() {
         return wanted || isComplete();
     }
 
-    /** Whether the platform has the demo's token community, or gets it with a chain. */
+    /** Whether the demo's token community exists, or a start with a chain creates it. */
     boolean hasTokenCommunity() {
         return wanted || Files.exists(workspace.tokenDemoMarker());
     }
@@ -59,7 +59,7 @@ final class LocalDemo {
         return Files.exists(workspace.demoMarker());
     }
 
-    /** The handle of the operator of the platform, unless the user has named others. */
+    /** The demo operator's handle; empty without a demo or if the user set operators. */
     Optional<String> operator() {
         return exists() && operators.isBlank()
                 ? Optional.of(script.signIn().operator())
@@ -67,10 +67,8 @@ final class LocalDemo {
     }
 
     /**
-     * Registers the accounts that the welcome message names, if the demo data are wanted and not
-     * complete.
-     *
-     * @return creates all other demo data, while the platform is in use
+     * Registers the accounts shown in the welcome message, if the demo is wanted and incomplete.
+     * @return a task that creates the remaining demo data while the platform is in use
      */
     Runnable prepare(String url, boolean withChain, Console console) {
         Supplier<Runnable> beginSpaces = prepareSpaces(url, console);
@@ -78,7 +76,7 @@ final class LocalDemo {
             Runnable spaces = beginSpaces.get();
             Runnable token = withChain ? beginTokenCommunity(url, console) : () -> {};
             if (wanted) {
-                // The journeys in browsers wait for this line.
+                // The browser tests wait for this line.
                 console.print("  The demo's first votes are open");
             }
             Parallel.run(spaces, token);
@@ -103,7 +101,10 @@ final class LocalDemo {
                         console);
     }
 
-    /** Features the spaces that exist now, and the others after {@code rest} has created them. */
+    /**
+     * Features the existing spaces now. The returned task runs {@code rest} and then features the
+     * spaces that it created.
+     */
     private Runnable featured(Runnable rest, DemoData data, List<String> slugs) {
         if (operator().isEmpty()) {
             return rest;
@@ -115,7 +116,7 @@ final class LocalDemo {
         };
     }
 
-    /** The addresses come second, because notification-service is still starting. */
+    /** Confirms mail addresses last, because notification-service is still starting. */
     private static Runnable beginWithMail(DemoData data) {
         Runnable rest = data.begin();
         data.confirmFirstPeople(URI.create(MailPorts.FIXED.pageUrl()));

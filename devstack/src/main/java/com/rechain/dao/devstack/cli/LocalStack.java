@@ -23,9 +23,9 @@ import java.util.stream.Stream;
 
 /**
  * The whole platform on this machine: backing servers and services, on their well-known ports.
- *
- * <p>Uploads and mail must not make the start slower, so their services start after the others. A
- * low priority is no alternative: a browser on the same machine would hold up mail for minutes.
+ * <p>media-service and notification-service start after the others, so that they do not slow the
+ * start. Running them at a low priority instead would let a browser on the same machine delay mail
+ * for minutes.
  */
 final class LocalStack implements AutoCloseable {
     /** The variable that names the operators of the platform. */
@@ -38,8 +38,7 @@ final class LocalStack implements AutoCloseable {
     private final ProcessGroup processes;
 
     /**
-     * @param operator the handle of the operator of the platform; empty to leave that to the
-     *     environment
+     * @param operator the platform operator's handle; empty to take it from the environment
      * @param shortRun see {@link FleetSettings#forShortRun}
      */
     LocalStack(
@@ -78,7 +77,7 @@ final class LocalStack implements AutoCloseable {
         this.processes = new ProcessGroup(servers().map(ProcessServer::process).toList());
     }
 
-    /** Throws an exception with port and server if another program uses one of the ports. */
+    /** Throws if a needed port is in use; the message names the port and its server. */
     void requirePorts() {
         Ports.requireFree(BackingPorts.FIXED.kafkaController(), "Kafka's controller");
         Ports.requireFree(MailPorts.FIXED.page(), "the page that shows the mails");
@@ -100,13 +99,13 @@ final class LocalStack implements AutoCloseable {
         fleet.startEssential(progress);
     }
 
-    /** Starts the services for uploads and mail, which then handle what has happened so far. */
+    /** Starts media-service and notification-service, which catch up on past events. */
     void startOthers() {
         fleet.startWithoutWaiting(ServiceName.MEDIA_SERVICE);
         fleet.startWithoutWaiting(ServiceName.NOTIFICATION_SERVICE);
     }
 
-    /** Waits until also those services are ready that {@link #start} did not wait for. */
+    /** Waits for all services, including those that {@link #start} did not wait for. */
     void awaitAll() {
         fleet.awaitReady();
     }

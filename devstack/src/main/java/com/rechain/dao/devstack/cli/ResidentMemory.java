@@ -22,7 +22,7 @@ final class ResidentMemory {
         }
     }
 
-    /** 0 if the process has just ended. */
+    /** Reads the memory in MiB with {@code ps}; 0 if the process has just ended. */
     static long fromPs(ProcessHandle process) {
         ProcessBuilder ps =
                 new ProcessBuilder("ps", "-o", "rss=", "-p", Long.toString(process.pid()));

@@ -27,7 +27,7 @@ import picocli.CommandLine.Spec;
                 "Shows the running processes. Exits with 1 if there are none or one does not"
                         + " respond. The services for mail and uploads may still be starting.")
 final class StatusCommand implements Callable<Integer> {
-    /** Processes that do not respond are starting for so long. */
+    /** An unresponsive process younger than this is shown as starting. */
     private static final Duration USUAL_START = Duration.ofMinutes(2);
 
     private static final String LINE = "%-20s %8s %7s %9s  %s";
@@ -52,7 +52,7 @@ final class StatusCommand implements Callable<Integer> {
             int port = port(child.getKey());
             boolean answers = Ports.answers(port);
             boolean isNew = isNew(child.getValue());
-            // The process is only Docker's client then.
+            // For a container, the process is only the Docker client, so skip its memory.
             boolean inDocker =
                     Containers.existFor(workspace.state()) && Containers.isServer(child.getKey());
             long memory = inDocker ? 0 : ResidentMemory.residentMebibytes(child.getValue());
@@ -73,7 +73,7 @@ final class StatusCommand implements Callable<Integer> {
         return allFine ? 0 : 1;
     }
 
-    /** The platform is up while the services that are not essential are starting. */
+    /** A process is fine if it responds, or is a non-essential service still starting. */
     static boolean isFine(String process, boolean answers, boolean isNew) {
         boolean startsLast =
                 Stream.of(ServiceName.values())

@@ -73,7 +73,7 @@ final class UpCommand implements Callable<Integer> {
         workspace.containers().ifPresent(Containers::remove);
         LocalDemo demo = new LocalDemo(workspace, !noDemo, operators());
         trains = !noTraining && !shortRun && BackgroundTraining.isOfUse(workspace);
-        // Without AOT caches, the second compiler would double the time of the start.
+        // Before training there are no AOT caches, and C2 would double the start time.
         LocalStack stack =
                 new LocalStack(
                         workspace, kind, instances, demo.operator(), shortRun || trains, chain);

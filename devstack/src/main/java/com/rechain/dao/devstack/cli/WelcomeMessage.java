@@ -9,16 +9,14 @@ import com.rechain.dao.devstack.demo.token.TokenDemo;
 import com.rechain.dao.devstack.mail.MailPorts;
 import com.rechain.dao.devstack.workspace.Console;
 
-/** Prints how to use the platform that has just started: its address, then who can sign in. */
+/** Prints how to use the platform that has just started: its URL and demo accounts. */
 final class WelcomeMessage {
     private final String url;
     private final Console console;
 
-    /**
-     * @param url the address of the gateway
-     */
+    /** @param url the gateway's URL */
     WelcomeMessage(String url, Console console) {
-        // Browsers accept passkeys only for names.
+        // Browsers accept passkeys only for host names, not for IP addresses.
         this.url = url.replace("127.0.0.1", "localhost");
         this.console = console;
     }
@@ -48,9 +46,9 @@ final class WelcomeMessage {
     }
 
     /**
-     * Says that the services run with the first compiler only.
-     *
-     * @param untilTrained whether that ends with the training, or was asked for
+     * Warns that the services run with the C1 compiler only.
+     * @param untilTrained true if that is because training is pending, false if the user asked for
+     * it
      */
     void showSlowerRun(boolean untilTrained) {
         console.print(

@@ -64,15 +64,15 @@ public final class ApiClient {
         return with("Authorization", "Bearer " + accessToken);
     }
 
-    /** A copy of this client for another address, such as one instance of a service. */
+    /** A copy of this client for another base URL, such as one instance of a service. */
     public ApiClient at(URI address) {
         return new ApiClient(http, address, headers, attempts);
     }
 
     /**
-     * A copy of this client that sends a request again after 429, 502, 503, 504 or no response, up
-     * to {@code attempts} times with a pause of a second. Changes get an {@code Idempotency-Key},
-     * because such a response can follow a stored change.
+     * A copy of this client that retries after 429, 502, 503, 504 or no response, with at most
+     * {@code attempts} attempts a second apart. Requests with a body get an {@code
+     * Idempotency-Key}, because the change may have been stored despite the error.
      */
     public ApiClient withAttempts(int attempts) {
         return new ApiClient(http, gateway, headers, attempts);
@@ -99,11 +99,10 @@ public final class ApiClient {
     }
 
     /**
-     * Reads a resource and changes that version of it. If {@link #withAttempts} asked for retries,
-     * it begins again after 412: another user was faster, or an attempt without a response was
-     * stored.
-     *
-     * @param change makes the body from the resource as it is
+     * Reads a resource and updates it with {@code If-Match}. If {@link #withAttempts} enabled
+     * retries, it starts over after a 412, which means that another user changed the resource or
+     * that an unanswered attempt was stored.
+     * @param change builds the request body from the current resource
      */
     public Reply update(String method, String path, Function<JsonNode, Object> change) {
         for (int n = 1; ; n++) {

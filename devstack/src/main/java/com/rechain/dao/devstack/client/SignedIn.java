@@ -7,14 +7,11 @@ import java.util.UUID;
 
 /**
  * A user with an access token.
- *
- * @param api a client that sends the user's token
+ * @param api a client that sends the user's access token
  */
 public record SignedIn(UUID id, String handle, String accessToken, ApiClient api) {
 
-    /**
-     * Registers a user with this handle and the address {@code handle@example.org}, and signs in.
-     */
+    /** Registers a user with the mail address {@code <handle>@example.org}, and signs in. */
     public static SignedIn register(ApiClient anonymous, String handle, String password) {
         String email = handle + "@example.org";
         anonymous

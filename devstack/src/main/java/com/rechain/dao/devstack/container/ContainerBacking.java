@@ -13,8 +13,8 @@ import com.rechain.dao.devstack.launch.Progress;
 import java.nio.file.Path;
 
 /**
- * The backing servers in containers: MySQL with a replica, Redis and Kafka. An object for the same
- * folder and ports controls the same servers.
+ * The backing servers in containers: MySQL with a replica, Redis and Kafka. Instances created with
+ * the same folder and ports control the same servers.
  */
 public final class ContainerBacking implements BackingServices {
     private final Containers containers;

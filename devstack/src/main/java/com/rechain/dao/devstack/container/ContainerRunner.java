@@ -7,8 +7,7 @@ import java.util.function.BooleanSupplier;
 @FunctionalInterface
 public interface ContainerRunner {
     /**
-     * Returns the server without starting it.
-     *
+     * Creates the server without starting it.
      * @param answers checks whether the server is ready
      */
     BackingServer server(ContainerSpec spec, Containers containers, BooleanSupplier answers);

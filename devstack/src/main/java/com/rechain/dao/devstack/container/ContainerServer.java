@@ -26,7 +26,7 @@ final class ContainerServer extends ProcessServer {
         this.image = spec.image();
     }
 
-    /** Downloads the image if it is missing, without the time limit of a start. */
+    /** Pulls the image if it is missing, so the download is outside the start timeout. */
     private void pull() {
         if (!Docker.succeeds("image", "inspect", image)) {
             Docker.run("pull", "--quiet", image);
@@ -38,7 +38,7 @@ final class ContainerServer extends ProcessServer {
         if (!alive()) {
             pull();
             remove();
-            // An engine in a virtual machine may release the port after the container has ended.
+            // A Docker engine in a VM may hold the port briefly after the container ends.
             if (!Await.until(ENGINE_DELAY, () -> !Ports.taken(port()))) {
                 Ports.requireFree(port(), name());
             }
@@ -49,7 +49,7 @@ final class ContainerServer extends ProcessServer {
     @Override
     public void stop() {
         Docker.succeeds("stop", "-t", STOP_SECONDS, container);
-        // The client ends by itself, after it has written the last lines of the log.
+        // The Docker client exits by itself after writing the last lines of the log.
         Await.until(ENGINE_DELAY, () -> !alive());
         kill();
     }
@@ -89,10 +89,10 @@ final class ContainerServer extends ProcessServer {
                                 "--publish=127.0.0.1:%s:%s".formatted(spec.hostPort(), spec.port()),
                                 // Ctrl-C must not stop the servers before the services.
                                 "--sig-proxy=false",
-                                // A new volume belongs to root. MySQL and Redis change their user.
+                                // New volumes belong to root; MySQL and Redis then switch user.
                                 "--user=root"));
         spec.data().ifPresent(folder -> command.add("--volume=" + name + ":" + folder));
-        // Only the names, so that the list of processes shows no password.
+        // Passes only variable names, so that the process list shows no password.
         spec.environment().keySet().forEach(variable -> command.add("--env=" + variable));
         command.add(spec.image());
         command.addAll(spec.command());

@@ -6,10 +6,9 @@ import java.util.Optional;
 
 /**
  * How to run a backing server in a container.
- *
  * @param name name for users, and host name for the other containers
- * @param hostPort its port on the loopback interface of this machine
- * @param port its port in the container
+ * @param hostPort the server's port on the loopback interface of this machine
+ * @param port the server's port in the container
  * @param data the folder in the container that is kept in a volume
  */
 public record ContainerSpec(

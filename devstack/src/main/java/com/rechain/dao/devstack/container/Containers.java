@@ -52,7 +52,7 @@ public final class Containers {
         boolean found = exist();
         if (found) {
             Docker.succeeds(removeContainers());
-            // The guard of a launcher that has just crashed may be removing them too.
+            // The OrphanGuard of a launcher that just crashed may be removing them too.
             if (!Await.until(REMOVAL_LIMIT, () -> !exist())) {
                 throw new LaunchException(
                         "Docker does not remove the containers " + prefix + "-*.");
@@ -67,10 +67,10 @@ public final class Containers {
         Docker.run(removeVolumes());
     }
 
-    /** Creates the network, and arranges the removal of the containers. */
+    /** Creates the network and registers the cleanup. Deletes a failed first start's data. */
     void prepare(Lifetime lifetime) {
         if (!isInitialized()) {
-            // MySQL does not start on what an interrupted first start has left.
+            // MySQL cannot start on the files left by an interrupted first start.
             deleteData();
         } else if (lifetime == Lifetime.PERSISTENT
                 && !Docker.succeeds(withNames(WITH_VOLUME, "volume", "inspect"))) {
@@ -138,7 +138,7 @@ public final class Containers {
         return Docker.run("ps", "--all", "--format={{.Names}}").contains(prefix);
     }
 
-    /** {@code --volumes} removes only those without a name, which some images ask for. */
+    /** {@code --volumes} removes only anonymous volumes, which some images declare. */
     private String[] removeContainers() {
         return withNames(SERVERS, "rm", "--force", "--volumes");
     }

@@ -24,7 +24,7 @@ public final class Docker {
         }
     }
 
-    /** Returns what the command has printed, and throws it if the command fails. */
+    /** Runs docker and returns its output; on failure, throws with that output. */
     public static String run(String... arguments) {
         List<String> command = Stream.concat(Stream.of("docker"), Stream.of(arguments)).toList();
         try {

@@ -1,8 +1,7 @@
 /**
- * The backing servers in containers, with the images of production: MySQL with a replica, Redis and
- * Kafka. {@link ContainerBacking} starts them for tests through Testcontainers. For {@code ./dao
- * up} it needs only the program {@code docker}, so it works with whatever engine that program is
- * set up for.
+ * The backing servers in containers, with the production images: MySQL with a replica, Redis and
+ * Kafka. For tests, {@link ContainerBacking} starts them through Testcontainers. For {@code ./dao
+ * up} it only calls the {@code docker} CLI, so any engine that the CLI is set up for works.
  */
 @NullMarked
 package com.rechain.dao.devstack.container;

@@ -11,9 +11,9 @@ import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Confirms addresses of the demo's people by the link in their mail, so that they get mail. */
+/** Confirms demo users' mail addresses by following the link in the confirmation mail. */
 final class DemoAddresses {
-    /** Includes the start of notification-service. */
+    /** Long enough to include the start of notification-service. */
     private static final Duration MAIL_LIMIT = Duration.ofMinutes(5);
 
     private static final Pattern LINK = Pattern.compile("/links/[\\w-]+");
@@ -33,7 +33,7 @@ final class DemoAddresses {
         if (isConfirmed(person) || followNewLinks(handle)) {
             return;
         }
-        // The mail catcher forgets its mails when it stops.
+        // Requests a new mail, because the mail catcher loses its mails when it stops.
         DemoPeople.allowConflict(person.post("/api/v1/users/me/email/confirmation", Map.of()));
         if (!Await.until(MAIL_LIMIT, () -> followNewLinks(handle))) {
             throw new IllegalStateException(
@@ -42,7 +42,7 @@ final class DemoAddresses {
         }
     }
 
-    /** Returns whether a new mail has come and the address is confirmed after it. */
+    /** Follows confirmation links in new mails; true if that confirmed the address. */
     private boolean followNewLinks(String handle) {
         Reply mails = mailCatcher.get("/mails.json?to=" + DemoScript.email(handle)).orFail();
         for (JsonNode mail : mails.json().path("mails")) {

@@ -60,7 +60,7 @@ final class DemoCommunity {
         return id;
     }
 
-    /** Gives the space its logo and its cover, if it has some. */
+    /** Uploads and sets the space's logo and cover, if the script names them. */
     void decorate() {
         ObjectNode change = JsonNodeFactory.instance.objectNode();
         upload(script.logo()).ifPresent(key -> change.put("logo", key));
@@ -70,7 +70,7 @@ final class DemoCommunity {
         }
     }
 
-    /** The text of a proposal, whose pictures are uploaded now. */
+    /** Uploads the proposal's pictures and returns its text with their URLs. */
     List<String> body(ProposalScript proposal) {
         return proposal.hasPictures()
                 ? pictures.uploaded(proposal.body(), member(proposal.author()).api())
@@ -95,7 +95,7 @@ final class DemoCommunity {
         return Turnout.of(people.script(), script, proposal);
     }
 
-    /** The proposals that an earlier attempt has not published. */
+    /** The script's proposals that do not exist on the platform yet. */
     List<ProposalScript> missing() {
         JsonNode page = founder().get("/api/v1/proposals?limit=100&spaceId=" + id).orFail().json();
         Set<String> present = new HashSet<>();

@@ -26,14 +26,14 @@ public final class DemoData {
         this.clock = clock;
     }
 
-    /** Registers the people who are offered for a first sign-in. */
+    /** Registers the demo accounts that {@code ./dao up} offers for signing in. */
     public void registerFirstPeople() {
         people.welcome(script.signIn().handles());
     }
 
     /**
-     * Confirms the addresses of the people who are offered for a first sign-in. The others get no
-     * mail, so that the page of mails stays short.
+     * Confirms the mail addresses of the accounts offered for signing in. The other accounts get no
+     * mail, so that the mail catcher's list stays short.
      */
     public void confirmFirstPeople(URI mailCatcher) {
         script.signIn()
@@ -41,7 +41,7 @@ public final class DemoData {
                 .forEach(new DemoAddresses(people, ApiClient.of(mailCatcher))::confirm);
     }
 
-    /** Lets the demo's operator put those of the spaces on the start page that are public. */
+    /** Features the public ones among these spaces on the start page, as the operator. */
     public void feature(List<String> slugs) {
         ApiClient operator = people.get(script.signIn().operator()).api();
         for (String slug : slugs) {
@@ -59,7 +59,7 @@ public final class DemoData {
         }
     }
 
-    /** The addresses of the demo's spaces. */
+    /** The slugs of the demo's spaces. */
     public List<String> slugs() {
         return script.spaces().stream().map(SpaceScript::slug).toList();
     }
@@ -70,17 +70,16 @@ public final class DemoData {
     }
 
     /**
-     * Creates what people see first: the first space with its running votes. Pictures come later,
+     * Creates the first space with its running votes, which users see first. Pictures come later,
      * because media-service may still be starting.
-     *
-     * @return creates everything else, and returns when the short votes have a result
+     * @return a task that creates everything else and ends when the short votes have a result
      */
     public Runnable begin() {
         Instant begun = clock.instant();
         DemoCommunity first = DemoCommunity.found(script.spaces().getFirst(), people);
         openVotes(first, proposal -> !proposal.hasPictures());
-        // The steps so far were more work than the ballots of one vote. So every short vote lasts
-        // as much longer, and gets its ballots in time however slow the machine is.
+        // Short votes are extended by the time taken so far, which exceeds the time to cast one
+        // vote's ballots. So they get all ballots even on a slow machine.
         Duration longer = Duration.between(begun, clock.instant());
         return () -> complete(first, longer);
     }
@@ -99,7 +98,7 @@ public final class DemoData {
             founded.put(space, community);
         }
         ending.forEach(DemoVote::finish);
-        // A meeting waits for its first result, which must not delay the other spaces.
+        // Meetings come last: each waits for a result, which would delay the other spaces.
         founded.forEach(this::holdMeeting);
     }
 

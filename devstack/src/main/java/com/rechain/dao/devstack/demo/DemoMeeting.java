@@ -11,15 +11,13 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/**
- * Holds the beginning of the demo's meeting. It continues what an interrupted attempt has begun.
- */
+/** Runs the start of the demo's meeting, resuming an interrupted attempt. */
 final class DemoMeeting {
 
     private static final String MEETINGS = "/api/v1/meetings";
     private static final Duration PATIENCE = Duration.ofMinutes(1);
 
-    /** The open vote waits this long for whoever tries the demo. */
+    /** How long the last vote stays open for users who try the demo. */
     private static final Duration KEPT_OPEN = Duration.ofDays(30);
 
     private static final List<Integer> CHOICES = List.of(1, 1, 1, 2, 1, 3, 1);
@@ -34,7 +32,7 @@ final class DemoMeeting {
         path = MEETINGS + "/" + id;
     }
 
-    /** Leaves the ballots of the people in {@code awaited} to whoever signs in as them. */
+    /** Users in {@code awaited} skip the open vote, so demo visitors can vote as them. */
     static void hold(
             MeetingScript script, DemoCommunity community, List<String> awaited, Instant now) {
         ApiClient chair = community.member(script.chair()).api();

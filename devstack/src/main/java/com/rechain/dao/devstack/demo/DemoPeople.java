@@ -38,7 +38,7 @@ final class DemoPeople {
         return script;
     }
 
-    /** Registers those of them who have no account, and signs them in. */
+    /** Signs these users in, registering those who have no account yet. */
     void welcome(Collection<String> handles) {
         List<Person> newcomers =
                 script.people().stream()
@@ -49,7 +49,7 @@ final class DemoPeople {
         Parallel.map(newcomers, this::register);
     }
 
-    /** The person with this handle, signed in. */
+    /** The signed-in user with this handle. Signs in again before the access token expires. */
     SignedIn get(String handle) {
         Session session = sessions.get(handle);
         if (session == null || session.since().plus(RENEWED_AFTER).isBefore(clock.instant())) {

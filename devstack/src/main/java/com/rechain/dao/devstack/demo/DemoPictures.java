@@ -11,11 +11,11 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Uploads the pictures of a space. The platform is up before media-service, so it gets some time.
- * If a picture cannot be uploaded even then, the demo does without pictures.
+ * Uploads the pictures of a space. Retries for a while, because media-service starts after the rest
+ * of the platform. If an upload still fails, the demo continues without pictures.
  */
 public final class DemoPictures {
-    /** With a pause of a second between two. */
+    /** Attempts per upload, one second apart. */
     private static final int ATTEMPTS = 30;
 
     private static final Pattern PICTURE = Pattern.compile("(!\\[[^]]+]\\()([a-z-]+\\.png)\\)");
@@ -41,8 +41,8 @@ public final class DemoPictures {
     }
 
     /**
-     * Uploads the pictures in the text for its author, and returns the text with their addresses.
-     * Leaves out lines whose picture could not be uploaded.
+     * Uploads the text's pictures as its author, and returns the text with their URLs. Leaves out
+     * lines whose picture could not be uploaded.
      */
     List<String> uploaded(List<String> markdown, ApiClient author) {
         List<String> lines = new ArrayList<>();
@@ -59,7 +59,7 @@ public final class DemoPictures {
         return lines;
     }
 
-    /** Uploads a drawing, and returns its key; empty if media-service does not take it. */
+    /** Uploads a drawing and returns its key; empty if the upload fails. */
     public Optional<String> key(String fileName, ApiClient member) {
         return upload(fileName, member).map(file -> file.text("key"));
     }
@@ -77,7 +77,7 @@ public final class DemoPictures {
                             .post(path, png)
                             .orFail());
         } catch (IllegalStateException | UncheckedIOException _) {
-            // The next one would wait in vain too.
+            // Skip later uploads, which would also wait and fail.
             refused = true;
             return Optional.empty();
         }

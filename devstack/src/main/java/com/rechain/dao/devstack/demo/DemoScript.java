@@ -17,9 +17,8 @@ public record DemoScript(
         String password, SignIn signIn, List<Person> people, List<SpaceScript> spaces) {
 
     /**
-     * The handles of those whom {@code ./dao up} names, so that users can sign in as them. They
-     * vote only where the vote ends soon: all others await their ballot.
-     *
+     * The handles of the accounts that {@code ./dao up} offers for signing in. The demo casts their
+     * ballots only in short votes, and leaves the others for the user.
      * @param admin an owner or admin of the first space
      * @param operator an operator of the platform
      */
@@ -58,7 +57,7 @@ public record DemoScript(
         }
     }
 
-    /** The address of the person with this handle. */
+    /** The mail address of the person with this handle. */
     public static String email(String handle) {
         return handle + "@example.org";
     }

@@ -22,7 +22,7 @@ final class DemoVote {
     private static final Duration OPENS_WITHIN = Duration.ofMinutes(2);
     private static final Duration CLOSES_WITHIN = Duration.ofSeconds(40);
 
-    /** The states before a vote opens. A response without a state is an error. */
+    /** The states before a vote opens; "" stands for an error response without a state. */
     private static final Set<String> BEFORE_THE_VOTE = Set.of("", "DRAFT", "SIGNING", "PENDING");
 
     private final ProposalScript script;
@@ -39,8 +39,8 @@ final class DemoVote {
     }
 
     /**
-     * Writes the proposal, publishes it and lets members sign it, if the space asks for that.
-     * Voting lasts {@code longer} than the script says.
+     * Creates and publishes the proposal, and has members sign it if the space requires that. The
+     * script's voting period is extended by {@code longer}.
      */
     static DemoVote publish(
             ProposalScript script, DemoCommunity community, Duration longer, Clock clock) {
@@ -63,7 +63,7 @@ final class DemoVote {
         script.comments().forEach(comment -> comment(comment, null));
     }
 
-    /** Waits for the result of a vote that ends soon. */
+    /** Waits for the result of a short vote, and vetoes it if the script says so. */
     void finish() {
         Await.until(
                 votingPeriod.plus(CLOSES_WITHIN), () -> author().get(path + "/result").succeeded());
@@ -101,7 +101,7 @@ final class DemoVote {
                 .forEach(member -> member.api().post(path + "/sign", Map.of()).orFail());
     }
 
-    /** Ignores the response: the demo can do without a ballot that comes too late. */
+    /** Does not check the response: the demo can do without a ballot that comes too late. */
     private Reply cast(Ballot ballot) {
         Map<String, Object> body = new HashMap<>();
         body.put("choice", ballot.choice());
@@ -129,7 +129,7 @@ final class DemoVote {
         return community.member(script.author()).api();
     }
 
-    /** Sends a request that the client may repeat without doing the same thing twice. */
+    /** Posts with an idempotency key, so that retries are safe. Throws on failure. */
     static Reply once(ApiClient api, String path, Map<String, Object> body) {
         return api.with("Idempotency-Key", UUID.randomUUID().toString()).post(path, body).orFail();
     }

@@ -6,16 +6,15 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A proposal of the demo. Fields without a value can be missing in the file, except {@code author},
- * {@code title}, {@code body}, {@code system} and {@code lasts}.
- *
+ * A proposal of the demo. All fields are optional in the file, except {@code author}, {@code
+ * title}, {@code body}, {@code system} and {@code lasts}.
  * @param author the handle of the member who writes it
- * @param body Markdown, line by line. A picture has the file name of a {@link
- *     com.rechain.dao.devstack.demo.picture.Drawing} as its address, and a line to itself
- * @param rules what differs from the rules of the space
+ * @param body Markdown, line by line. A picture is on a line of its own, with the file name of a
+ * {@link com.rechain.dao.devstack.demo.picture.Drawing} as its URL
+ * @param rules overrides of the space's rules
  * @param startsIn time from now until the vote opens, ISO 8601; null if it opens at once
  * @param lasts time voting is open, ISO 8601
- * @param signatures how many members sign; null for as many as the space asks for
+ * @param signatures how many members sign; null for as many as the space requires
  * @param outcome how the vote ends; null if it is still open when the demo is complete
  * @param veto stops the actions of a proposal that has succeeded; null for none
  */
@@ -46,11 +45,10 @@ public record ProposalScript(
     }
 
     /**
-     * Equal ballots, in the form of the vote files of {@code ./dao tally}.
-     *
+     * A group of identical ballots, as in the vote files of {@code ./dao tally}.
      * @param count how many members vote like this; 0 is the same as 1
-     * @param by the handle of the one who votes like this; null for any members
-     * @param reason why they do
+     * @param by the voter's handle; null for any members
+     * @param reason the reason given with the ballot
      */
     public record Ballots(Object choice, int count, @Nullable String by, @Nullable String reason) {}
 

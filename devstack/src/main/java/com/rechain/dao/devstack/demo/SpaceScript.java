@@ -5,14 +5,13 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A space of the demo. Fields without a value can be missing in the file, except {@code founding}
- * and {@code members}.
- *
+ * A space of the demo. All fields are optional in the file, except {@code founding} and {@code
+ * members}.
  * @param founding the body of the request that creates the space
  * @param logo the file name of a {@link com.rechain.dao.devstack.demo.picture.Drawing}; null for
- *     none
+ * none
  * @param cover the same for the wide picture above the space
- * @param settings those parts of its settings that are not as the template chooses them
+ * @param settings overrides of the template's settings
  * @param members the members by role and weight; the first one founds the space
  * @param invitations people who are invited and have not answered
  * @param joinRequests people who ask to join
@@ -44,9 +43,8 @@ public record SpaceScript(
     public record Member(String handle, String role, String weight) {}
 
     /**
-     * A member who gives all weight to another one. That one must not give weight away.
-     *
-     * @param topic the label of the proposals for which this counts; null for all proposals
+     * A delegation of all of a member's weight. The delegate must not delegate further.
+     * @param topic the label of the proposals to which it applies; null for all proposals
      */
     public record Delegation(String from, String to, @Nullable String topic) {
         boolean countsFor(ProposalScript proposal) {
@@ -54,10 +52,10 @@ public record SpaceScript(
         }
     }
 
-    /** What the person with this handle is told in an invitation, or writes in a request. */
+    /** An invitation to, or a join request from, the user with this handle. */
     public record Letter(String handle, String message) {}
 
-    /** The part of its address that names the space. */
+    /** The space's name in URLs. */
     public String slug() {
         return field("slug");
     }

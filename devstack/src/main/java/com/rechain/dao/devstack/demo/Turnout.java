@@ -10,12 +10,12 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides which members of a space cast the ballots of a proposal. The script names some of them.
- * The others take turns, so that different people vote on each proposal. Those who have given their
- * weight away do not vote.
+ * Decides which members of a space cast the ballots of a proposal. The script names some voters.
+ * The others rotate, so that different people vote on each proposal. Members who have delegated do
+ * not vote.
  */
 public final class Turnout {
-    /** By how many members the turn moves on with each proposal. */
+    /** How many members the rotation advances with each proposal. */
     private static final int STEP = 7;
 
     private Turnout() {}

@@ -6,9 +6,8 @@ import java.util.List;
 import java.util.SplittableRandom;
 
 /**
- * Simulates a machine that other programs use too, with a busy loop for each processor and pauses
- * of single processes. The seed decides the lengths, and the order of the processes if the same
- * ones run.
+ * Simulates an overloaded machine: runs a busy loop per processor and pauses single processes. The
+ * seed fixes the durations and, given the same processes, the order of pauses.
  */
 final class Disturbance implements AutoCloseable {
     private final List<Thread> threads;

@@ -13,8 +13,8 @@ import com.rechain.dao.devstack.launch.Progress;
 import java.nio.file.Path;
 
 /**
- * The backing servers as child processes with a shared folder. An object for the same folder and
- * ports controls the same servers.
+ * The backing servers as child processes with a shared folder. Instances created with the same
+ * folder and ports control the same servers.
  */
 public final class EmbeddedBacking implements BackingServices {
     private final Secrets secrets;

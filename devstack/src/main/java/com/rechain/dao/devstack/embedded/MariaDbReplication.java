@@ -6,7 +6,7 @@ import com.rechain.dao.devstack.backing.Secrets;
 
 /**
  * Sets up replication with global transaction ids. The replica stores its position with its data,
- * so it continues there after a restart, a crash or another setup.
+ * so it resumes after a restart, a crash or a repeated setup.
  */
 final class MariaDbReplication {
     private static final String ACCOUNT = "replicator";

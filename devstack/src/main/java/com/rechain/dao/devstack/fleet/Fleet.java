@@ -24,7 +24,7 @@ import java.util.stream.IntStream;
 public final class Fleet implements AutoCloseable {
     private static final Duration READY_LIMIT = Duration.ofMinutes(5);
 
-    /** At the end of a training run, a JVM writes tens of megabytes. */
+    /** Timeout for writing an AOT cache, tens of megabytes, after a training run. */
     private static final Duration CACHE_LIMIT = Duration.ofMinutes(5);
 
     private final Path state;
@@ -131,7 +131,7 @@ public final class Fleet implements AutoCloseable {
         return instances.stream().filter(instance -> instance.service() == service).toList();
     }
 
-    /** The public address of the platform. */
+    /** The public URL of the platform. */
     public String url() {
         return of(ServiceName.GATEWAY).getFirst().url();
     }

@@ -29,7 +29,7 @@ public record FleetSettings(
         AotMode aot,
         Optional<String> imageTag) {
 
-    /** The variable that names the folder, also for {@code ./dao up}. */
+    /** The environment variable for the brand folder; {@code ./dao up} reads it too. */
     public static final String BRAND_FOLDER = "DAO_BRAND_FOLDER";
 
     /** The variable that names the folder of all uploaded files. */
@@ -51,7 +51,7 @@ public record FleetSettings(
                 .withFiles(state.toAbsolutePath().resolve("media"));
     }
 
-    /** The settings of {@code ./dao up}. Tests of the whole platform begin with the same. */
+    /** The settings of {@code ./dao up}, and the base for tests of the whole platform. */
     public static FleetSettings shipped(Path root, Path state, PortPlan ports, int smtpPort) {
         return of(root, state, ports)
                 // Short, so that users can see a vote close.
@@ -60,7 +60,7 @@ public record FleetSettings(
                 .withMail(smtpPort);
     }
 
-    /** For a load that a few accounts send from one address: they stand for many callers. */
+    /** Lifts the rate limits, for load tests that use few accounts and one IP address. */
     public FleetSettings withoutRateLimits() {
         return withVariable(ServiceName.GATEWAY, "DAO_GATEWAY_RATE_LIMITS_FACTOR", "100000");
     }
@@ -99,8 +99,8 @@ public record FleetSettings(
     }
 
     /**
-     * Lets the platform read a local chain, with so short a lead that a transfer counts at once.
-     * Its calls are free.
+     * Connects the platform to a local chain. The lead time is one second, so a transfer counts at
+     * once, and the RPC call budget is practically unlimited.
      */
     public FleetSettings withChain(Anvil anvil) {
         String prefix = "DAO_CHAINS_" + LocalChain.ID;
@@ -111,8 +111,8 @@ public record FleetSettings(
     }
 
     /**
-     * Lets the gateway read logo and texts from a folder. Services run in folders of their own, so
-     * a relative path begins at the repository, as it does for Docker Compose.
+     * Lets the gateway read logo and texts from a folder. Each service has its own working
+     * directory, so a relative path is resolved against the repository, as in Docker Compose.
      */
     public FleetSettings withBrandFolder(String folder) {
         return withVariable(
@@ -128,8 +128,8 @@ public record FleetSettings(
     }
 
     /**
-     * Prepares the services for a run of a few minutes, such as a test: they get the options of
-     * {@link QuickJvm}, and AOT caches of a short training if there are no others.
+     * Tunes the services for a run of a few minutes, such as a test: they get the options of {@link
+     * QuickJvm}, and fall back to the AOT caches of a short training.
      */
     public FleetSettings forShortRun() {
         FleetSettings changed = this;
@@ -139,7 +139,7 @@ public record FleetSettings(
         return changed;
     }
 
-    /** Sets the largest heap of a service's JVMs, such as {@code 512m}. */
+    /** Sets the maximum heap of a service's JVMs, such as {@code 512m}. */
     public FleetSettings withHeap(ServiceName service, String largest) {
         return withVariable(service, HEAP, largest);
     }
@@ -156,7 +156,7 @@ public record FleetSettings(
                 .withFiles(Path.of("/tmp/media"));
     }
 
-    /** The largest heap of a service's JVMs; empty for the usual one. */
+    /** The maximum heap of a service's JVMs; empty for the default. */
     Optional<String> heap(ServiceName service) {
         return Optional.ofNullable(variablesOf(service).get(HEAP));
     }

@@ -11,7 +11,7 @@ record HealthClient(int managementPort) {
 
     /** Whether the service is ready for requests. */
     boolean ready() {
-        // Much cheaper than a request that fails.
+        // Checking the port first is much cheaper than a failing HTTP request.
         if (!Ports.answers(managementPort)) {
             return false;
         }

@@ -8,17 +8,12 @@ import java.util.Optional;
 /** Assigns ports to instances. */
 @FunctionalInterface
 public interface PortPlan {
-    /**
-     * The fixed ports of {@code ./dao up}: the ports of the service plus the number of the
-     * instance.
-     */
+    /** The ports of {@code ./dao up}: the service's base ports plus the instance index. */
     PortPlan FIXED =
             (service, index) ->
                     new InstancePorts(service.httpPort() + index, service.managementPort() + index);
 
-    /**
-     * @param index from 0
-     */
+    /** The ports of one instance; {@code index} starts at 0. */
     InstancePorts of(ServiceName service, int index);
 
     /** The fixed ports of an instance such as {@code voting-service-2}; empty for other names. */

@@ -36,7 +36,7 @@ final class ServiceEnvironment {
             variables.putAll(upstreams());
         } else {
             variables.put("DAO_KAFKA_BOOTSTRAP", backing.kafka().address());
-            // The links in mails lead there. Passkeys need a name, and ./dao up prints this one.
+            // The base URL of links in mails. Passkeys need a host name, hence localhost.
             variables.put(
                     "DAO_PUBLIC_URL", url(ServiceName.GATEWAY).replace("127.0.0.1", "localhost"));
         }
@@ -66,7 +66,7 @@ final class ServiceEnvironment {
         }
         if (service == ServiceName.NOTIFICATION_SERVICE) {
             variables.put("DAO_VOTING_SERVICE_URL", url(ServiceName.VOTING_SERVICE));
-            // FleetSettings.withMail switches it on.
+            // FleetSettings.withMail enables mail.
             variables.put("DAO_MAIL_ENABLED", "false");
         }
         service.schema().ifPresent(schema -> variables.putAll(database(schema)));
@@ -88,7 +88,7 @@ final class ServiceEnvironment {
                                 service -> "DAO_GATEWAY_" + service.name(), this::upstream));
     }
 
-    /** The addresses of all instances, each with its health address. */
+    /** The URLs of all instances of a service, each with its health check URL. */
     private String upstream(ServiceName service) {
         return ports.getOrDefault(service, List.of()).stream()
                 .map(instance ->

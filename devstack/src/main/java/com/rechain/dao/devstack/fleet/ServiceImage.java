@@ -16,7 +16,7 @@ import java.util.stream.Stream;
 record ServiceImage(ServiceName service, String tag) {
     private static final String SHARED = "/training";
 
-    /** Uses the image's options, without the one for the cache that does not exist yet. */
+    /** Uses the image's JVM options except AOTCache, as the cache does not exist yet. */
     private static final String SCRIPT =
             "grep -v AOTCache /app/java.options >/tmp/training.options;"
                     + " exec java @/tmp/training.options -Xmx256m -XX:AOTCacheOutput=%s -jar /app/service-runner.jar";
@@ -47,7 +47,7 @@ record ServiceImage(ServiceName service, String tag) {
         return Stream.of(run, handedOver, program).flatMap(part -> part).toList();
     }
 
-    /** The owner of the folder, so that the user can delete the container's files. */
+    /** The folder's uid:gid. The container runs as that user, so its files can be deleted. */
     private static String owner(Path folder) {
         try {
             Files.createDirectories(folder);

@@ -24,12 +24,12 @@ public record ServiceInstance(
         return service.text() + " on " + ports.http();
     }
 
-    /** The address for requests. */
+    /** The base URL for requests. */
     public String url() {
         return "http://127.0.0.1:" + ports.http();
     }
 
-    /** The address for health and metrics. */
+    /** The base URL for health and metrics. */
     public String managementUrl() {
         return "http://127.0.0.1:" + ports.management();
     }

@@ -19,10 +19,10 @@ final class ServiceJvm {
                     "-XX:+UseSerialGC",
                     "-XX:+UseCompactObjectHeaders",
                     "-XX:+ExitOnOutOfMemoryError",
-                    // As in docker/java.options: no machine code for one processor in the cache.
+                    // As in docker/java.options: keeps CPU-specific code out of the cache.
                     "-XX:+UnlockDiagnosticVMOptions",
                     "-XX:-AOTAdapterCaching",
-                    // As in docker/java.options: the second compiler skips most code of the start.
+                    // As in docker/java.options: keeps C2 from compiling most startup code.
                     "-XX:Tier2InvokeNotifyFreqLog=14",
                     "-XX:Tier2BackedgeNotifyFreqLog=18",
                     "-Djava.util.logging.manager=org.jboss.logmanager.LogManager",
@@ -31,7 +31,7 @@ final class ServiceJvm {
                     "--sun-misc-unsafe-memory-access=allow",
                     "--enable-native-access=ALL-UNNAMED");
 
-    /** A JVM on another system refuses the first. An AOT cache is valid with and without them. */
+    /** Other systems reject the first option. These options do not affect AOT caches. */
     private static final List<String> LINUX_OPTIONS =
             List.of("-XX:+UseTransparentHugePages", "-Xlog:pagesize=off");
 
@@ -69,7 +69,7 @@ final class ServiceJvm {
                         settings.isShortRun(service)
                                 ? QuickJvm.OPTIONS.stream()
                                 : Stream.<String>empty(),
-                        // The last one counts.
+                        // The last -Xmx wins.
                         settings.heap(service).map("-Xmx"::concat).stream(),
                         aotOption(service).stream(),
                         Stream.of("-jar", jar))
@@ -82,7 +82,7 @@ final class ServiceJvm {
         return system.equals("Linux") ? LINUX_OPTIONS : List.of();
     }
 
-    /** The best one first. */
+    /** The kinds of AOT cache that a service can use, best first. */
     private Stream<Training> usableTrainings(ServiceName service) {
         return settings.isShortRun(service)
                 ? Stream.of(Training.FULL, Training.SHORT)

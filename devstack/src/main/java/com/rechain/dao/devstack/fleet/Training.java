@@ -6,7 +6,7 @@ import java.nio.file.Path;
 public enum Training {
     /** A minute of traffic: the cache has the classes, and which methods are hot. */
     FULL(".dao/aot"),
-    /** Seconds of traffic with the first compiler: only the classes, which is enough for tests. */
+    /** Seconds of traffic with C1 only: the cache has just the classes, enough for tests. */
     SHORT(".dao/aot/short");
 
     private final String folder;

@@ -32,7 +32,7 @@ public final class Parallel {
         }
     }
 
-    /** Throws the first failure after all tasks have ended. */
+    /** Runs all tasks at once. Throws the first failure after all have ended. */
     public static void run(List<Runnable> tasks) {
         try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
             Stream<CompletableFuture<Void>> started =
@@ -48,8 +48,8 @@ public final class Parallel {
     }
 
     /**
-     * Runs the steps of a start and waits until all have ended. The first failure interrupts the
-     * others, which may wait for what has failed, and is thrown.
+     * Runs startup steps in parallel and waits for all. The first failure is thrown, and interrupts
+     * the other steps, because they may be waiting for the failed one.
      */
     public static void start(List<Runnable> steps) {
         try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {

@@ -22,8 +22,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A received mail.
- *
- * @param number counts the mails since the start, from 1
+ * @param number sequence number since the catcher started, from 1
  * @param to addresses without names
  * @param text the plain text; empty if there is none
  * @param html empty if there is none
@@ -41,7 +40,7 @@ record CaughtMail(
         String headers,
         int size) {
 
-    /** Reads a mail. One that is not valid is shown as it came. */
+    /** Parses a mail. An invalid one is kept as raw text. */
     static CaughtMail parse(int number, Instant receivedAt, byte[] data) {
         String raw = new String(data, StandardCharsets.UTF_8);
         String headers = raw.split("\r?\n\r?\n", 2)[0];
@@ -66,7 +65,7 @@ record CaughtMail(
         }
     }
 
-    /** Whether one of its recipients has this address, with the domain in either spelling. */
+    /** Whether a recipient has this address; the domain may be Unicode or Punycode. */
     boolean isFor(String address) {
         return to.stream().map(CaughtMail::readable).anyMatch(readable(address)::equalsIgnoreCase);
     }

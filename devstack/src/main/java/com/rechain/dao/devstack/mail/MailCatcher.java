@@ -41,7 +41,7 @@ public final class MailCatcher {
     private static List<String> command(MailPorts ports) {
         return QuickJvm.command(
                 "-Xmx128m",
-                // There is no logging library on the class path, which is no fault.
+                // Silences SLF4J's warning that no logging library is on the class path.
                 "-Dslf4j.internal.verbosity=ERROR",
                 "-cp",
                 ownClasses() + File.pathSeparator + libraries(),

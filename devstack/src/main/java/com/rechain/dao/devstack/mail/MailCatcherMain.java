@@ -18,8 +18,8 @@ public final class MailCatcherMain {
     private MailCatcherMain() {}
 
     /**
-     * @param arguments the ports for SMTP and for the page, and the address for SMTP if it is not
-     *     loopback
+     * @param arguments the SMTP port, the web page's port, and optionally the IP address to bind
+     * SMTP to (default: loopback)
      */
     public static void main(String... arguments) throws IOException {
         Mailbox mailbox = new Mailbox(KEPT_BYTES, Clock.systemUTC());

@@ -103,7 +103,7 @@ final class MailHtml {
         return FRAME.formatted(subject(mail), "", body);
     }
 
-    /** The HTML of a mail for the frame. */
+    /** A mail's HTML body for the iframe, with links set to open in a new tab. */
     static String framed(CaughtMail mail) {
         return HEAD.matcher(mail.html()).find()
                 ? HEAD.matcher(mail.html()).replaceFirst("$0" + NEW_TAB)

@@ -12,16 +12,16 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Serves the caught mails: {@code /} lists them, {@code /mails/<number>} shows one, and {@code
- * /mails.json} has all for programs, with {@code ?to=<address>} only those to one recipient, and
- * with {@code ?after=<number>} only the later ones.
+ * Serves the caught mails. {@code /} lists them, {@code /mails/<number>} shows one, and {@code
+ * /mails.json} returns all as JSON. There, {@code ?to=<address>} filters by recipient and {@code
+ * ?after=<number>} returns only later mails.
  */
 final class MailPages implements HttpHandler {
     private static final String HTML = "text/html; charset=utf-8";
     private static final String OWN_PAGE =
             "default-src 'none'; style-src 'unsafe-inline'; frame-src 'self'; base-uri 'none'";
 
-    /** A mail may not run scripts or load anything. Its links open outside the frame. */
+    /** The CSP for a mail's HTML: no scripts, no remote content; links may open new tabs. */
     private static final String CONTENT_OF_A_MAIL =
             "sandbox allow-popups allow-popups-to-escape-sandbox; default-src 'none';"
                     + " style-src 'unsafe-inline'; img-src data:";

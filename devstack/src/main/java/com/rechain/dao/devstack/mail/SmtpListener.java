@@ -38,17 +38,17 @@ public abstract class SmtpListener implements AutoCloseable {
     private @Nullable ServerSocket listener;
     private @Nullable Thread accepting;
 
-    /** The reply to a command; null for the usual one. It may take its time. */
+    /** The reply to a command; null for the default reply. May block, to simulate delays. */
     protected abstract @Nullable String replyTo(String command) throws InterruptedException;
 
-    /** Receives a mail that was accepted. */
+    /** Called for each accepted mail, with its raw source. */
     protected abstract void accepted(String recipient, String source);
 
     public int port() {
         return port;
     }
 
-    /** Opens the port, also again after {@link #stop}. */
+    /** Opens the port. Can be called again after {@link #stop}. */
     public final void listen() {
         try {
             ServerSocket socket = new ServerSocket();
@@ -65,7 +65,7 @@ public abstract class SmtpListener implements AutoCloseable {
     public void stop() {
         try {
             Objects.requireNonNull(listener).close();
-            // The port stays open until this thread has left the system call.
+            // The port stays open until the accepting thread has returned from accept().
             Objects.requireNonNull(accepting).join();
             for (Socket client : clients) {
                 client.close();
@@ -139,7 +139,7 @@ public abstract class SmtpListener implements AutoCloseable {
         return Objects.requireNonNullElse(replyTo(command), usual);
     }
 
-    /** Answers commands that arrived together with one packet. */
+    /** Flushes only when no command is waiting, so pipelined replies share one packet. */
     private static void write(BufferedReader in, Writer out, String reply) throws IOException {
         if (!reply.equals(SILENCE)) {
             out.write(reply + "\r\n");

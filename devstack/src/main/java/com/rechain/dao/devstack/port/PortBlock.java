@@ -9,14 +9,13 @@ import java.util.OptionalInt;
 import java.util.concurrent.ThreadLocalRandom;
 
 /**
- * A block of neighbouring ports, reserved for one process as long as it runs. The process listens
- * on the first port, so another process takes the next block.
+ * A block of consecutive ports, reserved for as long as this process runs. The process listens on
+ * the first port, which tells other processes that the block is taken.
  */
 final class PortBlock {
     static final int SIZE = 50;
 
-    // Below the range for outgoing connections, which could otherwise take a port before its server
-    // is up.
+    // Below the ephemeral range, so no outgoing connection takes a port before its server.
     private static final int FIRST = 20_000;
     private static final int COUNT = 200;
 

@@ -14,7 +14,7 @@ import java.util.OptionalInt;
 public final class Ports {
     private static final int CONNECT_MILLIS = 500;
 
-    /** Includes blocks without free ports, because those ports are in use. */
+    /** Exhausted blocks stay claimed, because their ports are still in use. */
     private static final List<PortBlock> CLAIMED = new ArrayList<>();
 
     private Ports() {}
@@ -64,7 +64,7 @@ public final class Ports {
         }
     }
 
-    /** Throws an exception with the port and {@code server} if the port is in use. */
+    /** Throws if the port is in use; the message names the port and {@code server}. */
     public static void requireFree(int port, String server) {
         if (taken(port)) {
             throw new LaunchException(

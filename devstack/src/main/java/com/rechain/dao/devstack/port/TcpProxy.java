@@ -11,7 +11,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
 
-/** Stands between a client and a server, and can delay, hold back or redirect their traffic. */
+/** A TCP proxy for tests that can delay, block or redirect traffic. */
 public final class TcpProxy implements AutoCloseable {
     private static final String LOOPBACK = "127.0.0.1";
     private static final int BUFFER = 64 * 1_024;
@@ -57,12 +57,12 @@ public final class TcpProxy implements AutoCloseable {
         target = port;
     }
 
-    /** Passes nothing, not even the end of a connection, as a network that drops all packets. */
+    /** Holds back all traffic, even connection closes, like a network that drops packets. */
     public void block() {
         passable = new CountDownLatch(1);
     }
 
-    /** Delivers what was held back, as TCP does by sending it again. */
+    /** Delivers the traffic that was held back, as TCP retransmission would. */
     public void unblock() {
         passable.countDown();
     }

@@ -20,7 +20,7 @@ import java.util.concurrent.TimeoutException;
  * can control it too.
  */
 public final class ChildProcess {
-    /** What {@link #failure} says of a process that others wait for. */
+    /** The text for {@link #failure} when a process exits before it is ready. */
     public static final String ENDED = "ended during the start";
 
     private static final Duration KILL_LIMIT = Duration.ofSeconds(10);
@@ -40,7 +40,7 @@ public final class ChildProcess {
         return spec.name();
     }
 
-    /** The log, from the last start by this object on. */
+    /** The log, starting where this object last started the process. */
     public LogFile log() {
         return new LogFile(spec.logFile(), logBegin);
     }
@@ -149,8 +149,8 @@ public final class ChildProcess {
     }
 
     /**
-     * Ctrl-C must reach only the launcher, which then stops its children in the right order. They
-     * get a session of their own, or ignore the signal where there is no setsid, as on macOS.
+     * Ctrl-C must reach only the launcher, which then stops its children in the right order. So
+     * each child gets its own session or, without setsid (macOS), ignores the signal.
      */
     private static List<String> shieldFromTerminal() {
         return onPath("setsid")

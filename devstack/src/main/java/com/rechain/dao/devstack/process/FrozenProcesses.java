@@ -7,9 +7,9 @@ import java.nio.file.Path;
 import java.util.Optional;
 
 /**
- * Records which processes a test has frozen on purpose, one file for each. Disturbed test runs need
- * this to leave those processes frozen, and name the folder in {@value #VARIABLE}. Without that
- * variable, nothing is written.
+ * Records which processes a test has frozen on purpose, one file each, so that a disturbed test run
+ * does not resume them. The run passes the folder in {@value #VARIABLE}. Without that variable,
+ * nothing is written.
  */
 public record FrozenProcesses(Optional<Path> folder) {
     public static final String VARIABLE = "DAO_FROZEN_PROCESSES";

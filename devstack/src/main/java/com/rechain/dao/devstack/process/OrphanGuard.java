@@ -30,7 +30,7 @@ public final class OrphanGuard {
 
     private OrphanGuard() {}
 
-    /** Runs shell commands when this JVM has ended, for what is not one of its child processes. */
+    /** Runs shell commands after this JVM exits, to clean up things such as containers. */
     public static void runAtEnd(List<String> commands) {
         String script = "trap '' INT HUP TERM; read -r _; " + String.join("; ", commands);
         try {

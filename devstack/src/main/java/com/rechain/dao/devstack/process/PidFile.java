@@ -7,10 +7,7 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.Optional;
 
-/**
- * A file with the pid and the start time of a process. The start time shows whether another process
- * has the same pid now.
- */
+/** A file with the pid and the start time of a process. The start time detects a reused pid. */
 public record PidFile(Path path) {
 
     public void write(ProcessHandle process) {

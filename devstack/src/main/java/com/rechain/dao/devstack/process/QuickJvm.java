@@ -5,8 +5,8 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * Options for a JVM whose start costs more than its work: a server for a test or for one developer.
- * They trade its highest rate for processor time in the first minutes.
+ * Options for short-lived JVMs, such as a server for a test or for one developer. They give up peak
+ * throughput to use less CPU time in the first minutes.
  */
 public final class QuickJvm {
     /** The parent POM has similar options for the JVMs that run tests. */
@@ -17,7 +17,7 @@ public final class QuickJvm {
                     // compiled code have grown by some megabytes.
                     "-XX:MetaspaceSize=256m",
                     "-XX:ReservedCodeCacheSize=240m",
-                    // The classes come from our own build.
+                    // Skips bytecode verification, because the classes come from our own build.
                     "-XX:+UnlockDiagnosticVMOptions",
                     "-XX:-BytecodeVerificationRemote");
 

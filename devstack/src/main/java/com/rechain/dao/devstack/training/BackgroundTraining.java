@@ -43,9 +43,7 @@ public final class BackgroundTraining implements AutoCloseable {
                 Duration.ofMinutes(2));
     }
 
-    /**
-     * @param pause the time after a failed attempt, in which the machine may become idle
-     */
+    /** @param pause the delay before a retry, in which the machine may become idle */
     BackgroundTraining(ProcessSpec spec, BooleanSupplier isTrained, Duration pause) {
         this.isTrained = isTrained;
         this.pause = pause;
@@ -70,7 +68,7 @@ public final class BackgroundTraining implements AutoCloseable {
 
     /**
      * Whether a service has no AOT cache yet and there is enough memory for a second platform.
-     * Never with containers, which would not get the low priority.
+     * Always false with containers, because they would not run at low priority.
      */
     public static boolean isOfUse(Workspace workspace) {
         return workspace.containers().isEmpty()
@@ -78,7 +76,7 @@ public final class BackgroundTraining implements AutoCloseable {
                 && availableKib() >= MEMORY_KIB;
     }
 
-    /** Trains, again after a failure, and says how it went. Returns when it is done or closed. */
+    /** Trains with retries and prints the outcome. Returns when done or closed. */
     public void run(Console console) throws InterruptedException {
         console.print("  Training the services in the background, with idle processor time");
         for (int attempt = 1; attemptEnds(); attempt++) {

@@ -22,15 +22,13 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
- * The traffic of a training run: the first space of the demo, then a mix of reads, votes, comments,
- * sign-ins, uploads and new proposals, each request after the response to the last one.
+ * The traffic of a training run. Creates the demo's first space; then members send a mix of reads,
+ * votes, comments, sign-ins, uploads and new proposals, each one request at a time.
  */
 final class TrainingTraffic {
     private static final int MEMBERS = 8;
 
-    /**
-     * After so many requests the mix repeats. Even on a slow machine each member sends them once.
-     */
+    /** The length of the request cycle. Each member completes at least one cycle. */
     private static final int KINDS = 32;
 
     private static final Duration OPEN = Duration.ofHours(1);

@@ -29,8 +29,8 @@ public enum BackingMode {
     }
 
     /**
-     * The kind for the platform of {@code ./dao up}. Neither kind reads the files of the other, so
-     * existing data decide.
+     * The mode for {@code ./dao up}. Existing data decides, because neither mode can read the
+     * other's files.
      */
     public static BackingMode of(Workspace workspace, boolean wantsContainers) {
         return of(workspace, wantsContainers, Docker::answers);

@@ -46,7 +46,7 @@ public record Workspace(Path root) {
         return state().resolve("token-demo-filled-in");
     }
 
-    /** Whether a start with {@code --chain} has left a chain. */
+    /** Whether an earlier start with {@code --chain} has left chain data. */
     public boolean hasChain() {
         return Files.exists(state().resolve(Anvil.NAME));
     }

@@ -1,6 +1,6 @@
 /**
- * The folder {@code .dao} with the state of a local platform, its kind of servers, and the terminal
- * output.
+ * The folder {@code .dao} with a local platform's state, the choice between embedded servers and
+ * containers, and terminal output.
  */
 @NullMarked
 package com.rechain.dao.devstack.workspace;

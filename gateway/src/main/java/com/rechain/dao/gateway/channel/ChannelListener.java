@@ -78,7 +78,7 @@ public final class ChannelListener {
         subscribers.forEach(subscriber -> subscriber.setConnected(false));
     }
 
-    // Connections to Redis may use other event loops.
+    // Switches to this listener's event loop; Redis callbacks may run on another.
     private void onOwnLoop(Runnable action) {
         if (context != null) {
             context.runOnContext(_ -> action.run());

@@ -1,12 +1,12 @@
 package com.rechain.dao.gateway.channel;
 
-/** Takes the messages of one channel. Called on one event loop only. */
+/** Receives the messages of one Redis channel. Called on one event loop only. */
 public interface Subscriber {
     String channel();
 
     void receive(String message);
 
-    /** Says whether messages are received from now on, or may be missed. */
+    /** Called with true once subscribed, and with false while messages may be missed. */
     default void setConnected(boolean connected) {}
 
     /** Called about once a second. */

@@ -1,6 +1,4 @@
-/**
- * What all other packages work with: an HTTP request with its response, and the table of routes.
- */
+/** The types that all other packages use: a request with its response, and the routes. */
 @NullMarked
 package com.rechain.dao.gateway.request;
 

@@ -13,7 +13,7 @@ import java.util.Map;
  * @param keepsWithNext whether the next block belongs on the same page
  */
 record DocxBlock(DocxElement body, Block block, boolean isRightToLeft, boolean keepsWithNext) {
-    /** Between the margins of A4, in twentieths of a point. */
+    /** The width between the margins of A4, in twentieths of a point. */
     private static final int TEXT_WIDTH = 9_638;
 
     /**
@@ -54,7 +54,7 @@ record DocxBlock(DocxElement body, Block block, boolean isRightToLeft, boolean k
         return paragraph(body, style, text, isRightToLeft, keepsWithNext);
     }
 
-    /** A text by people may be in another script than the document. */
+    /** Adds user-written text in its own direction, which may differ from the document's. */
     private void quoted(String style, String text) {
         int rightward = Xhtml.rightwardLetters(text);
         paragraph(body, style, text, rightward == 0 ? isRightToLeft : rightward < 0, keepsWithNext);
@@ -72,7 +72,7 @@ record DocxBlock(DocxElement body, Block block, boolean isRightToLeft, boolean k
         return paragraph;
     }
 
-    /** Returns false if the caller may not read the picture, or the block has none. */
+    /** Adds the picture; false if the block has none or the caller may not read it. */
     private boolean picture(PictureBox box, Map<String, byte[]> uploads, DocxPictures pictures) {
         String key = block.picture();
         byte[] jpeg = key == null ? null : uploads.get(key);

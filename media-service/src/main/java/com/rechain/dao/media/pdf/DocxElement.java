@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 import org.w3c.dom.Document;
 import org.w3c.dom.Element;
 
-/** An element in a part of a DOCX file. No text is parsed, so none can become markup or a field. */
+/** An XML element in a DOCX part. Text is never parsed, so it cannot inject markup or fields. */
 record DocxElement(Element element) {
     static final String SCHEMAS = "http://schemas.openxmlformats.org/";
     static final String RELATIONSHIPS = SCHEMAS + "officeDocument/2006/relationships";
@@ -37,7 +37,7 @@ record DocxElement(Element element) {
     private static final int SMALL_HALF_POINTS = 16;
     private static final Pattern NOT_IN_XML = Pattern.compile("[\\p{Cc}\\p{Cs}\\uFFFE\\uFFFF]");
 
-    /** Word shows these as boxes. Runs have their direction instead. */
+    /** Bidi isolates, which Word shows as boxes. Runs carry the direction instead. */
     private static final Pattern ISOLATES = Pattern.compile("[\\u2066-\\u2069]");
 
     static DocxElement root(String name) throws ParserConfigurationException {
@@ -49,8 +49,7 @@ record DocxElement(Element element) {
 
     /**
      * Appends an element, and returns it.
-     *
-     * @param attributes names and values in turn
+     * @param attributes alternating names and values
      */
     DocxElement add(String name, Object... attributes) {
         Element child = element.getOwnerDocument().createElementNS(namespaceOf(name), name);
@@ -92,7 +91,7 @@ record DocxElement(Element element) {
         }
     }
 
-    /** Writes the whole part. */
+    /** Writes the whole XML document that this element belongs to. */
     void write(OutputStream output) throws TransformerException {
         TransformerFactory.newDefaultInstance()
                 .newTransformer()

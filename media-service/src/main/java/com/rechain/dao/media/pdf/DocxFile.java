@@ -15,7 +15,7 @@ import javax.xml.transform.TransformerException;
 
 /** Packs a document as a DOCX file (ECMA-376), which a word processor can edit. */
 final class DocxFile {
-    /** The parts that the main one refers to. Each has the name of its type of relationship. */
+    /** The parts that the main part refers to, each named after its relationship type. */
     private static final List<String> PARTS = List.of("styles", "numbering", "settings", "footer");
 
     private final PdfRequest request;
@@ -139,7 +139,7 @@ final class DocxFile {
         part.write(zip);
     }
 
-    /** A valid language tag has only letters, digits and hyphens, so it needs no escaping. */
+    /** Copies a template and fills in the language tag, which needs no escaping. */
     private void copy(String name, String resource) throws IOException {
         try (InputStream content =
                 Objects.requireNonNull(

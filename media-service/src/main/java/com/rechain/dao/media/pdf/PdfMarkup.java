@@ -17,7 +17,7 @@ import org.w3c.dom.Element;
 
 /** Builds the XHTML of a document. */
 final class PdfMarkup {
-    /** The address of a picture is this scheme, a colon and its key. */
+    /** The URL of a picture is this scheme, a colon and its key. */
     static final String PICTURE_SCHEME = "picture";
 
     private final PdfRequest request;
@@ -60,7 +60,7 @@ final class PdfMarkup {
         }
     }
 
-    /** Blocks that stay on one page. */
+    /** Adds blocks that must stay together on one page. */
     private void group(Element body, List<Block> blocks) {
         Element group = blocks.size() == 1 ? body : div(body, "together");
         Element parent = group;
@@ -91,7 +91,7 @@ final class PdfMarkup {
         };
     }
 
-    /** A headline in Arabic keeps its direction, however long the Latin names in it are. */
+    /** Adds a headline. In Arabic it stays right-to-left, even with long Latin names. */
     private Element headline(Element parent, String name, String text) {
         Element element = add(parent, name, text);
         if (request.runsRightToLeft() && Xhtml.hasRightToLeft(text)) {
@@ -101,7 +101,7 @@ final class PdfMarkup {
     }
 
     private static Element items(Element list, List<List<String>> rows) {
-        // The direction of an item would move its bullet to the other side.
+        // Removes dir, which would move an item's bullet to the other side.
         rows.forEach(row -> add(list, "li", String.join(" ", row)).removeAttribute("dir"));
         return list;
     }
@@ -115,7 +115,7 @@ final class PdfMarkup {
         return lines;
     }
 
-    /** Returns the place beside the portrait. */
+    /** Adds a portrait, and returns the container for the blocks beside it. */
     private Element profile(Element parent, Block block) {
         Element row = div(parent, "person together");
         boolean hasPortrait = picture(div(row, "aside"), block, PictureBox.PORTRAIT).isPresent();

@@ -15,10 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/**
- * Reads the pictures of a document. They are JPEGs of our own encoder, which a PDF embeds as they
- * are.
- */
+/** Reads the pictures of a document: JPEGs from our encoder, which PDFs embed unchanged. */
 @ApplicationScoped
 class PdfPictures {
     private static final int MAX_MEGABYTES = 16;
@@ -53,7 +50,7 @@ class PdfPictures {
                                 file.id(), PictureWidth.stored(width, shape.width()), Format.JPEG));
     }
 
-    /** Portraits are small. Other pictures get fewer pixels the more there are. */
+    /** The width in pixels: small for portraits, and smaller the more pictures there are. */
     private static int width(PdfRequest request, FileKey key, int count) {
         String name = key.toString();
         boolean isLarge =

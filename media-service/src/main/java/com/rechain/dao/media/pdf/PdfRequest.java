@@ -33,7 +33,7 @@ public record PdfRequest(
         DOCX
     }
 
-    /** What a block is. */
+    /** The kind of a block. */
     @Schema(name = "PdfBlockType")
     public enum Type {
         CHAPTER,

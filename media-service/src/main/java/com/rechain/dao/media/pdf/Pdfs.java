@@ -20,7 +20,7 @@ import java.util.concurrent.TimeUnit;
 import javax.xml.parsers.ParserConfigurationException;
 import javax.xml.transform.TransformerException;
 
-/** Typesets one document at a time, of a limited size, so that pictures are served meanwhile. */
+/** Typesets one size-limited document at a time, so that pictures can still be served. */
 @ApplicationScoped
 class Pdfs {
     static final int MAX_TEXTS = 8_000;
@@ -45,9 +45,7 @@ class Pdfs {
         this.pictures = pictures;
     }
 
-    /**
-     * @throws ProblemException if the document is too large, or too many others wait
-     */
+    /** @throws ProblemException if the document is too large, or the queue is full */
     byte[] typeset(PdfRequest request, UUID readerId) throws InterruptedException {
         requireWithinLimits(request);
         List<String> keys = request.pictures();

@@ -10,17 +10,17 @@ record TableColumn(int width, boolean hasAmounts) {
     private static final Pattern AMOUNT =
             Pattern.compile("[\\p{Cf}\\p{Sc}\\h+−–-]*+(\\p{Nd}[^\\p{L}]*+\\S*)?");
 
-    /** The columns of names with their values. */
+    /** The columns of a table of names and values. */
     static List<TableColumn> ofFacts(List<List<String>> rows) {
         return indexes(rows).mapToObj(i -> new TableColumn(i == 0 ? 3 : 7, false)).toList();
     }
 
-    /** The columns of a table whose first row is its head. */
+    /** The columns of a table whose first row is its header. */
     static List<TableColumn> ofTable(List<List<String>> rows) {
         return indexes(rows).mapToObj(i -> measure(rows, i)).toList();
     }
 
-    /** Empty beyond the end of a short row. */
+    /** The text of a cell; empty beyond the end of a short row. */
     static String cell(List<String> row, int index) {
         return index < row.size() ? row.get(index) : "";
     }

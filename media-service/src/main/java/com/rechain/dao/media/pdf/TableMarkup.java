@@ -15,13 +15,13 @@ final class TableMarkup {
         this.isRightToLeft = isRightToLeft;
     }
 
-    /** Names with their values. */
+    /** Adds a table of names and values. */
     static Element facts(Element parent, List<List<String>> rows, boolean isRightToLeft) {
         return new TableMarkup(TableColumn.ofFacts(rows), isRightToLeft)
                 .write(parent, List.of(), rows);
     }
 
-    /** The first row is the head, which is left out if it is empty. */
+    /** Adds a table whose first row is the header; a blank header is left out. */
     static Element table(Element parent, List<List<String>> rows, boolean isRightToLeft) {
         return new TableMarkup(TableColumn.ofTable(rows), isRightToLeft)
                 .write(
@@ -40,7 +40,7 @@ final class TableMarkup {
         return table;
     }
 
-    /** The typesetter puts columns from left to right in every language. */
+    /** Reverses right-to-left rows, because the typesetter always lays out left to right. */
     private void row(Element parent, List<String> cells, boolean isHead) {
         Element row = add(parent, "tr");
         int total = columns.stream().mapToInt(TableColumn::width).sum();

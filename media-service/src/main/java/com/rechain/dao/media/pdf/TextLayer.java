@@ -38,9 +38,9 @@ import org.apache.pdfbox.pdmodel.documentinterchange.logicalstructure.PDStructur
  */
 final class TextLayer {
     /**
-     * An invisible glyph without width that is extracted as lam. Viewers reverse the letters of a
-     * line, also the two of the ligature lam-alef. So the ligature is extracted as its alef only,
-     * and follows this glyph.
+     * An invisible zero-width glyph that is extracted as lam. Viewers reverse the letters of a
+     * line, including the two in the lam-alef ligature. So the ligature is extracted as alef only,
+     * and this glyph is put before it.
      */
     static final String HIDDEN_LAM = "\uFE00";
 
@@ -68,7 +68,7 @@ final class TextLayer {
         }
     }
 
-    /** Needs the saved file, because fonts get their tables of letters only when they are saved. */
+    /** Repairs a saved PDF. Fonts get their ToUnicode tables only when they are saved. */
     static byte[] repair(byte[] file, boolean hasMirroredTables) throws IOException {
         try (PDDocument pdf = Loader.loadPDF(file)) {
             repairTags(pdf.getDocumentCatalog().getStructureTreeRoot(), hasMirroredTables);
@@ -99,9 +99,7 @@ final class TextLayer {
         }
     }
 
-    /**
-     * Poppler finds the text of a tag only if its number stands in the page, not in its resources.
-     */
+    /** Poppler finds a tag's text only if the MCID is inline, not in the page's resources. */
     private static void inlineTagNumbers(PDDocument pdf, PDPage page) throws IOException {
         List<Object> tokens = new PDFStreamParser(page).parse();
         for (int i = 1; i < tokens.size(); i++) {

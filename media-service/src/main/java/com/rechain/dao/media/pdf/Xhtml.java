@@ -14,10 +14,7 @@ final class Xhtml {
                 parent.appendChild(page.createElementNS("http://www.w3.org/1999/xhtml", name));
     }
 
-    /**
-     * A quoted text may be in another script than the document. Most of its letters decide its
-     * direction.
-     */
+    /** Adds an element with text, in the direction of the majority of its letters. */
     static Element add(Node parent, String name, String text) {
         Element element = add(parent, name);
         element.setTextContent(printable(text));
@@ -26,7 +23,7 @@ final class Xhtml {
             element.setAttribute("dir", rightward > 0 ? "ltr" : "rtl");
         }
         if (hasRightToLeft(text)) {
-            // The typesetter copies a title to the tag, where TextLayer finds it.
+            // The typesetter copies the title attribute to the PDF tag, where TextLayer reads it.
             element.setAttribute("title", text.replaceAll("[\\p{Cc}\\p{Cs}\\u2066-\\u2069]", ""));
         }
         return element;
@@ -45,7 +42,7 @@ final class Xhtml {
         return image;
     }
 
-    /** How many more letters run to the right than to the left, outside of isolated names. */
+    /** Left-to-right letters minus right-to-left letters, ignoring bidi isolates. */
     static int rightwardLetters(String text) {
         return text.replaceAll("\\u2068[^\\u2069]*\\u2069", "")
                 .codePoints()
@@ -57,9 +54,7 @@ final class Xhtml {
         return text.codePoints().anyMatch(letter -> direction(letter) < 0);
     }
 
-    /**
-     * Without the optional vowel marks of Arabic, which the typesetter puts between the letters.
-     */
+    /** Cleans text for printing; drops Arabic vowel marks, which the typesetter misplaces. */
     static String printable(String text) {
         return text.replaceAll("[\\p{Cc}\\p{Cs}\\uFFFE\\uFFFF]", " ")
                 .replaceAll("[\\u064B-\\u0652]", "")

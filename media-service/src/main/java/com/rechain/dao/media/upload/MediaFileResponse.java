@@ -7,7 +7,7 @@ import jakarta.ws.rs.core.HttpHeaders;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
 
-/** Answers with a file that is stored. */
+/** Builds the JSON response that describes a stored file. */
 final class MediaFileResponse {
     private MediaFileResponse() {}
 

@@ -8,6 +8,6 @@ sealed interface PartOutcome {
     /** The part does not begin where the stored ones end. */
     record Mismatch(long offset) implements PartOutcome {}
 
-    /** The parts are longer than the file was said to be. */
+    /** The parts exceed the declared length of the file. */
     record TooLong(long length) implements PartOutcome {}
 }

@@ -36,7 +36,7 @@ import org.eclipse.microprofile.openapi.annotations.responses.APIResponse;
 import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 import org.jspecify.annotations.Nullable;
 
-/** The HTTP routes that continue an upload. Each belongs to the person who began it. */
+/** The HTTP routes that continue an upload. Only the user who began it can use them. */
 @Path("/api/v1/uploads/{id}")
 @Tag(name = "uploads")
 @Authenticated

@@ -5,10 +5,9 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * An upload that arrives in parts.
- *
- * @param spaceId null for a picture for a profile
+ * @param spaceId null for a profile picture
  * @param length of the whole file
- * @param hash of the file that it has become; null until then
+ * @param hash the hash of the resulting file; null until the upload is complete
  */
 record PartialUpload(
         UUID id,

@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
 @ApplicationScoped
 public class PartialUploads {
     private static final int PART = 1024 * 1024;
-    // More than a person sends at the same time. Older ones were given up.
+    // The maximum of incomplete uploads per user. Older ones count as abandoned.
     static final int MAX_OPEN = 20;
     private static final int BATCH = 100;
 
@@ -56,7 +56,7 @@ public class PartialUploads {
         this.clock = clock;
     }
 
-    /** Begins an upload. If the person has begun many others, the oldest ones end. */
+    /** Begins an upload, and removes the user's oldest ones beyond {@link #MAX_OPEN}. */
     PartialUpload begin(UUID accountId, @Nullable UUID spaceId, String name, long length) {
         PartialUpload upload =
                 new PartialUpload(Ids.next(), accountId, spaceId, name, length, null);
@@ -76,10 +76,7 @@ public class PartialUploads {
         return upload.hash() == null ? parts.length(upload.id()) : upload.length();
     }
 
-    /**
-     * Stores what arrives of the next part. If the connection is lost, everything that has arrived
-     * before stays.
-     */
+    /** Stores the next part as it arrives; a lost connection keeps the bytes received so far. */
     PartOutcome append(PartialUpload upload, long offset, InputStream body) {
         long stored = offset(upload);
         if (offset != stored) {
@@ -101,8 +98,8 @@ public class PartialUploads {
     }
 
     /**
-     * Deletes what has arrived after the end of the upload. The service notices a lost connection
-     * late, and the person may have continued on another one.
+     * Discards parts that arrived after the upload ended. The service notices a lost connection
+     * late, and the user may have finished the upload on another connection.
      */
     private void deleteLateParts(PartialUpload upload) {
         boolean isOpen =
@@ -132,7 +129,7 @@ public class PartialUploads {
         }
     }
 
-    /** Puts all parts together, and stores the file. It can be repeated. */
+    /** Joins all parts and stores the file. Safe to retry. */
     UploadOutcome complete(PartialUpload upload) {
         try (TemporaryFile whole = new TemporaryFile()) {
             long length = parts.join(upload.id(), whole.path());
@@ -158,7 +155,7 @@ public class PartialUploads {
         discarded.add(id);
     }
 
-    /** Removes some uploads that can no longer be continued. Returns how many. */
+    /** Removes a batch of expired uploads. Returns how many. */
     public int removeOld() {
         List<UUID> old =
                 primary.call(connection ->
@@ -168,14 +165,14 @@ public class PartialUploads {
         return old.size();
     }
 
-    /** Removes all uploads of a person. The files that they have become stay. */
+    /** Removes all uploads of a user. Files from completed uploads stay. */
     public void removeAll(UUID accountId) {
         primary.call(connection -> PartialUploadRows.open(connection, accountId, 0))
                 .forEach(discarded::add);
         primary.call(connection -> PartialUploadRows.removeAll(connection, accountId));
     }
 
-    /** Removes an upload with its parts. The file that it has become stays. */
+    /** Removes an upload with its parts. If it was completed, its file stays. */
     private void remove(UUID id) {
         primary.transact(connection -> {
             discarded.add(id);

@@ -21,7 +21,7 @@ class UploadMetrics {
 
     UploadMetrics(MeterRegistry metrics) {
         this.metrics = metrics;
-        // Counted from the start, so that the first upload is an increase too.
+        // Registers the meters at 0, so that the first upload shows as an increase.
         received = metrics.counter("dao.media.received.bytes");
         metrics.timer(UPLOADS, OUTCOME, STORED);
     }

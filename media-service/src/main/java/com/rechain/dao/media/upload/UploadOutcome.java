@@ -5,12 +5,12 @@ import com.rechain.dao.platform.problem.Problem;
 
 /** The result of checking and storing a complete upload. */
 sealed interface UploadOutcome {
-    /** It is stored. */
+    /** The file was stored. */
     record Stored(MediaFile file) implements UploadOutcome {}
 
     /** The same file was there already. */
     record Present(MediaFile file) implements UploadOutcome {}
 
-    /** It is not stored. */
+    /** The file was refused. */
     record Refused(Problem problem) implements UploadOutcome {}
 }

@@ -38,7 +38,7 @@ import org.eclipse.microprofile.openapi.annotations.responses.APIResponse;
 import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 import org.jspecify.annotations.Nullable;
 
-/** The HTTP route that takes files, or the first part of one. */
+/** The HTTP route that accepts a whole file, or the first part of one. */
 @Path("/api/v1/uploads")
 @Tag(name = "uploads")
 @Authenticated
@@ -190,7 +190,7 @@ public class UploadResource {
         };
     }
 
-    /** The answer to a part that goes beyond the end of its file. */
+    /** The response to a part that exceeds the declared length of its file. */
     static Response tooLong(long length) {
         return ProblemResponses.of(
                 PlatformProblem.malformed(
@@ -201,7 +201,7 @@ public class UploadResource {
                                         .formatted(length))));
     }
 
-    /** The answer to the request that has completed a file. */
+    /** The response to the request that has completed a file. */
     static Response answer(UploadOutcome outcome) {
         return switch (outcome) {
             case UploadOutcome.Stored(var file) ->

@@ -31,8 +31,8 @@ import org.jboss.logging.Logger;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Checks, encodes and stores received files. The cheap checks come first, and nothing is decoded
- * before its type, its number of pixels and the quotas are known to be right.
+ * Checks, encodes and stores received files. The cheap checks come first: nothing is decoded before
+ * its type, its pixel count and the quotas have been checked.
  */
 @ApplicationScoped
 class Uploads {
@@ -62,13 +62,12 @@ class Uploads {
 
     /**
      * A complete file on the local disk.
-     *
-     * @param spaceId null for a picture for a profile
-     * @param name as the sender calls it
+     * @param spaceId null for a profile picture
+     * @param name the file name that the uploader sent
      */
     record Received(UUID uploaderId, @Nullable UUID spaceId, String name, Path path, long length) {}
 
-    /** Stores a file, unless it is refused. The rights of the uploader have been checked. */
+    /** Stores a file, unless it is refused. The caller must have authorized the upload. */
     UploadOutcome accept(Received received) {
         return switch (FileCheck.check(received.path(), received.name())) {
             case FileVerdict.Refused reason -> new Refused(UploadProblems.of(reason));

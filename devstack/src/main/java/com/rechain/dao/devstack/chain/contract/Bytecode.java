@@ -15,7 +15,7 @@ final class Bytecode {
 
     private Bytecode() {}
 
-    /** Returns the address of the new contract. */
+    /** Deploys the named contract and returns its address. */
     static String deploy(LocalChain chain, String contract, Object... arguments) {
         try (InputStream in = Bytecode.class.getResourceAsStream("/chain/" + contract + ".hex")) {
             String code = new String(in.readAllBytes(), StandardCharsets.US_ASCII).strip();

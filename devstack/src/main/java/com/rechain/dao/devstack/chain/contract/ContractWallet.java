@@ -40,7 +40,7 @@ public final class ContractWallet implements Wallet {
         return new ContractWallet(chain, owner);
     }
 
-    /** Lets the factory deploy the wallet. */
+    /** Deploys the wallet through its factory. */
     public void create() {
         chain.send(Bytecode.DEPLOYER, factory, creation);
         deployed = true;

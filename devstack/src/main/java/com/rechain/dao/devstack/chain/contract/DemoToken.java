@@ -32,7 +32,7 @@ public record DemoToken(LocalChain chain, String address) {
         return new DemoToken(chain, Bytecode.deploy(chain, "PlainToken"));
     }
 
-    /** Whole tokens of 18 decimals. */
+    /** Converts whole tokens to the smallest unit, assuming 18 decimals. */
     public static BigInteger whole(long tokens) {
         return BigInteger.TEN.pow(DECIMALS).multiply(BigInteger.valueOf(tokens));
     }
@@ -41,7 +41,7 @@ public record DemoToken(LocalChain chain, String address) {
         mint(Map.of(holder, amount));
     }
 
-    /** Mints for 2,000 holders a block. */
+    /** Mints in batches of 2,000 token holders per block. */
     public void mint(Map<String, BigInteger> amounts) {
         sendInBatches("mint(address[],uint256[])", amounts, MINTS_PER_BLOCK);
     }

@@ -51,7 +51,7 @@ public enum Drawing {
         return png(width, height, painter);
     }
 
-    /** A small picture of one colour. Each colour is a file of its own. */
+    /** A small PNG of one colour. Different colours give different files. */
     public static byte[] swatch(int rgb) {
         return png(
                 320,

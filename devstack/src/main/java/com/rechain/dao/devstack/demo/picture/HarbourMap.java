@@ -16,9 +16,7 @@ final class HarbourMap {
     private static final Color BUILDING = new Color(0xcfc3a8);
     private static final Color PLACE = new Color(0xb3392b);
 
-    /**
-     * The digits 1 to 4 as lines, because fonts differ between machines. Each has x and y in turn.
-     */
+    /** The digits 1 to 4 as polylines (x, y, x, y, …), because fonts differ by machine. */
     private static final List<double[]> DIGITS =
             List.of(
                     new double[] {-8, -10, 2, -18, 2, 18},

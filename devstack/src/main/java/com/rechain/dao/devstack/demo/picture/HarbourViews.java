@@ -90,7 +90,7 @@ final class HarbourViews {
         }
     }
 
-    /** Draws a boat whose hull ends at the point. */
+    /** Draws a boat with the bottom of its hull at (x, y). */
     private static void boat(Graphics2D canvas, double x, double y, double scale) {
         Graphics2D own = (Graphics2D) canvas.create();
         own.translate(x, y);

@@ -10,7 +10,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Deploys the demo's token, and gives it holders, delegations and a treasury. */
+/** Deploys the demo's ERC-20 token, and gives it holders, delegations and a treasury. */
 public final class DemoHolders {
 
     /** The first contract of anvil's first account always has this address. */
@@ -28,7 +28,7 @@ public final class DemoHolders {
 
     private DemoHolders() {}
 
-    /** Keeps a token that an earlier start has created, with all transfers since then. */
+    /** Deploys and distributes the token, unless an earlier start has done so. */
     public static void create(LocalChain chain) {
         if (chain.rpc("eth_getCode", TOKEN, "latest").asText().equals("0x")) {
             DemoToken.deploy(chain, "Tidewatch", "TIDE", 18);
@@ -56,7 +56,7 @@ public final class DemoHolders {
             }
         }
         token.delegate(delegations);
-        // Minting comes last, because a supply means that the token is complete.
+        // Minting comes last, because a non-zero supply marks the setup as complete.
         token.mint(balances);
     }
 }

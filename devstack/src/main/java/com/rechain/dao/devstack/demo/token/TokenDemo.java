@@ -39,15 +39,14 @@ public final class TokenDemo {
         this.anyone = ApiClient.of(gateway).withAttempts(5);
     }
 
-    /** The community's name in addresses. */
+    /** The community's name in URLs. */
     public static String slug() {
         return String.valueOf(TokenScript.shipped().founding().get("slug"));
     }
 
     /**
      * Founds the community.
-     *
-     * @return adds its delegates, votes and signed ballots
+     * @return a task that adds its delegates, votes and signed ballots
      */
     public Runnable begin() {
         ApiClient founder = signIn(DemoHolders.FOUNDER, "Tidewatch stewards");
@@ -86,8 +85,7 @@ public final class TokenDemo {
         Instant begun = Instant.now();
         for (Vote vote : script.votes()) {
             if (!present.contains(String.valueOf(vote.draft().get("title")))) {
-                // The short vote comes last. It gets the time that the others took, for slow
-                // machines.
+                // Extends the last (short) vote by the time taken so far, for slow machines.
                 Instant now = Instant.now();
                 hold(
                         vote,

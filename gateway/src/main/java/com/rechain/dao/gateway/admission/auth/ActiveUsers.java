@@ -13,9 +13,7 @@ final class ActiveUsers {
     private final Cache<UUID, Instant> signedIn;
     private final Clock clock;
 
-    /**
-     * @param max the most users that are counted
-     */
+    /** @param max the maximum number of users to count */
     ActiveUsers(int max, Clock clock) {
         this.clock = clock;
         this.signedIn =
@@ -27,7 +25,7 @@ final class ActiveUsers {
                         .build();
     }
 
-    /** Notes that {@code user} sent a token that is valid until {@code end}. */
+    /** Records that {@code user} sent an access token that is valid until {@code end}. */
     void seen(UUID user, Instant end) {
         // Most requests repeat a known token, and a read is cheaper than a write.
         if (!end.equals(signedIn.getIfPresent(user))) {

@@ -5,15 +5,15 @@ import com.rechain.dao.platform.security.VerifiedToken;
 
 /** The result of checking the credentials of a request. */
 public sealed interface AuthVerdict {
-    /** The request has none. The service decides what an anonymous caller may do. */
+    /** The request has no credentials. The service decides what anonymous callers may do. */
     record Anonymous() implements AuthVerdict {}
 
     /** The token is genuine and valid. */
     record Genuine(VerifiedToken token) implements AuthVerdict {}
 
-    /** They are invalid, but the route needs none: the request is forwarded without them. */
+    /** The credentials are invalid, but the route needs none: forward without them. */
     record Ignored() implements AuthVerdict {}
 
-    /** They are invalid, and the caller gets {@code problem}. */
+    /** The credentials are invalid, and the caller gets {@code problem}. */
     record Refused(Problem problem) implements AuthVerdict {}
 }

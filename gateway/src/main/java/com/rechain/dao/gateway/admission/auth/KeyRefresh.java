@@ -21,8 +21,8 @@ import org.jose4j.lang.JoseException;
 
 /**
  * Periodically fetches the keys that verify access tokens, and stores them in {@link
- * PublishedKeys}. Asks the ready instances of user-service in turn; if none responds, the last
- * known keys stay valid.
+ * PublishedKeys}. Queries the ready instances of user-service round-robin; if none responds, the
+ * last known keys stay valid.
  */
 public final class KeyRefresh {
     private static final Logger LOG = Logger.getLogger(KeyRefresh.class);
@@ -108,7 +108,10 @@ public final class KeyRefresh {
                 .onFailure(failure -> noteRefusal(asked, failure));
     }
 
-    /** A slow user-service is worth waiting for. One whose instances all refuse is down. */
+    /**
+     * Stops waiting for the first keys once every user-service instance has failed with an error.
+     * Timeouts do not count, because a slow instance may still answer.
+     */
     private void noteRefusal(Instance asked, Throwable failure) {
         boolean slow =
                 failure instanceof TimeoutException || failure instanceof ConnectTimeoutException;

@@ -21,7 +21,7 @@ public final class PublishedKeys implements VerificationKeys {
         return !keys.isEmpty();
     }
 
-    /** Whether the first keys are missing, but should come soon. */
+    /** Whether no keys are loaded yet and the gateway is still waiting for them. */
     public boolean awaited() {
         return !loaded() && !givenUp;
     }

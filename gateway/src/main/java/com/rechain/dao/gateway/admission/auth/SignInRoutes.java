@@ -52,7 +52,10 @@ final class SignInRoutes {
                 && route.methods().contains(method == HttpMethod.HEAD ? HttpMethod.GET : method);
     }
 
-    /** Includes public paths without methods, so that a wider template does not match them. */
+    /**
+     * The methods that need an access token, by path. Public paths get an empty set, so that a
+     * wider template does not match them.
+     */
     private static Map<String, Set<HttpMethod>> methods(JsonNode paths) {
         Map<String, Set<HttpMethod>> found = new TreeMap<>();
         paths.properties()

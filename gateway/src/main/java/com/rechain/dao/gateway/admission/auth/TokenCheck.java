@@ -76,9 +76,8 @@ public final class TokenCheck {
     }
 
     /**
-     * Removes the token from {@code request}. If the response is 401 or 404, it also says that the
-     * token was invalid (RFC 9110, 11.6.1). So a member of a private space knows that a new token
-     * may help.
+     * Removes the access token from {@code request}. A 401 or 404 response then also reports the
+     * token as invalid (RFC 9110, 11.6.1), so a member of a private space knows to renew it.
      */
     public void ignoreToken(HttpServerRequest request) {
         request.headers().remove(HttpHeaders.AUTHORIZATION);

@@ -14,8 +14,8 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Asks the ready instances of user-service in turn which sessions have ended, and whose memberships
- * have changed. Without an internal secret it cannot ask, and reports none.
+ * Polls the ready instances of user-service round-robin for ended sessions and changed memberships.
+ * Reports none if no internal secret is configured.
  */
 public final class UserServiceSessions implements EndedSessionsSource {
     private static final EndedSessionsUpdate NOTHING_KNOWN =

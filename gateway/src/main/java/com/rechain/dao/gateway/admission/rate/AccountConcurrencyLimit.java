@@ -10,8 +10,8 @@ import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * Lets an account have only a few requests in the services at a time; the others wait in their
- * order. If many wait, the account is flooding: then one goes at a time, and a pause follows each.
+ * Limits how many requests of one account run in the services at once; the others wait in a FIFO
+ * queue. A long queue counts as a flood: then requests run one at a time, with a pause after each.
  * Thread-safe.
  */
 final class AccountConcurrencyLimit {
@@ -35,9 +35,7 @@ final class AccountConcurrencyLimit {
         private volatile int length;
     }
 
-    /**
-     * @param factor multiplies the numbers of requests
-     */
+    /** @param factor multiplies all limits */
     AccountConcurrencyLimit(int factor) {
         this.factor = factor;
     }
@@ -53,8 +51,8 @@ final class AccountConcurrencyLimit {
     }
 
     /**
-     * Returns whether a request may go now. If not, {@code later} is run when it may. In both cases
-     * {@link #leave} must follow, unless {@link #withdraw} succeeds.
+     * Returns true if the request may run now. Otherwise queues it and runs {@code later} once it
+     * is admitted. In both cases {@link #leave} must follow, unless {@link #withdraw} succeeds.
      */
     boolean enter(UUID account, Runnable later) {
         boolean[] goes = {false};
@@ -75,7 +73,7 @@ final class AccountConcurrencyLimit {
         return goes[0];
     }
 
-    /** Takes a request out of the line. Returns false if it no longer waits. */
+    /** Removes a request from the queue. Returns false if it is no longer queued. */
     boolean withdraw(UUID account, Runnable later) {
         boolean[] waited = {false};
         lines.computeIfPresent(
@@ -89,25 +87,23 @@ final class AccountConcurrencyLimit {
         return waited[0];
     }
 
-    /** The requests of all accounts that have a turn. */
+    /** The number of running requests of all accounts. */
     int running() {
         return lines.values().stream().mapToInt(line -> line.running).sum();
     }
 
-    /** The requests of all accounts that wait for a turn. */
+    /** The number of queued requests of all accounts. */
     int waiting() {
         return lines.values().stream().mapToInt(line -> line.length).sum();
     }
 
-    /**
-     * The nanoseconds between the end of a request that lasted {@code took} and its {@link #leave}.
-     */
+    /** Nanoseconds to wait before {@link #leave}, for a request that lasted {@code took}. */
     long pause(UUID account, long took) {
         Line line = lines.get(account);
         return line != null && line.flooding ? Math.min(PAUSE * took, LONGEST_PAUSE) : 0;
     }
 
-    /** Ends the turn of a request, and lets the next one go. */
+    /** Releases a request's slot, and admits the next queued request if the limit allows. */
     void leave(UUID account) {
         List<Runnable> next = new ArrayList<>(0);
         lines.computeIfPresent(

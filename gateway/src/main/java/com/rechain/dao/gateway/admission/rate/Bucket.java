@@ -4,11 +4,11 @@ import com.rechain.dao.platform.limit.TokenBucket;
 import java.time.Duration;
 
 /**
- * The token bucket of one caller, with the requests that the other gateways have not been told of.
+ * The token bucket of one caller, and the count of requests not yet reported to the other gateways.
  * Thread-safe.
  */
 final class Bucket {
-    /** The other gateways are told whenever this fraction of the quota has been used here. */
+    /** Usage is reported to the other gateways after every twentieth of the quota. */
     private static final int SHARED_IN_PARTS = 20;
 
     private final TokenBucket tokens;
@@ -26,7 +26,7 @@ final class Bucket {
         return tokens;
     }
 
-    /** Counts a request. Returns how many the other gateways must now be told of; mostly 0. */
+    /** Counts a request. Returns how many to report to other gateways now; usually 0. */
     synchronized long take(long now) {
         tokens.debit(1, now);
         unshared++;

@@ -11,8 +11,8 @@ import org.jboss.logging.Logger;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The buckets of all callers. Gateways tell each other what busy callers have used, so that a limit
- * holds for all of them together. Without Redis, it holds for each. Thread-safe.
+ * The buckets of all callers. Gateways exchange the usage of busy callers, so that a limit applies
+ * across all gateways. Without Redis, it applies per gateway. Thread-safe.
  */
 public final class Buckets implements Subscriber {
     /** A message has the sender, the kind, the scope, the caller and the number of requests. */
@@ -20,7 +20,7 @@ public final class Buckets implements Subscriber {
 
     private static final Logger LOG = Logger.getLogger(Buckets.class);
 
-    /** Beyond this number, the callers with the fewest requests are forgotten. */
+    /** Beyond this number, the buckets of the least active callers are evicted. */
     private static final int MAX_BUCKETS = 50_000;
 
     private static final Duration KEPT = Duration.ofHours(2);
@@ -54,14 +54,14 @@ public final class Buckets implements Subscriber {
     record Key(RequestKind kind, Scope scope, String caller) {}
 
     /**
-     * @param delay until the next request is allowed
+     * @param delay time until the next request is allowed
      * @param isFirst whether it is the first refusal of the caller in a window
      */
     record Refusal(Key key, long quota, Duration delay, boolean isFirst) {}
 
     /**
-     * Counts a request for all keys, or for none if one of them is over its limit. So a caller who
-     * is refused does not use up the limit of their address.
+     * Counts a request for all keys and returns null. If a key is over its limit, counts nothing
+     * and returns the refusal, so a refused caller does not use up their IP address's limit.
      */
     @Nullable Refusal take(Key... keys) {
         long now = ticker.read();

@@ -34,9 +34,7 @@ public final class RateLimiter {
     private final StoredBallots ballots = new StoredBallots();
     private final RefusedSignatures signatures;
 
-    /**
-     * @param headers tells the address of a caller
-     */
+    /** @param headers determines the caller's IP address */
     public RateLimiter(
             Buckets buckets,
             RateLimitsConfig config,
@@ -54,7 +52,7 @@ public final class RateLimiter {
         Gauge.builder(TURNS, turns, AccountConcurrencyLimit::waiting)
                 .tag("state", "waiting")
                 .register(registry);
-        // A rate needs a first value of 0.
+        // Registers all counters at 0, because rate queries need a first value.
         for (RequestKind kind : RequestKind.values()) {
             for (Scope scope : Scope.values()) {
                 refusals(kind, scope);
@@ -63,9 +61,8 @@ public final class RateLimiter {
     }
 
     /**
-     * Runs {@code forward} when it is the turn of {@code call}, or answers with 429.
-     *
-     * @param token null if the caller is not signed in
+     * Runs {@code forward} once {@code call} is admitted, or responds with 429.
+     * @param token the access token; null if the caller is not signed in
      */
     public void admit(Call call, Route route, @Nullable VerifiedToken token, Runnable forward) {
         HttpServerRequest request = call.request();
@@ -116,7 +113,10 @@ public final class RateLimiter {
         }
     }
 
-    /** Only the service can tell whether it is valid. So a flood of invalid ones is slowed down. */
+    /**
+     * First ballots have no rate limit. Only the service can validate them, so a voter with many
+     * refused ballots is throttled by the concurrency limit.
+     */
     private void admitFirstBallot(Call call, UUID voter, Runnable forward) {
         if (!ballots.isOftenRefused(voter)) {
             forward.run();

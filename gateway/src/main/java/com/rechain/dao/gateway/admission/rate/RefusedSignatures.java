@@ -13,12 +13,12 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Counts refused signatures of ballots against the sender's network address, never against the
- * voter that they name. The limit stops guests, and accounts that have sent such a signature. Other
- * accounts at the address go on voting. Thread-safe.
+ * Counts refused ballot signatures against the sender's IP address, never against the voter named
+ * in the ballot. The limit applies to guests and to accounts that have sent such a signature. Other
+ * accounts at that address can still vote. Thread-safe.
  */
 final class RefusedSignatures {
-    /** voting-service marks the responses that count. */
+    /** voting-service sets this response header when it refuses a signature. */
     static final String HEADER = "Signature-Refused";
 
     private static final int MAX_SENDERS = 20_000;
@@ -37,14 +37,14 @@ final class RefusedSignatures {
         this.headers = headers;
     }
 
-    /** Returns the refusal of a ballot, or null and watches its response. */
+    /** Returns a refusal if over the limit. Otherwise returns null and watches the response. */
     @Nullable Refusal admit(Call call, @Nullable VerifiedToken token) {
         boolean isLimited = token == null || senders.getIfPresent(token.userId()) != null;
         Refusal refusal = isLimited ? buckets.peek(key(call)) : null;
         if (refusal == null) {
             call.end()
                     .always(() -> {
-                        // Hanging up before the response must not make a check free.
+                        // A disconnect counts too, or it would give free signature checks.
                         if (call.response().headers().contains(HEADER)
                                 || (isLimited && !call.response().ended())) {
                             count(call, token);

@@ -21,7 +21,7 @@ enum RequestKind {
     /** Proposals, meetings, amendments and comments, which make work for several services. */
     POSTS,
     BALLOT_CHANGES,
-    /** Signed ballots that were refused. Only the response tells that a request is one. */
+    /** Signed ballots that were refused. Recognized only from the response. */
     REFUSED_SIGNATURES,
     /** Founding a space. */
     SPACES;
@@ -41,9 +41,8 @@ enum RequestKind {
     private final String label = name().toLowerCase(Locale.ROOT).replace('_', '-');
 
     /**
-     * The kind of a request; null if it has no limit. Those are the cheap reads of guests, which
-     * caches answer, and the link from a mail to a first ballot. Every ballot is taken for a
-     * change.
+     * The kind of a request; null if it has no limit, as for cheap guest reads that caches answer
+     * and for the mailed link to a first ballot. Every ballot counts as a change here.
      */
     static @Nullable RequestKind of(HttpMethod method, String uri, Route route, boolean signedIn) {
         if (method == HttpMethod.GET || method == HttpMethod.HEAD || method == HttpMethod.OPTIONS) {
@@ -77,7 +76,7 @@ enum RequestKind {
                 route.template().startsWith("/log/") && !route.template().equals("/log/*");
         // No shared cache keeps the responses about meetings.
         boolean readsAMeeting = route.template().startsWith("/api/v1/meetings");
-        // Every address is another response, so caches do not help.
+        // Each wallet address has its own response, so caches do not help.
         boolean readsAHolder = route.template().endsWith("/holders/*");
         return signedIn
                         || readsTheLog
@@ -98,10 +97,7 @@ enum RequestKind {
         return READ_BY_POST.matcher(path).matches() ? READS : WRITES;
     }
 
-    /**
-     * Whether it waits for other requests of its account. Files take too long, and ballots must not
-     * wait.
-     */
+    /** Whether the account's concurrency limit applies; not to slow files or urgent ballots. */
     boolean takesTurns() {
         return this != FILES && this != BALLOT_CHANGES;
     }
@@ -123,7 +119,7 @@ enum RequestKind {
             case WRITES -> config.writesPerAccount();
             case POSTS -> config.postsPerAccount();
             case BALLOT_CHANGES -> config.ballotChangesPerAccount();
-            // A wallet makes any number of accounts, so only the address has a quota.
+            // Wallets can create any number of accounts, so only the IP address has a quota.
             case REFUSED_SIGNATURES -> 1;
             case SPACES -> config.spacesPerAccount();
         };

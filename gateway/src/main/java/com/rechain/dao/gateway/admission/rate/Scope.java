@@ -2,17 +2,17 @@ package com.rechain.dao.gateway.admission.rate;
 
 import java.util.Locale;
 
-/** Whose requests are counted together. */
+/** The group of callers whose requests share one rate limit. */
 enum Scope {
     /** A person, on all devices. */
     ACCOUNT,
-    /** One token for a program, so that a program that runs wild does not lock its owner out. */
+    /** One API token, so that a runaway program does not lock its owner out. */
     PROGRAM,
-    /** All programs of an account, so that more tokens do not give more requests. */
+    /** All API tokens of an account, so that more tokens do not allow more requests. */
     PROGRAMS,
-    /** The signed-in callers at a network address. */
+    /** The signed-in callers at an IP address. */
     ADDRESS,
-    /** The other callers at an address. They cannot use up the limit of those who are signed in. */
+    /** The anonymous callers at an IP address; they cannot use up the signed-in limit. */
     GUESTS;
 
     private static final int PROGRAMS_AT_FULL_RATE = 3;

@@ -10,11 +10,11 @@ import java.util.UUID;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
- * The ballots that this gateway has seen being stored, and the voters whose ballots are refused
- * again and again. Any other ballot may be its voter's first. Thread-safe.
+ * Remembers which ballots this gateway has seen stored, and which voters are refused repeatedly.
+ * Any ballot that it does not know may be the voter's first. Thread-safe.
  */
 final class StoredBallots {
-    /** Beyond this number, the ballots that are changed least often are forgotten. */
+    /** Beyond this number, the least often changed ballots are evicted. */
     private static final int MAX_BALLOTS = 20_000;
 
     /** More refusals a minute than this indicate a script. */
@@ -34,9 +34,7 @@ final class StoredBallots {
 
     private record Key(UUID voter, String proposal) {}
 
-    /**
-     * Whether {@code call} may cast a first ballot. If that is stored, the next one is a change.
-     */
+    /** Whether {@code call} may be a first ballot. If so, also records its outcome later. */
     boolean mayBeFirst(Call call, UUID voter) {
         if (call.request().method() != HttpMethod.PUT) {
             return false;

@@ -4,10 +4,10 @@ import java.util.concurrent.TimeUnit;
 
 /** What the cache stores for a {@link CacheKey}. */
 sealed interface CacheEntry permits CachedResponse, CacheEntry.NotCacheable {
-    /** How long to keep it. */
+    /** How long the cache keeps this entry. */
     long lifeNanos();
 
-    /** Its approximate size in bytes. */
+    /** The entry's approximate size in bytes. */
     int weight(CacheKey key);
 
     /**

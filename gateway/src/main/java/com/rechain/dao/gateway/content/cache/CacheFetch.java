@@ -20,9 +20,9 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Fetches a response once for all callers that request it at the same time. It sends no headers of
- * a caller, and is cancelled only when all callers have disconnected. Runs on the event loop of the
- * first caller; the others join from theirs.
+ * Fetches a response once for all callers that request it at the same time. The fetch sends no
+ * caller's headers, and is cancelled only when all callers have disconnected. It runs on the first
+ * caller's event loop; the other callers join from their own.
  */
 final class CacheFetch implements ResponseHandler, ServiceResponse.BodyCollector {
     private final MicroCache cache;
@@ -41,7 +41,8 @@ final class CacheFetch implements ResponseHandler, ServiceResponse.BodyCollector
 
     /**
      * @param first the request that caused the fetch; null if it only refreshes a stale response
-     * @param previous the old response, which the service may confirm or which can replace an error
+     * @param previous the old response, which the service may revalidate or which is sent on an
+     * error
      */
     CacheFetch(
             MicroCache cache,
@@ -203,7 +204,7 @@ final class CacheFetch implements ResponseHandler, ServiceResponse.BodyCollector
         }
     }
 
-    /** Forwards the others after they have waited too long. The first caller keeps waiting. */
+    /** Forwards the joined requests that have waited too long. The first one keeps waiting. */
     private void releaseOthers() {
         for (WaitingRequest waiting : closeForOthers()) {
             waiting.resume(request -> cache.forward(request, CacheResult.IMPATIENT));
@@ -219,7 +220,7 @@ final class CacheFetch implements ResponseHandler, ServiceResponse.BodyCollector
 
     private List<WaitingRequest> closeForOthers() {
         List<WaitingRequest> waiting = takeOthers();
-        // Outside the lock of this object: a request that joins takes the lock of the cache first.
+        // Called outside this lock to avoid a deadlock: joining locks the cache's map first.
         cache.ended(key, this);
         return waiting;
     }

@@ -8,12 +8,11 @@ import io.vertx.core.http.HttpMethod;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides which requests use the cache: those that any anonymous caller could send in the same way.
- * Others may get a response that is only for them, for example because of a token, a cookie, a
- * range or an origin.
- *
- * <p>For a cacheable request the service receives only what is part of the {@link CacheKey}. So no
- * caller can change the response that others get.
+ * Decides which requests use the cache: only requests that are the same for every anonymous caller.
+ * A request with an access token, a cookie, a range or an origin, for example, may get an
+ * individual response.
+ * <p>For a cacheable request the service receives only the parts that are in the {@link CacheKey},
+ * so no caller can change the response that others get.
  */
 final class CacheableRequests {
     private static final CharSequence FRESHNESS = HttpHeaders.createOptimized("Freshness-Token");
@@ -51,12 +50,12 @@ final class CacheableRequests {
         return call.request().method() == HttpMethod.GET;
     }
 
-    /** Whether the caller asks for a response that is fetched for this request. */
+    /** Whether the caller demands a newly fetched response with {@code no-cache}. */
     static boolean wantsNew(Call call) {
         return contains(call.request().headers().get(HttpHeaders.CACHE_CONTROL), "no-cache");
     }
 
-    // Services send only JSON. For other types the service responds with the error itself.
+    // Services send only JSON. Other types bypass the cache and get the service's error.
     private static boolean acceptsJson(@Nullable String accept) {
         return accept == null || accept.contains("*/*") || accept.contains("json");
     }

@@ -10,7 +10,7 @@ import java.util.concurrent.TimeUnit;
 
 /**
  * A stored response: the headers that are the same for all callers, and the body. All event loops
- * share it. It is immutable except for the note up to which purge it has been checked.
+ * share it. Immutable, except for the number of the last purge it was checked against.
  */
 final class CachedResponse implements CacheEntry {
     private static final int OVERHEAD = 512;
@@ -22,8 +22,7 @@ final class CachedResponse implements CacheEntry {
     private volatile long checkedPurges;
 
     /**
-     * What is sent to callers.
-     *
+     * The status, headers and body that are sent to callers.
      * @param headers the headers of a response with the body
      * @param notModifiedHeaders the headers of a 304, for callers whose copy is current
      */
@@ -36,8 +35,8 @@ final class CachedResponse implements CacheEntry {
             String[] tags) {}
 
     /**
-     * @param now when it arrived, by {@link System#nanoTime}
-     * @param purgesBefore the number of purges when it was requested
+     * @param now when the response arrived, by {@link System#nanoTime}
+     * @param purgesBefore the purge count when the response was requested
      */
     CachedResponse(Content content, Freshness freshness, long now, long purgesBefore) {
         this.content = content;
@@ -56,12 +55,12 @@ final class CachedResponse implements CacheEntry {
         return content;
     }
 
-    /** The number of purges when it was requested. */
+    /** The purge count when the response was requested. */
     long purgesBefore() {
         return purgesBefore;
     }
 
-    /** Whether it was purged after it had been requested. */
+    /** Whether the response was purged after it had been requested. */
     boolean isOutdated(PurgeHistory purges) {
         long now = purges.count();
         if (checkedPurges == now) {
@@ -74,12 +73,12 @@ final class CachedResponse implements CacheEntry {
         return false;
     }
 
-    /** Its age in whole seconds. */
+    /** The response's age in whole seconds. */
     long age(long now) {
         return TimeUnit.NANOSECONDS.toSeconds(now - createdAt);
     }
 
-    /** For how many seconds it has been stale, rounded up. */
+    /** For how many seconds the response has been stale, rounded up. */
     long secondsStale(long now) {
         return TimeUnit.MILLISECONDS.toSeconds(millis(now) - freshness.fresh() + 999);
     }
@@ -88,12 +87,12 @@ final class CachedResponse implements CacheEntry {
         return millis(now) < freshness.fresh();
     }
 
-    /** Whether it may be sent while a new one is fetched. */
+    /** Whether the response may be sent while a new one is fetched. */
     boolean isUsableWhileFetching(long now) {
         return millis(now) < freshness.stale();
     }
 
-    /** Whether it may be sent instead of an error. */
+    /** Whether the response may be sent instead of an error. */
     boolean isUsableOnError(long now) {
         return millis(now) < freshness.onError();
     }

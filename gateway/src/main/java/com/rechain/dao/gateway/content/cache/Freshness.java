@@ -37,7 +37,7 @@ record Freshness(long age, long fresh, long stale, long onError) {
         return read(headers, negative, config);
     }
 
-    /** How long it is of any use. */
+    /** The age at which the response can no longer be used at all. */
     long life() {
         return Math.max(fresh, Math.max(stale, onError));
     }

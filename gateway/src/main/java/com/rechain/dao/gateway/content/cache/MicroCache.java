@@ -94,7 +94,7 @@ public final class MicroCache implements PurgeTarget {
         metrics.purgedAll();
     }
 
-    /** As long as purges are not received, no stale responses are sent. */
+    /** While purges are not received, stale responses are sent only in place of errors. */
     @Override
     public void setPurgesReceived(boolean received) {
         purges.setReceived(received);

@@ -27,7 +27,7 @@ final class PreparedResponses {
 
     private PreparedResponses() {}
 
-    /** What callers will get of a response with {@code headers} and {@code body}. */
+    /** Builds the stored form of a service's response, with the headers that callers get. */
     static CachedResponse.Content prepare(int status, MultiMap headers, Buffer body) {
         MultiMap passed = MultiMap.caseInsensitiveMultiMap();
         ResponseHeaders.copy(headers, passed);

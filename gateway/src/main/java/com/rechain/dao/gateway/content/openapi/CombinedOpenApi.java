@@ -37,8 +37,7 @@ public final class CombinedOpenApi {
                 .put("version", version)
                 .put("description", introduction);
         combined.putArray("servers").addObject().put("url", "/");
-        // Signed-in callers send the token to public routes too, so that they find their drafts and
-        // private spaces.
+        // Public routes accept an access token too, which reveals drafts and private spaces.
         ArrayNode security = combined.putArray("security");
         security.addObject();
         security.addObject().putArray(ACCESS_TOKEN);
@@ -111,7 +110,7 @@ public final class CombinedOpenApi {
         }
     }
 
-    /** Maps references whose name is already used for another component to new ones. */
+    /** Maps each reference whose name a different component already uses to a new one. */
     private Map<String, String> conflicts(String service, JsonNode description) {
         Map<String, String> renamings = new LinkedHashMap<>();
         ObjectNode components = (ObjectNode) combined.path("components");

@@ -2,7 +2,7 @@ package com.rechain.dao.gateway.content.openapi;
 
 import java.util.regex.Pattern;
 
-/** Prepares Markdown for the API page, which shows each line break of a paragraph. */
+/** Unwraps Markdown for the API page, which would otherwise show every line break. */
 final class Markdown {
     /** A break between two lines of one paragraph or list item. */
     private static final Pattern WRAPPED =

@@ -15,7 +15,7 @@ final class StaticPage implements LocalPage {
     private static final CharSequence POLICY =
             HttpHeaders.createOptimized("Content-Security-Policy");
 
-    /** Loads only from this host. Inline styles are allowed, because the pages use them. */
+    /** A CSP that allows loading only from this host, plus the pages' inline styles. */
     private static final String ONLY_THIS_HOST =
             "default-src 'self'; style-src 'self' 'unsafe-inline'; img-src 'self' data:;"
                     + " object-src 'none'; base-uri 'none'; frame-ancestors 'none'";

@@ -13,9 +13,12 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Adds the authors of a page to it. They are kept one by one, because each page has others. */
+/**
+ * Adds the profiles of a page's authors to the page. Profiles are cached per user, because every
+ * page has a different set of authors.
+ */
 final class Names {
-    /** The most that user-service finds at once. */
+    /** The maximum number of ids in one lookup at user-service. */
     private static final int MAX_PEOPLE = 100;
 
     private Names() {}
@@ -73,7 +76,7 @@ final class Names {
                 byId.put(person.path("id").asText(), person.toString().getBytes(UTF_8));
             }
         } catch (IOException _) {
-            // The web app asks for the names that a page lacks.
+            // The web app fetches any names that are missing from the page.
         }
         return byId;
     }

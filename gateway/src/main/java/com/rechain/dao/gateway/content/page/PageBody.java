@@ -10,7 +10,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** The JSON of a page: the bodies of its parts as they are, and the names of the missing ones. */
+/** The JSON of a page: the unchanged bodies of its parts, and a list of missing parts. */
 final class PageBody {
     private static final int FRAME_BYTES = 300;
 

@@ -3,7 +3,10 @@ package com.rechain.dao.gateway.content.page;
 import io.vertx.core.Future;
 import java.util.Set;
 
-/** Says which parts each page has. The space comes first: only members get parts from memory. */
+/**
+ * Defines which parts make up each page. The space is loaded first where possible, because it shows
+ * whether the caller is a member, and only members get the space's cached parts.
+ */
 final class PageContents {
     private static final Set<String> WITHOUT_A_RESULT =
             Set.of("DRAFT", "SIGNING", "PENDING", "ACTIVE", "TALLYING", "CANCELED");

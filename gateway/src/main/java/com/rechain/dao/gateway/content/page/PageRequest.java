@@ -36,7 +36,7 @@ final class PageRequest {
         this.call = call;
         this.forwarder = forwarder;
         userId = token.userId();
-        // What a program or a link may read is up to the services.
+        // API tokens and mailed links bypass the cache: the services decide what they may read.
         usesMemory = pages.hasMemory() && token.scope() == AccessScope.ALL;
         written = String.join(",", call.request().headers().getAll(PartFetch.FRESHNESS));
     }
@@ -45,27 +45,27 @@ final class PageRequest {
         return body;
     }
 
-    /** The authors that the parts have named so far. */
+    /** The ids of the authors named by the parts added so far. */
     List<String> authors() {
         return List.copyOf(authors);
     }
 
-    /** A part without which there is no page. If it fails, the caller has got its error. */
+    /** Adds a required part. If it fails, the caller has already been sent the error. */
     Future<Part> main(PartKind kind, String key) {
         return add(kind, key, true).compose(PageRequest::present);
     }
 
-    /** A part that the page can do without. */
+    /** Adds an optional part; the result is empty if the part is missing. */
     Future<Optional<Part>> other(PartKind kind, String key) {
         return add(kind, key, false);
     }
 
-    /** The space of a part that its members share, if the gateway has seen it before. */
+    /** The id of the space whose members share this part, if the part is cached; else null. */
     @Nullable String knownSpace(PartKind kind, String key) {
         return pages.memory().spaceOf(kind.address(key));
     }
 
-    /** The part from memory; null if the service must be asked. */
+    /** The cached part; null if it must be fetched from the service. */
     @Nullable Part remembered(String address, Service service) {
         Part part =
                 usesMemory && !written.contains(service.label())
@@ -77,14 +77,15 @@ final class PageRequest {
         return part;
     }
 
-    /** Asks the service. {@code keep} is called if the service allows that. */
+    /** Fetches a part from its service, and calls {@code keep} if the part is cacheable. */
     Future<Optional<Part>> fetch(
             PartKind kind, String key, boolean isMain, BiConsumer<Part, PartMemory.Source> keep) {
         if (call.end().isReached()) {
             return Future.succeededFuture(Optional.empty());
         }
         String address = kind.address(key);
-        // Memory needs these two, so refusing them makes every later page ask again.
+        // Cached pages need these two parts, so they get top priority: if they were shed, every
+        // later page would fetch them again.
         boolean fillsMemory = kind == PartKind.PEOPLE || (kind == PartKind.OVERVIEW && !isMain);
         Route usual = pages.routeOf(address);
         Route route = fillsMemory ? usual.with(Priority.VOTE) : usual;
@@ -128,7 +129,10 @@ final class PageRequest {
         }
     }
 
-    /** Others lose a space when it becomes private, and that change waits for no gateway. */
+    /**
+     * Caches a part. An overview is cached only for members: other users lose access when the space
+     * becomes private, and that change does not wait for the gateways to acknowledge it.
+     */
     private void keep(PartKind kind, String key, Part part, PartMemory.Source source) {
         if (kind != PartKind.OVERVIEW) {
             keep(kind.address(key), part, source);

@@ -29,7 +29,7 @@ public final class Pages {
     private static final Pattern ID = Pattern.compile("[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}");
     private static final Pattern ID_OR_SLUG = Pattern.compile("[a-z0-9-]{1,100}");
 
-    /** Like the services, it ignores the parameters of shared links and cache breakers. */
+    /** The accepted query parameters, including ignored tracking and cache-busting ones. */
     private static final Pattern PARAMETER =
             Pattern.compile("|unread=(true|false)|(_[^=]*|utm_[^=]+|[a-z]+clid)(=.*)?");
 
@@ -39,7 +39,7 @@ public final class Pages {
     private final Counter remembered;
     private final Counter fetched;
 
-    /** Ends a page whose caller has got an error already. */
+    /** Aborts a page whose caller has already been sent an error. */
     static final class Answered extends RuntimeException {
         private static final long serialVersionUID = 1L;
 
@@ -64,9 +64,7 @@ public final class Pages {
         return route.template().startsWith(PublicRoutes.PAGES);
     }
 
-    /**
-     * @param token null if the caller is not signed in
-     */
+    /** @param token the access token; null if the caller is not signed in */
     public void respond(
             Call call, Route route, @Nullable VerifiedToken token, Forwarder forwarder) {
         if (token == null) {

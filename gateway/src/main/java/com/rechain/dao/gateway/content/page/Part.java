@@ -3,11 +3,10 @@ package com.rechain.dao.gateway.content.page;
 import java.util.List;
 
 /**
- * The answer of a service, with what the page needs to know to ask for its other parts.
- *
+ * One service response within a page, with the values needed to request the page's other parts.
  * @param json the body as the service has sent it
- * @param facts values from it; their meaning depends on the {@link PartKind}
- * @param people the ids of the authors that it names
+ * @param facts values extracted from the body; their meaning depends on the {@link PartKind}
+ * @param people the ids of the authors that the body names
  */
 @SuppressWarnings("ArrayRecordComponent") // shared read-only bytes
 record Part(byte[] json, List<String> facts, List<String> people) {

@@ -20,13 +20,13 @@ import java.io.IOException;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Asks a service for one part of a page, with the caller's token. */
+/** Fetches one part of a page from a service, with the caller's access token. */
 final class PartFetch implements ResponseHandler, ServiceResponse.BodyCollector {
     static final String FRESHNESS = "Freshness-Token";
 
     private static final int MAX_BYTES = 4 << 20;
 
-    /** A page does not wait longer for a part that it can do without. */
+    /** The timeout for optional parts. */
     private static final long PATIENCE_MILLIS = 1_000;
 
     private final Call call;
@@ -36,13 +36,11 @@ final class PartFetch implements ResponseHandler, ServiceResponse.BodyCollector 
     private final Promise<Optional<Fetched>> outcome = Promise.promise();
     private @Nullable PartMark mark;
 
-    /**
-     * @param mark null if the part must not be kept
-     */
+    /** @param mark the service's caching rules; null if the part must not be cached */
     record Fetched(Part part, @Nullable PartMark mark) {}
 
     /**
-     * @param isMain whether there is no page without it. Its error is then the caller's response
+     * @param isMain whether the part is required; if so, its error becomes the caller's response
      */
     PartFetch(Call call, PartKind kind, String address, boolean isMain) {
         this.call = call;
@@ -51,7 +49,7 @@ final class PartFetch implements ResponseHandler, ServiceResponse.BodyCollector 
         this.isMain = isMain;
     }
 
-    /** Empty if the service has refused or failed. */
+    /** Starts the fetch. The result is empty if the service refuses, fails or times out. */
     Future<Optional<Fetched>> start(Forwarder forwarder, Route route) {
         Runnable cancel = forwarder.fetch(call, route, this);
         Runnable giveUp =

@@ -9,21 +9,21 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 
-/** The routes that pages are made of. */
+/** The kinds of part that pages are made of, each with the API route it comes from. */
 enum PartKind {
     VOTES("votes", "/api/v1/users/me/vote-overview", ""),
     MEETINGS("meetings", "/api/v1/meetings?mine=true", ""),
     UNREAD("unread", "/api/v1/notifications?limit=1&unread=true", ""),
 
-    /** Its facts are the space's id and slug, and the caller's role, which may be empty. */
+    /** {@link Part#facts}: the space's id and slug, and the caller's role (may be empty). */
     OVERVIEW("overview", "/api/v1/spaces/", "/overview"),
 
-    /** Its facts are the ids of the proposals that have a vote. */
+    /** {@link Part#facts}: the ids of the proposals that have a vote. */
     PROPOSALS("proposals", "/api/v1/proposals?spaceId=", "&sort=current"),
 
     SUMMARIES("summaries", "/api/v1/vote-summaries?id=", ""),
 
-    /** Its facts are the space's id and the state. */
+    /** {@link Part#facts}: the space's id and the proposal's state. */
     PROPOSAL("proposal", "/api/v1/proposals/", ""),
 
     COMMENTS("comments", "/api/v1/proposals/", "/comments?limit=50"),
@@ -44,7 +44,7 @@ enum PartKind {
         this.after = after;
     }
 
-    /** Its name in the response of a page. */
+    /** The part's field name in the page's JSON. */
     String field() {
         return field;
     }
@@ -53,7 +53,7 @@ enum PartKind {
         return before + key + after;
     }
 
-    /** The key of a part that is asked for by several ids. */
+    /** The key of a part that is requested with several ids. */
     static String keyOf(List<String> ids) {
         return String.join("&id=", ids);
     }
@@ -87,7 +87,7 @@ enum PartKind {
                 .toList();
     }
 
-    /** Actions of a proposal can have any JSON, so only ids count. */
+    /** Collects all {@code authorId} values. Skips non-UUIDs: actions can hold any JSON. */
     private static List<String> authors(byte[] json) throws IOException {
         Set<String> ids = new LinkedHashSet<>();
         try (JsonParser parser = JSON.createParser(json)) {

@@ -1,4 +1,4 @@
-/** Puts the answers that a page of the web app needs into one response. */
+/** Combines the service responses that a page of the web app needs into one response. */
 @NullMarked
 package com.rechain.dao.gateway.content.page;
 

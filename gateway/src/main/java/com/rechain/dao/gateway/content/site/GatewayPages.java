@@ -8,9 +8,9 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds the page for a path that no service has. Browsers get the document of the web app at {@code
- * /} and at all paths that look like one of its pages; the app itself tells them if there is
- * nothing. Programs get an error there.
+ * Finds the page for a path that no service handles. Browsers get the web app's HTML document at
+ * {@code /} and at every path that looks like one of its pages; the app shows "not found" itself.
+ * Other clients get an error at those page paths.
  */
 public final class GatewayPages {
     private static final String START = "/";
@@ -19,9 +19,7 @@ public final class GatewayPages {
     private final Map<String, LocalPage> forPrograms;
     private final WebApp app;
 
-    /**
-     * @param forPrograms pages with an address of their own, by path
-     */
+    /** @param forPrograms pages outside the web app, such as the API description, by path */
     public GatewayPages(Map<String, LocalPage> forPrograms, WebApp app) {
         this.forPrograms = Map.copyOf(forPrograms);
         this.app = app;
@@ -45,8 +43,8 @@ public final class GatewayPages {
     }
 
     /**
-     * The name of the page for {@code request} in metrics; null if there is none. All pages of the
-     * app share one name, and so do its files, because theirs change with each version.
+     * The metrics label for {@code request}; null if there is no page. All pages of the app share
+     * one label, and so do its files, whose names change with each version.
      */
     public @Nullable String template(HttpServerRequest request) {
         LocalPage page = find(request);
@@ -59,7 +57,7 @@ public final class GatewayPages {
         return forPrograms.containsKey(request.path()) ? request.path() : "/assets/**";
     }
 
-    /** The edge has the same rule. */
+    /** Whether the path can be a page of the app. The edge proxy uses the same rule. */
     private static boolean isOfApp(String path) {
         return path.lastIndexOf('.') < path.lastIndexOf('/') && !path.startsWith("/api/");
     }

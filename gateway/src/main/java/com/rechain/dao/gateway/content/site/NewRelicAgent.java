@@ -33,9 +33,8 @@ public final class NewRelicAgent {
     }
 
     /**
-     * The agent as {@code config} describes it; empty if it names no application.
-     *
-     * @throws IllegalArgumentException if a setting is missing or cannot be right
+     * The agent as configured; empty if neither application id nor license key is set.
+     * @throws IllegalArgumentException if a setting is missing or invalid
      */
     public static Optional<NewRelicAgent> of(NewRelicConfig config) {
         if (config.applicationId().isEmpty() && config.licenseKey().isEmpty()) {
@@ -76,21 +75,19 @@ public final class NewRelicAgent {
         return value;
     }
 
-    /** What the content security policy allows in addition. */
+    /** The directives that the agent adds to the content security policy. */
     String policy() {
         return "; script-src 'self' %s; connect-src 'self' https://%s".formatted(HOST, beacon);
     }
 
-    /**
-     * The {@code files} of the app by path, with the agent. Compressed ones stand beside theirs.
-     */
+    /** A copy of the app's files (by path, with compressed variants) with the agent added. */
     Map<String, byte[]> addTo(Map<String, byte[]> files) {
         Map<String, byte[]> changed = new HashMap<>(files);
         String tag = "  <script src=\"%s\" async></script>\n".formatted(SCRIPT);
         String document = text(files, WebApp.DOCUMENT).replace(HEAD_END, tag + HEAD_END);
         put(changed, WebApp.DOCUMENT, document);
         put(changed, SCRIPT, script());
-        // Browsers keep the document until the worker changes.
+        // Changes the service worker, because browsers cache the document until it changes.
         String version = EntityTags.of(Buffer.buffer(document + policy()));
         put(changed, WebApp.WORKER, text(files, WebApp.WORKER) + "\n// " + version);
         return changed;

@@ -7,7 +7,7 @@ import java.util.Map;
 
 /** Lets Safe's web app at {@code origin} read the manifest, and show the web app in a frame. */
 public record SafeApp(String origin) {
-    /** Safe appends this to the address of the page that it opens. */
+    /** Safe appends this path to the URL of the page that it opens. */
     static final String MANIFEST = "/manifest.json";
 
     public SafeApp {
@@ -18,14 +18,14 @@ public record SafeApp(String origin) {
         }
     }
 
-    /** The files of the app, whose document names the origin to take messages from. */
+    /** A copy of the app's files whose document names the origin to accept messages from. */
     Map<String, byte[]> addTo(Map<String, byte[]> contents) {
         SiteFiles files = new SiteFiles(contents);
         String tag =
                 "  <meta id=\"safe-origin\" name=\"safe-origin\" content=\"%s\">\n"
                         .formatted(origin);
         files.change(WebApp.DOCUMENT, page -> page.replace("</head>", tag + "</head>"));
-        // Browsers keep the document and its policy until the worker changes.
+        // Browsers cache the document and its policy until the service worker changes.
         files.change(WebApp.WORKER, code -> code + "\n// " + origin);
         return files.all();
     }

@@ -40,14 +40,14 @@ public final class WebApp {
     }
 
     /**
-     * Loads the files from the class path, and gives them the look of {@code brand}. Throws an
-     * exception that says why if that cannot be used.
+     * Loads the files from the class path and applies {@code brand}. Throws with an explanation if
+     * the branding is invalid.
      */
     public static WebApp load(BrandConfig brand) {
         return of(contents(brand));
     }
 
-    /** The files by path. Compressed ones stand beside theirs. */
+    /** The branded files by path, including the precompressed variants. */
     static Map<String, byte[]> contents(BrandConfig brand) {
         try {
             Map<String, byte[]> contents = new HashMap<>();
@@ -61,10 +61,7 @@ public final class WebApp {
         }
     }
 
-    /**
-     * The app with these files. Compressed ones stand beside theirs, with {@code .br} and {@code
-     * .gz} after the name.
-     */
+    /** The app with these files; precompressed variants end in {@code .br} or {@code .gz}. */
     static WebApp of(Map<String, byte[]> contents) {
         return of(contents, "", null);
     }
@@ -103,7 +100,7 @@ public final class WebApp {
         return of(safeApp.addTo(contents), allowed, safeApp);
     }
 
-    /** The templates of the addresses of all pages, such as {@code /p/:id}. */
+    /** The path templates of all pages, such as {@code /p/:id}. */
     public static Set<String> pages() {
         try {
             return new String(read("pages.txt"), StandardCharsets.UTF_8)

@@ -12,8 +12,8 @@ public final class WebAppExport {
     private WebAppExport() {}
 
     /**
-     * Writes the files that a gateway with the same environment serves. Other files in {@code
-     * folder} stay.
+     * Writes the files that a gateway with the same environment serves. Leaves other files in
+     * {@code folder} untouched.
      */
     public static void write(Path folder) throws IOException {
         BrandConfig brand =
@@ -28,7 +28,7 @@ public final class WebAppExport {
 
     static void write(Path folder, BrandConfig brand) throws IOException {
         for (Map.Entry<String, byte[]> file : WebApp.contents(brand).entrySet()) {
-            // Other servers compress by themselves.
+            // Skips precompressed variants; other servers do their own compression.
             if (!WebApp.isCompressed(file.getKey())) {
                 Path target = folder.resolve(file.getKey().substring(1));
                 Files.createDirectories(target.getParent());

@@ -12,7 +12,7 @@ import io.vertx.core.http.HttpHeaders;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** A file of the web app, in the coding that the browser understands best. */
+/** A file of the web app, served in the best content encoding that the browser accepts. */
 final class WebFile implements LocalPage {
     private static final CharSequence CONTENT_POLICY =
             HttpHeaders.createOptimized("Content-Security-Policy");
@@ -20,14 +20,14 @@ final class WebFile implements LocalPage {
             HttpHeaders.createOptimized("Cross-Origin-Opener-Policy");
 
     /**
-     * What a member writes can never run as a script, or look like the page. {@code blob:} is for
-     * pictures that the visitor has chosen and not sent yet. The edge has the same policy.
+     * Keeps text by members from running as a script or imitating the page. {@code blob:} allows
+     * previews of pictures not yet uploaded. The edge proxy has the same policy.
      */
     private static final String POLICY =
             "default-src 'self'; img-src 'self' blob:; object-src 'none'; base-uri 'none';"
                     + " form-action 'self'; frame-ancestors 'none'";
 
-    /** A drawing that is opened by itself is a document, and could run scripts. */
+    /** The policy for SVG files, which could run scripts when opened directly. */
     private static final String DRAWING_POLICY =
             "default-src 'none'; style-src 'unsafe-inline'; img-src data:; sandbox";
 
@@ -53,9 +53,7 @@ final class WebFile implements LocalPage {
     private final @Nullable Variant brotli;
     private final @Nullable Variant gzip;
 
-    /**
-     * @param allowed what the content security policy allows in addition; usually nothing
-     */
+    /** @param allowed extra directives for the content security policy; usually empty */
     WebFile(
             String path,
             byte[] content,
@@ -86,8 +84,8 @@ final class WebFile implements LocalPage {
     }
 
     /**
-     * The same file, which {@code origin} may frame. Browsers ignore {@code X-Frame-Options} beside
-     * this policy.
+     * The same file, which {@code origin} may frame. This policy takes precedence over {@code
+     * X-Frame-Options}.
      */
     WebFile framedBy(String origin) {
         return new WebFile(
@@ -100,7 +98,7 @@ final class WebFile implements LocalPage {
         MultiMap headers = call.response().headers();
         headers.set(HttpHeaders.ETAG, variant.tag());
         headers.set(HttpHeaders.CACHE_CONTROL, caching);
-        // Programs get another answer at the paths of the document.
+        // Documents vary by Accept, because API clients get another response at their paths.
         headers.set(HttpHeaders.VARY, isDocument ? "Accept, Accept-Encoding" : "Accept-Encoding");
         headers.set(CONTENT_POLICY, policy);
         if (isDocument) {
@@ -129,7 +127,7 @@ final class WebFile implements LocalPage {
         return gzip != null && AcceptedCodings.allowGzip(codings) ? gzip : plain;
     }
 
-    /** The same file in one coding; each has its own tag, because its bytes differ. */
+    /** The file in one content encoding. Each has its own ETag, because its bytes differ. */
     record Variant(@Nullable String coding, byte[] content, String tag) {
         Variant(@Nullable String coding, byte[] content) {
             this(coding, content, EntityTags.of(Buffer.buffer(content)));

@@ -1,8 +1,8 @@
 /**
- * What the gateway serves itself: the web app for browsers, and the pages for programs. {@link
- * com.rechain.dao.gateway.content.site.GatewayPages} decides by path and by the header {@code
- * Accept}. {@link com.rechain.dao.gateway.content.site.WebAppExport} writes the same files into a
- * folder, for the edge.
+ * Content that the gateway serves itself: the web app and the pages for API clients. {@link
+ * com.rechain.dao.gateway.content.site.GatewayPages} decides by path and {@code Accept} header.
+ * {@link com.rechain.dao.gateway.content.site.WebAppExport} writes the same files into a folder,
+ * for the edge proxy.
  */
 @NullMarked
 package com.rechain.dao.gateway.content.site;

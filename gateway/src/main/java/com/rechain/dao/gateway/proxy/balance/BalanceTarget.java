@@ -5,6 +5,6 @@ public interface BalanceTarget {
     /** The number of requests in flight. */
     int inFlight();
 
-    /** The share of a full load that it should get: above 0, and 1 unless it warms up. */
+    /** The fraction of a full load that the instance should get: 1, or less in warm-up. */
     double share();
 }

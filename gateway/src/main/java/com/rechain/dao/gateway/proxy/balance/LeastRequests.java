@@ -3,7 +3,7 @@ package com.rechain.dao.gateway.proxy.balance;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 
-/** Chooses the target with the fewest requests in flight; takes turns between equal ones. */
+/** Chooses the target with the fewest requests in flight; ties are broken round-robin. */
 public final class LeastRequests implements Balancer {
     private final AtomicInteger next = new AtomicInteger();
 

@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.atomic.AtomicInteger;
 
-/** Takes turns between the targets. Skips a target that warms up according to its share. */
+/** Chooses targets in rotation; one in warm-up is skipped at random to match its share. */
 public final class RoundRobin implements Balancer {
     private final AtomicInteger next = new AtomicInteger();
 

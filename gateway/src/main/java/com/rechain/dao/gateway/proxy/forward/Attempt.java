@@ -20,7 +20,7 @@ import java.time.Duration;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
-/** One attempt at one instance. Counts towards the instance's limit until it is released. */
+/** One try of a request at one instance. Counts towards the instance's limit until released. */
 final class Attempt {
     private final Exchange exchange;
     private final Instance instance;
@@ -69,7 +69,7 @@ final class Attempt {
                 || exchange.traffic() == Traffic.UPLOAD && isStuck(now);
     }
 
-    /** An upload may take minutes as long as it moves. */
+    /** Whether an upload has stalled. It may take minutes as long as data keeps flowing. */
     private boolean isStuck(long now) {
         if (body == null) {
             return false;
@@ -91,17 +91,17 @@ final class Attempt {
                 || body != null && body.isComplete();
     }
 
-    /** The open event streams of its event loop. */
+    /** The open event streams of this attempt's event loop. */
     EventStreams eventStreams() {
         return exchange.forwarder().eventStreams;
     }
 
-    /** The longest pause within its response. */
+    /** The longest pause allowed within the response. */
     long silenceMillis() {
         return exchange.forwarder().deadlines.silenceMillis(exchange.traffic());
     }
 
-    /** Whether it is waiting for more of the body from the caller. */
+    /** Whether the attempt is waiting for more of the body from the caller. */
     boolean awaitsCaller() {
         return body != null && body.awaitsCaller();
     }

@@ -47,7 +47,7 @@ final class AttemptTimeouts {
             }
         }
         for (Attempt attempt : late) {
-            // The one before may have spent the last retry.
+            // Checked again, because expiring an earlier attempt may have used the last retry.
             if (attempt.isLate(now)) {
                 attempt.expire();
             }

@@ -22,7 +22,7 @@ final class EventStreams {
         open.remove(stream);
     }
 
-    /** Ends all streams. Each caller gets another time to come back, so that they do so in turn. */
+    /** Ends all streams, each with a random retry delay to spread out the reconnects. */
     void endAll() {
         for (ResponseRelay stream : List.copyOf(open)) {
             long pause = ThreadLocalRandom.current().nextLong(SOONEST_MILLIS, LATEST_MILLIS);

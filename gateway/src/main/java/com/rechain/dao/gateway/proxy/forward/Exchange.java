@@ -26,9 +26,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Forwards one request to a service: tries instances until one responds, the time is up, or no
- * further attempt is allowed. A failed attempt is repeated if nothing was sent or {@link
- * Call#isRepeatable}, and if the retry budget of the service allows it. Another instance is
- * preferred.
+ * further attempt is allowed. A failed attempt is retried, preferably at another instance, if
+ * nothing was sent or {@link Call#isRepeatable}, and if the service's retry budget allows it.
  */
 final class Exchange {
     private static final Logger LOG = Logger.getLogger(Exchange.class);
@@ -162,7 +161,7 @@ final class Exchange {
         }
         if (isRepeatable(result) && mayRetry() && upstream.retries().trySpend()) {
             forwarder.metrics.retried(route.service());
-            // Random, so that requests that failed together are not repeated together.
+            // Jitter, so that requests that failed together are not retried together.
             long max = Math.max(1, forwarder.resilience.retry().jitter().toMillis());
             long pause = ThreadLocalRandom.current().nextLong(max) + 1;
             forwarder.vertx.setTimer(pause, _ -> attempt(result));
@@ -181,7 +180,7 @@ final class Exchange {
         }
         InstanceChoice choice = upstream.choose(tried, traffic, priority);
         if (choice instanceof InstanceChoice.NoneLeft && before == AttemptResult.BROKEN) {
-            // The instance probably closed an idle connection just then. A new one will work.
+            // The instance probably just closed an idle connection, so try it again.
             choice = upstream.choose(List.of(), traffic, priority);
         }
         switch (choice) {

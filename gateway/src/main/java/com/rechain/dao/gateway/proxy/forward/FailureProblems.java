@@ -13,7 +13,7 @@ final class FailureProblems {
 
     private FailureProblems() {}
 
-    /** For a last attempt that ended with {@code result}, or if no attempt was possible. */
+    /** The problem for the last attempt's {@code result}, or if no attempt was possible. */
     static Problem of(AttemptResult result, Service service) {
         return switch (result) {
             case SLOW ->
@@ -29,21 +29,21 @@ final class FailureProblems {
         };
     }
 
-    /** If all available instances of {@code service} have reached their limit. */
+    /** The problem if all available instances of {@code service} are at their limit. */
     static Problem serviceOverloaded(Service service) {
         return GatewayProblem.OVERLOADED
                 .with(service.label() + " is overloaded. Wait as long as Retry-After says.")
                 .retryAfter(randomDelay());
     }
 
-    /** If the gateway itself is overloaded. */
+    /** The problem if the gateway itself is overloaded. */
     static Problem gatewayOverloaded() {
         return GatewayProblem.OVERLOADED
                 .with("The gateway is overloaded. Wait as long as Retry-After says.")
                 .retryAfter(randomDelay());
     }
 
-    /** Whether {@code problem} is one of these two. There can be too many of them to log each. */
+    /** Whether {@code problem} reports an overload. Those are too frequent to log. */
     static boolean isOverload(Problem problem) {
         return problem.code().equals(GatewayProblem.OVERLOADED.code());
     }

@@ -68,7 +68,7 @@ public final class Forwarder {
         return exchange::cancel;
     }
 
-    /** Ends the event streams, so that their callers go on at another gateway. */
+    /** Ends the event streams, so that their callers reconnect to another gateway. */
     public void endEventStreams() {
         eventStreams.endAll();
     }

@@ -17,7 +17,7 @@ public interface ResponseHandler {
         return call.request().method();
     }
 
-    /** Its path and query. */
+    /** The path and query of the request to the service. */
     default String uri(Call call) {
         return call.request().uri();
     }

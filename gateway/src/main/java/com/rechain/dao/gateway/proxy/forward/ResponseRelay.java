@@ -20,7 +20,7 @@ public final class ResponseRelay {
     private static final String EVENT_STREAM = "text/event-stream";
     private static final long NO_TIMER = -1;
 
-    /** The bytes of events that wait in the gateway for a slow caller. The service skips others. */
+    /** The most event bytes buffered for a slow caller; the service skips further events. */
     private static final int MAX_UNSENT_EVENTS = 16 * 1024;
 
     private final Call call;
@@ -50,7 +50,7 @@ public final class ResponseRelay {
      */
     void endEvents(Duration pause) {
         cancel();
-        // In the middle of an event, the text would become a part of it.
+        // Sends the retry field only between events; inside one it would corrupt the event.
         boolean between = events != null && events.isReached();
         call.response().end(between ? "retry: " + pause.toMillis() + "\n\n" : "");
         GatewayResponses.closeIfLast(call);
@@ -84,7 +84,7 @@ public final class ResponseRelay {
 
     private void writeHead() {
         if (!attempt.requestSent()) {
-            // The service did not read the whole body, and its rest would precede the next request.
+            // The service did not read the whole body, and the rest would corrupt the next request.
             call.closeAfterResponse();
         }
         call.response().setStatusCode(from.statusCode());
@@ -140,7 +140,7 @@ public final class ResponseRelay {
         }
     }
 
-    /** The error that this causes in the service's response is no failure of the instance. */
+    /** Aborts the attempt, without counting the resulting error against the instance. */
     private void cancel() {
         over = true;
         attempt.cancel();

@@ -67,7 +67,7 @@ public final class ServiceResponse {
     public interface BodyCollector {
         void collected(Buffer body);
 
-        /** The body is larger than the limit. What was read so far is not lost. */
+        /** The body is larger than the limit; {@code body} holds the part read so far. */
         void tooLarge(PartialBody body);
 
         /** The connection broke before the end of the body. */

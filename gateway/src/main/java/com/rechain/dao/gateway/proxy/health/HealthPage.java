@@ -54,7 +54,7 @@ public final class HealthPage implements LocalPage {
         GatewayResponses.send(call, status, UncheckedJson.bytes(JSON, new Health(worst, services)));
     }
 
-    /** What the state of a service means for the platform. */
+    /** The effect of a service's state on the state of the platform. */
     private static State effect(Service service, State state) {
         return state == State.DOWN && !service.isEssential() ? State.DEGRADED : state;
     }

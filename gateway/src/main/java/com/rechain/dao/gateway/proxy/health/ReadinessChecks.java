@@ -18,7 +18,7 @@ import java.util.concurrent.ThreadLocalRandom;
 
 /** Periodically checks whether each instance is ready. Used on one event loop only. */
 public final class ReadinessChecks {
-    /** An unused instance is left out of all rounds but one in so many. */
+    /** An unused instance is checked only once in this many rounds. */
     private static final int UNUSED_ROUNDS = 8;
 
     private final Vertx vertx;

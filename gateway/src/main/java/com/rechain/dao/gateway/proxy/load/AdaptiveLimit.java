@@ -21,16 +21,16 @@ public final class AdaptiveLimit {
     private static final double MAX_LATE = 0.1;
     private static final double IN_USE = 0.5;
 
-    /** A response that takes so many times as long as it may is very late. */
+    /** A response is very late if it takes more than this multiple of the target time. */
     private static final int VERY = 3;
 
-    /** After so many windows in a row in which most responses were very late, a queue stands. */
+    /** This many windows in a row of mostly very late responses mean a standing queue. */
     private static final int STANDING = 3;
 
     private static final double MOSTLY = 0.5;
     private static final double DECREASE_STANDING = 0.6;
 
-    /** Fewer requests than this many times the lowest limit are no queue. */
+    /** A standing queue needs more requests in flight than this multiple of the minimum. */
     private static final int SHORTEST_QUEUE = 4;
 
     private static final int STEPS = 64;
@@ -50,8 +50,8 @@ public final class AdaptiveLimit {
 
     /**
      * @param min the lowest limit
-     * @param max the highest limit, which is also the first
-     * @param inTimeNanos how long a short request may take
+     * @param max the highest limit, and the initial one
+     * @param inTimeNanos the target time for a short request
      * @param windowNanos how often the limit is adjusted
      */
     public AdaptiveLimit(int min, int max, long inTimeNanos, long windowNanos) {
@@ -94,8 +94,9 @@ public final class AdaptiveLimit {
     }
 
     /**
-     * The limit falls only if it is in use, or a queue stands: else the load is not what makes the
-     * instance slow. A slow instance would have seconds of work before its first limit is in use.
+     * Lowers the limit only if it is in use, because otherwise load is not what slows the instance.
+     * A standing queue also lowers it, because a slow instance would have seconds of work queued
+     * before the initial limit is in use.
      */
     private void adjust() {
         boolean inUse = peak >= limit * IN_USE;
@@ -108,8 +109,8 @@ public final class AdaptiveLimit {
             int down = (int) Math.floor(Math.min(limit, peak) * DECREASE);
             limit = inUse ? Math.max(min, down) : limit;
         } else {
-            // If the limit is not in use, it rises faster: the next load peak must not start with a
-            // limit that belongs to the last one.
+            // An unused limit rises faster, so that the next load peak does not start with the low
+            // limit from the last one.
             int steps = inUse ? STEPS : STEPS_UNUSED;
             limit = Math.min(max, limit + Math.max(1, limit / steps));
         }

@@ -31,7 +31,7 @@ public final class EventLoopDelay {
         this.targetNanos = targetNanos;
     }
 
-    /** Measures the delay for now; must be called again in each interval to continue. */
+    /** Starts or continues measuring; must be called in every interval to keep it going. */
     public void measure() {
         requested = true;
         if (!measuring) {
@@ -42,7 +42,7 @@ public final class EventLoopDelay {
 
     private void scheduleProbe(long millis) {
         due = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(millis);
-        // Not a periodic timer: that one makes up for missed runs, which would hide the delay.
+        // A periodic timer would make up for missed runs, which would hide the delay.
         timer = vertx.setTimer(millis, _ -> probe());
     }
 
@@ -67,8 +67,8 @@ public final class EventLoopDelay {
     }
 
     /**
-     * Records that a timer ran {@code nanos} late. Returns the milliseconds until the next probe:
-     * after a punctual one, the rest of the interval needs none.
+     * Records that a timer ran {@code nanos} late. Returns the milliseconds until the next probe;
+     * after a punctual probe, the rest of the interval is skipped.
      */
     long delayed(long nanos) {
         boolean isLate = nanos > targetNanos;

@@ -3,9 +3,9 @@ package com.rechain.dao.gateway.proxy.load;
 import java.time.Duration;
 
 /**
- * Gives an instance fewer requests after its start. The share depends on how fast it is compared
- * with the others: a new process compiles its code while it runs, which takes seconds or a minute,
- * and only its response times show when that is over. Thread-safe.
+ * Gives an instance fewer requests after its start, depending on how fast it is compared with the
+ * others. JIT compilation takes between seconds and a minute, and only the response times show when
+ * it is done. Thread-safe.
  */
 public final class SlowStart {
     private static final double MIN_SHARE = 0.1;
@@ -17,7 +17,7 @@ public final class SlowStart {
     private volatile long began = NEVER;
 
     /**
-     * @param max after this time it gets its full share, however slow it is
+     * @param max after this time the instance gets its full share, however slow it is
      * @param usual the response times of the other instances of the service; shared by all
      */
     public SlowStart(Duration max, AverageTime usual) {

@@ -25,7 +25,7 @@ final class BrowserErrorLog {
         this.begin = ticker.read();
     }
 
-    /** Writes {@code error}. Blocks, because it looks for the line in our sources. */
+    /** Logs {@code error}. Blocks, because it reads the source map. */
     void write(ScriptError error) {
         LOG.warnf(
                 "Browsers report an error: %s in %s, on the page %s",
@@ -40,7 +40,7 @@ final class BrowserErrorLog {
                 .orElse(place);
     }
 
-    /** Whether {@code error} should be written. True only once for the same one. */
+    /** Marks {@code error} as seen; true if it is new this hour and within the limit. */
     synchronized boolean isNew(ScriptError error) {
         long now = ticker.read();
         if (now - begin >= HOUR) {

@@ -15,15 +15,15 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Adds reports of browsers to the metrics. All names that are not known become {@code other}, so
- * that no caller can create labels.
+ * Adds browser reports to the metrics. Unknown names become {@code other}, so that callers cannot
+ * create labels.
  */
 final class BrowserMetrics {
     private static final String OTHER = "other";
     private static final String PAGE = "page";
     private static final String ERRORS = "dao.browser.errors";
 
-    /** The types of JavaScript, and {@code NotLoaded} for a file that is missing. */
+    /** JavaScript's error types, and {@code NotLoaded} for a file that is missing. */
     private static final Set<String> KINDS =
             Set.of(
                     "Error",
@@ -38,14 +38,12 @@ final class BrowserMetrics {
     private final RouteTable routes;
     private final Set<String> pages;
 
-    /**
-     * @param pages the templates of all addresses of the web app
-     */
+    /** @param pages the path templates of all pages of the web app */
     BrowserMetrics(MeterRegistry registry, RouteTable routes, Set<String> pages) {
         this.registry = registry;
         this.routes = routes;
         this.pages = Set.copyOf(pages);
-        // An increase can only be seen if the counter was there before.
+        // Registers the counters at 0, because an increase needs an earlier value.
         KINDS.forEach(this::errors);
     }
 
@@ -73,7 +71,7 @@ final class BrowserMetrics {
                 .record(call.millis(), TimeUnit.MILLISECONDS);
     }
 
-    /** Counts an error, and returns it with known names only. */
+    /** Counts an error, and returns it with unknown names replaced by {@code other}. */
     ScriptError count(ScriptError error) {
         String kind = KINDS.contains(error.kind()) ? error.kind() : OTHER;
         errors(kind).increment();

@@ -26,9 +26,8 @@ record BrowserReport(List<View> views, List<ApiCall> calls, List<ScriptError> er
     }
 
     /**
-     * A page while it was shown.
-     *
-     * @param page the template of its address, as the browser names it
+     * One page view.
+     * @param page the page's path template, as the browser reports it
      * @param largestPaint in milliseconds
      * @param interactionDelay in milliseconds
      */
@@ -45,13 +44,13 @@ record BrowserReport(List<View> views, List<ApiCall> calls, List<ScriptError> er
         }
     }
 
-    /** What a request to the API led to. */
+    /** The outcome of a request to the API. */
     enum Outcome {
-        /** An answer, also one that refuses the request. */
+        /** A response arrived, including one that refuses the request. */
         ANSWERED,
-        /** An answer that the platform has failed. */
+        /** A response reported a failure of the platform. */
         FAILED,
-        /** No answer. */
+        /** No response arrived. */
         LOST
     }
 
@@ -71,9 +70,8 @@ record BrowserReport(List<View> views, List<ApiCall> calls, List<ScriptError> er
 
     /**
      * An error in a script of the app.
-     *
-     * @param page the template of the address where it occurred
-     * @param kind the name of its type
+     * @param page the path template of the page where it occurred
+     * @param kind the name of the error's type
      */
     record ScriptError(String page, String kind, String file, int line, int column) {
         ScriptError {
@@ -87,7 +85,7 @@ record BrowserReport(List<View> views, List<ApiCall> calls, List<ScriptError> er
         }
     }
 
-    // Missing values are null here, against the types: Jackson calls the constructors.
+    // Checks a list's size. Jackson passes null for missing values, despite the types.
     private static <T> List<T> limited(String name, @Nullable List<T> all, int most) {
         if (all == null) {
             return List.of();
@@ -104,7 +102,7 @@ record BrowserReport(List<View> views, List<ApiCall> calls, List<ScriptError> er
     }
 
     private static void checkRange(String field, @Nullable Number value, int most) {
-        // Written so that it is false for what is not a number.
+        // Written this way so that NaN is out of range.
         boolean isInRange =
                 value == null || value.doubleValue() >= 0 && value.doubleValue() <= most;
         check(isInRange, "`%s`: expected 0 to %d.".formatted(field, most));

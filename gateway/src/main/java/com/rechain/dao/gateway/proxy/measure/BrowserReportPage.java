@@ -33,7 +33,7 @@ public final class BrowserReportPage implements LocalPage {
     private static final int LARGEST_BODY = 16 * 1024;
     private static final String EXPECTED =
             "The body must be a report as the API page at /docs describes it.";
-    // Newer versions of the app may measure more.
+    // Ignores unknown fields, because newer versions of the app may report more.
     private static final ObjectReader READER =
             JsonMapper.builder()
                     .disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
@@ -46,8 +46,8 @@ public final class BrowserReportPage implements LocalPage {
     private final ReportLimit limit = new ReportLimit(Ticker.systemTicker());
 
     /**
-     * @param headers tells the address of a caller
-     * @param pages the templates of all addresses of the web app
+     * @param headers determines the caller's IP address
+     * @param pages the path templates of all pages of the web app
      */
     public BrowserReportPage(
             RequestHeaders headers, MeterRegistry registry, RouteTable routes, Set<String> pages) {
@@ -63,7 +63,7 @@ public final class BrowserReportPage implements LocalPage {
     @Override
     public void respond(Call call) {
         if (!isJson(call.request().getHeader(HttpHeaders.CONTENT_TYPE))) {
-            // Pages of other sites cannot send this type in the name of their visitors.
+            // Requiring JSON keeps other sites from posting through their visitors' browsers.
             GatewayResponses.problem(
                     call,
                     GatewayProblem.UNSUPPORTED_MEDIA_TYPE.with(
@@ -91,7 +91,7 @@ public final class BrowserReportPage implements LocalPage {
         }
     }
 
-    /** Why the report was not counted; null if it was. */
+    /** Adds the report to the metrics. Returns null, or the reason for refusing it. */
     private @Nullable String count(Call call, Buffer body) {
         try {
             BrowserReport measured = READER.readValue(body.toString(StandardCharsets.UTF_8));
@@ -103,8 +103,7 @@ public final class BrowserReportPage implements LocalPage {
             measured.errors().forEach(error -> log(call, metrics.count(error)));
             return null;
         } catch (JsonProcessingException e) {
-            // Measurements refuses values with a message for the caller; those of the parser are
-            // about classes.
+            // Passes on only BrowserReport's own messages; the parser's mention Java classes.
             String message =
                     e.getCause() instanceof IllegalArgumentException refused
                             ? refused.getMessage()

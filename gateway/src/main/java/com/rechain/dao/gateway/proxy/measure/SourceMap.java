@@ -31,7 +31,7 @@ record SourceMap(JsonNode map) {
         }
     }
 
-    /** The source of a place, such as {@code src/pages/home/home.tsx:42}. Places begin at 1. */
+    /** Maps a 1-based position to its source, such as {@code src/pages/home/home.tsx:42}. */
     Optional<String> find(int line, int column) {
         String[] lines = map.path("mappings").asText().split(";", -1);
         if (line < 1 || line > lines.length) {
@@ -40,7 +40,7 @@ record SourceMap(JsonNode map) {
         int[] place = new int[FIELDS];
         Optional<String> source = Optional.empty();
         for (int i = 0; i < line; i++) {
-            // Only the column begins anew with each line.
+            // Only the generated column resets on each line; the other fields carry over.
             place[0] = 0;
             source = Optional.empty();
             for (String segment : lines[i].split(",", -1)) {
@@ -59,7 +59,7 @@ record SourceMap(JsonNode map) {
         return source.replaceFirst("^(\\.\\./)+", "") + ":" + (place[2] + 1);
     }
 
-    /** Adds the numbers in {@code segment} to {@code place}, and returns how many there are. */
+    /** Adds the VLQ deltas in {@code segment} to {@code place}; returns their number. */
     private static int move(int[] place, String segment) {
         int field = 0;
         int number = 0;

@@ -2,7 +2,7 @@ package com.rechain.dao.gateway.proxy.upstream;
 
 /** The result of one attempt at an instance. The names appear in metrics. */
 public enum AttemptResult {
-    /** It responded, possibly with an error of its own. */
+    /** The instance responded, possibly with an error of its own. */
     ANSWERED(false),
     /** No connection could be opened, so nothing was sent. */
     UNREACHABLE(true),
@@ -10,7 +10,7 @@ public enum AttemptResult {
     BROKEN(true),
     /** A proxy in front of the service responded with 502, 503 or 504. */
     UNAVAILABLE(true),
-    /** It did not respond in time. */
+    /** The instance did not respond in time. */
     SLOW(true),
     /** The caller disconnected before there was a result. */
     ABANDONED(false);

@@ -3,8 +3,9 @@ package com.rechain.dao.gateway.proxy.upstream;
 import java.time.Duration;
 
 /**
- * Leaves out an instance after several failures in a row, each time twice as long up to a maximum.
- * Only real requests count, and one successful response resets everything. Thread-safe.
+ * Ejects an instance after several failures in a row. Each ejection lasts twice as long as the
+ * last, up to a maximum. Only real requests count, and one successful response resets everything.
+ * Thread-safe.
  */
 final class Ejection {
     private final int threshold;

@@ -36,9 +36,8 @@ public final class Instance implements BalanceTarget {
     private volatile long usedAt;
 
     /**
-     * @param usual how long short requests take on the instances of its service
-     * @param joins whether other instances were there before, so that this one was probably started
-     *     just now
+     * @param usual how long short requests take on the service's instances
+     * @param joins whether the instance joins existing ones, and so has probably just started
      */
     Instance(
             InstanceAddress address,
@@ -80,8 +79,8 @@ public final class Instance implements BalanceTarget {
     }
 
     /**
-     * Sets the result of the last readiness check. An instance that has joined or come back gets
-     * few requests at first, and its failures are forgotten.
+     * Sets the result of the last readiness check. An instance that has joined or recovered gets a
+     * slow start, and its ejection is reset.
      */
     public void setReadiness(Readiness now) {
         Readiness before = readiness;
@@ -93,7 +92,7 @@ public final class Instance implements BalanceTarget {
         }
     }
 
-    /** Whether it is ready, and has had no request for half a minute. */
+    /** Whether the instance is ready and has had no request for 30 seconds. */
     public boolean isUnused() {
         return readiness == Readiness.READY && clock.getAsLong() - usedAt > UNUSED_AFTER;
     }
@@ -103,12 +102,12 @@ public final class Instance implements BalanceTarget {
         return breaker.allows(clock.getAsLong());
     }
 
-    /** Whether it is left out for now because of its failures. */
+    /** Whether the instance is currently ejected because of its failures. */
     boolean isEjected() {
         return ejection.isEjected(clock.getAsLong());
     }
 
-    /** Whether it can take another request of {@code priority}. */
+    /** Whether the instance can take another request of {@code priority}. */
     boolean hasCapacity(Traffic traffic, Priority priority) {
         return counter(traffic).get() < max(traffic, priority)
                 && (traffic != Traffic.STREAM || hasCapacity(Traffic.PLAIN, priority));
@@ -128,7 +127,10 @@ public final class Instance implements BalanceTarget {
         return true;
     }
 
-    /** Call it once the instance has responded or failed. Until then, a stream is a request too. */
+    /**
+     * Call once the instance has responded or failed. Until then, a stream also counts against the
+     * request limit.
+     */
     public void settle(Traffic traffic) {
         if (traffic == Traffic.STREAM) {
             requests.decrementAndGet();
@@ -151,7 +153,7 @@ public final class Instance implements BalanceTarget {
         }
     }
 
-    /** Records that it rejected a request because of overload, or did not respond in time. */
+    /** Records that the instance reported an overload or did not respond in time. */
     public void recordOverload() {
         limit.overloaded(requests.get(), clock.getAsLong());
     }

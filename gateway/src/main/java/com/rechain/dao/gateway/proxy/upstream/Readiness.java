@@ -5,8 +5,8 @@ public enum Readiness {
     /** Not checked yet. */
     UNKNOWN,
     READY,
-    /** It responds but is not ready: it is starting, stopping, or has no database. */
+    /** The instance responds but is starting, stopping, or has no database. */
     NOT_READY,
-    /** It does not respond. */
+    /** The instance does not respond. */
     SILENT
 }

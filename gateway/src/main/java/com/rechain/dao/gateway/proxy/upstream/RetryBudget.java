@@ -14,8 +14,8 @@ public final class RetryBudget {
     private final AtomicLong balance;
 
     /**
-     * @param ratio what each request earns, in retries
-     * @param reserve the retries available at the start, and the most that can be saved
+     * @param ratio the fraction of a retry that each request earns
+     * @param reserve the initial and maximum number of retries in the budget
      */
     public RetryBudget(double ratio, int reserve) {
         this.earned = Math.round(ratio * ONE);
@@ -25,7 +25,7 @@ public final class RetryBudget {
 
     /** Records a request. */
     public void earn() {
-        // The budget is mostly full, and a read does not slow down other threads.
+        // Reads first: the budget is usually full, and a read causes no contention.
         if (balance.get() < max) {
             balance.updateAndGet(now -> Math.min(max, now + earned));
         }

@@ -40,7 +40,7 @@ public final class Upstream {
         return instances;
     }
 
-    /** The instance for the gateway's own n-th request: the ready ones in turn, or else all. */
+    /** Picks round-robin for the gateway's own requests: among ready instances, else all. */
     public Optional<Instance> inTurn(int turn) {
         List<Instance> ready = preferred(instances, i -> i.readiness() == Readiness.READY);
         return ready.isEmpty()
@@ -81,7 +81,7 @@ public final class Upstream {
         return anyLeft ? new InstanceChoice.Full() : new InstanceChoice.NoneLeft();
     }
 
-    /** Whether a retry is left, and an instance besides {@code tried} that is likely to answer. */
+    /** Whether the retry budget allows a retry, and an untried instance could take it. */
     public boolean canRetry(Collection<Instance> tried, Traffic traffic, Priority priority) {
         return !retries.isSpent()
                 && instances.stream()
@@ -92,7 +92,7 @@ public final class Upstream {
                                         && i.hasCapacity(traffic, priority));
     }
 
-    /** Streams and uploads take long, so they are spread by their own number. */
+    /** Streams and uploads last long, so they go to the instance with the fewest of them. */
     private static Instance fewest(List<Instance> from, Traffic traffic) {
         return Collections.min(from, Comparator.comparingInt(i -> i.inFlight(traffic)));
     }
@@ -102,7 +102,7 @@ public final class Upstream {
         return passed.isEmpty() ? from : passed;
     }
 
-    // Mostly all instances match, and then the list is not copied.
+    // Filters the list, without a copy in the usual case that all instances match.
     private static List<Instance> only(List<Instance> from, Predicate<Instance> wanted) {
         for (int i = 0; i < from.size(); i++) {
             if (!wanted.test(from.get(i))) {

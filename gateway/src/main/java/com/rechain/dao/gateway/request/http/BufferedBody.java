@@ -71,7 +71,7 @@ public final class BufferedBody {
         }
     }
 
-    /** Returns false if it was over before. */
+    /** Marks the read as finished; returns false if it already was. */
     private boolean finish() {
         boolean wasOver = over;
         over = true;

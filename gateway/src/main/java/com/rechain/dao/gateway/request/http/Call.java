@@ -101,19 +101,17 @@ public final class Call {
         return step;
     }
 
-    /** When it was received, by {@link System#nanoTime}. */
+    /** When the request was received or left the queue, by {@link System#nanoTime}. */
     public long startedAt() {
         return startedAt;
     }
 
-    /**
-     * Lets its time begin now: the wait for other requests of its caller is no fault of a service.
-     */
+    /** Restarts the clock, so that time spent queued does not count against the service. */
     public void startAgain() {
         startedAt = System.nanoTime();
     }
 
-    /** Its end, with a response or without. */
+    /** The hooks that run when the request ends, with or without a response. */
     public CallEnd end() {
         return end;
     }
@@ -199,10 +197,10 @@ public final class Call {
     }
 
     /**
-     * Whether it is safe to send it again after an attempt that may have succeeded. That is the
-     * case for reads without a body, and for PUT and DELETE with an idempotency key: the service
-     * gives the second request the response of the first. Their body must be small enough to be
-     * buffered: at most 16 KiB, with a known length.
+     * Whether it is safe to retry the request after an attempt that may have succeeded. That holds
+     * for reads without a body, and for PUT and DELETE with an idempotency key, for which the
+     * service replays the first response. Their body must be small enough to buffer: at most 16
+     * KiB, with a known length.
      */
     public boolean isRepeatable() {
         HttpMethod method = request.method();

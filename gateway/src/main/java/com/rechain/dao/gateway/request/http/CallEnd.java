@@ -9,11 +9,10 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tells once that a request has ended, however it did, so that what it holds is given back.
- *
- * <p>No handler of Vert.x does that alone. Its end handler is skipped if the response is closed
- * during its last write, and no handler at all runs after a reset in HTTP/1. So only this class
- * sets those handlers and resets a response. Used only on the event loop of the request.
+ * Runs cleanup actions exactly once when a request ends, however it ends.
+ * <p>No single Vert.x handler does that. The end handler is skipped if the response is closed
+ * during its last write, and no handler runs after a reset in HTTP/1. So only this class may set
+ * those handlers or reset a response. Used only on the event loop of the request.
  */
 public final class CallEnd {
     private static final long HTTP_2_INTERNAL_ERROR = 2;
@@ -48,14 +47,14 @@ public final class CallEnd {
         cancellation = cancel;
     }
 
-    /** Breaks off a response that has begun, so that the caller cannot take it for complete. */
+    /** Aborts a response that has begun, so that the caller cannot mistake it for complete. */
     public void abort() {
         if (reached) {
             return;
         }
         Channel channel = Call.channel(request);
         if (request.version() == HttpVersion.HTTP_1_0 && channel.isOpen()) {
-            // A normal close would be the end of the body. This makes it a TCP reset.
+            // Forces a TCP reset, because a normal close would look like the end of the body.
             channel.config().setOption(ChannelOption.SO_LINGER, 0);
         }
         request.response().reset(HTTP_2_INTERNAL_ERROR);

@@ -6,8 +6,9 @@ import java.util.List;
 import java.util.regex.Pattern;
 
 /**
- * Lets people sign in while the web app runs as a Safe App. Browsers drop strict cookies in another
- * site's frame, so these become partitioned: they then exist only below that site.
+ * Lets people sign in while the web app runs as a Safe App. Browsers drop SameSite=Strict cookies
+ * in another site's frame, so this rewrites them as partitioned cookies, which exist only within
+ * that site.
  */
 final class FramedCookies {
     /**

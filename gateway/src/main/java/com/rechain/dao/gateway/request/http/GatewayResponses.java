@@ -40,7 +40,7 @@ public final class GatewayResponses {
         send(call, problem.status(), problem.inTrace(call.trace().traceId()).toJson());
     }
 
-    /** The same after a small body has been read, so that the connection can be used again. */
+    /** Sends {@code problem} after draining a small body, to keep the connection usable. */
     public static void problemAfterBody(Call call, Problem problem) {
         HttpServerRequest request = call.request();
         if (!call.hasBody()
@@ -94,7 +94,8 @@ public final class GatewayResponses {
         }
     }
 
-    // Closing a socket with unread data resets it, and the caller would lose the response.
+    // Drains the body before closing. Unread data would reset the connection, and the caller would
+    // lose the response.
     private static void linger(Call call) {
         HttpServerRequest request = call.request();
         request.exceptionHandler(_ -> {});

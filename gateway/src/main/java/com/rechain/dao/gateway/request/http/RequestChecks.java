@@ -76,7 +76,7 @@ public final class RequestChecks {
         return limits.bodyBytes(route.traffic());
     }
 
-    /** The problem for a method that is not among the {@code allowed} ones, with their names. */
+    /** Sets the {@code Allow} header and returns the 405 problem. */
     public static Problem notAllowed(Call call, Set<HttpMethod> allowed) {
         List<String> names = allowed.stream().map(HttpMethod::name).sorted().toList();
         String supported = String.join(", ", names);
@@ -84,9 +84,7 @@ public final class RequestChecks {
         return GatewayProblem.METHOD_NOT_ALLOWED.with("Supported methods: " + supported + ".");
     }
 
-    /**
-     * HTTP/2 frames requests itself and refuses headers about framing, so only the host is left.
-     */
+    /** Checks the host, the only check HTTP/2 needs because it does its own framing. */
     private static @Nullable Problem authority(Call call) {
         String host = call.host();
         return host == null || !isHost(host)

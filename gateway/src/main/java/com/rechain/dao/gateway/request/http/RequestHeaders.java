@@ -32,7 +32,7 @@ public final class RequestHeaders {
         this.proxies = proxies;
     }
 
-    /** Notes if a trusted proxy says that the caller used TLS. */
+    /** Marks the call as secure if a trusted proxy reports that the caller used TLS. */
     public void readForwarding(Call call) {
         if ("https".equals(call.request().getHeader(FORWARDED_PROTO)) && isFromProxy(call)) {
             call.markSecure();
@@ -74,7 +74,7 @@ public final class RequestHeaders {
         to.set(DEADLINE, Long.toString(remaining));
     }
 
-    /** The address of the caller, or what a trusted proxy says that it is. */
+    /** The caller's IP address, taken from {@code X-Forwarded-For} behind a trusted proxy. */
     public String caller(Call call) {
         return chainFromCaller(call, isFromProxy(call)).getFirst();
     }

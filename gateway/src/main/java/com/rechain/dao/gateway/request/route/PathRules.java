@@ -101,8 +101,8 @@ public final class PathRules {
         return high < 0 || low < 0 ? -1 : high << 4 | low;
     }
 
-    // Encoding an unreserved character has no purpose but to hide it. The structural ones would
-    // change the meaning of the path once they are decoded.
+    // Refuses escapes of unreserved characters, which only serve to hide them, and of structural
+    // characters, which would change the meaning of the path once decoded.
     private static boolean mayBeEscapedInPath(int octet) {
         boolean unreserved =
                 octet >= 'a' && octet <= 'z'

@@ -23,7 +23,7 @@ public final class PublicRoutes {
                     HttpMethod.PATCH,
                     HttpMethod.DELETE);
 
-    /** The beginning of the routes that the gateway puts together from others. */
+    /** The prefix of the routes whose responses the gateway assembles from other routes. */
     public static final String PAGES = "/api/v1/pages/";
 
     private static final Set<HttpMethod> READ_METHODS =
@@ -55,7 +55,7 @@ public final class PublicRoutes {
                         // Links in mails and open invitations, which lead to the web app.
                         plain("/links/*", USER).unshared(),
                         plain("/invitation-links/*", USER).unshared(),
-                        // Where the sign-in provider sends people back to.
+                        // The redirect target of the external sign-in provider.
                         plain("/sign-in/callback", USER).unshared(),
                         readOnly("/api/v1/showcase", USER),
                         readOnly("/api/v1/space-templates", USER),
@@ -165,12 +165,12 @@ public final class PublicRoutes {
         return new Route(template, service, Traffic.PLAIN, METHODS);
     }
 
-    /** A route that a ballot depends on. Under overload it is served as long as ballots are. */
+    /** A route that voting depends on. Under overload it has the same priority as ballots. */
     private static Route urgent(String template, Service service) {
         return plain(template, service).with(Priority.VOTE).unshared();
     }
 
-    /** A page, under the service of its main part. */
+    /** An assembled page, listed under the service of its required part. */
     private static Route page(String name, Service service) {
         return new Route(
                         PAGES + name,

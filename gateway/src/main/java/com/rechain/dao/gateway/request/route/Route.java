@@ -5,12 +5,11 @@ import java.util.Set;
 
 /**
  * A set of public paths and the service that they belong to.
- *
- * @param template path segments; {@code *} matches one segment, {@code **} at the end matches any
- *     number, also none
- * @param methods the methods that it supports
- * @param priority how early it is served under overload
- * @param shared whether callers may share a response, as far as its headers allow
+ * @param template path segments; {@code *} matches one segment, and a final {@code **} matches zero
+ * or more
+ * @param methods the methods that the route supports
+ * @param priority the route's priority under overload
+ * @param shared whether the micro-cache may share a response between callers, if its headers allow
  */
 public record Route(
         String template,
@@ -33,19 +32,19 @@ public record Route(
         return new Route(template, service, traffic, methods, other, shared);
     }
 
-    /** The same route, whose responses are never shared, and whose requests arrive unchanged. */
+    /** A copy that bypasses the micro-cache, so the service gets the caller's headers. */
     Route unshared() {
         return new Route(template, service, traffic, methods, priority, false);
     }
 
-    /** The kind of requests with {@code method}: only those with a file are uploads. */
+    /** The traffic kind for {@code method}; only POST and PATCH count as uploads. */
     public Traffic trafficOf(HttpMethod method) {
         return traffic == Traffic.UPLOAD && method != HttpMethod.POST && method != HttpMethod.PATCH
                 ? Traffic.PLAIN
                 : traffic;
     }
 
-    /** The priority of {@code method}: reads come after writes. */
+    /** The priority for {@code method}: on normal routes, reads rank below writes. */
     public Priority priorityOf(HttpMethod method) {
         return priority == Priority.OTHER && (method == HttpMethod.GET || method == HttpMethod.HEAD)
                 ? Priority.LIST

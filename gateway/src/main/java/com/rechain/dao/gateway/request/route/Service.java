@@ -20,8 +20,8 @@ public enum Service {
     }
 
     /**
-     * Whether the platform counts as down without it. Without notification-service only mail and
-     * notifications are late, and without media-service pictures and files are missing.
+     * Whether the platform counts as down without this service. Without notification-service, mail
+     * and notifications are only late; without media-service, pictures and files are missing.
      */
     public boolean isEssential() {
         return this != NOTIFICATION && this != MEDIA;

@@ -6,7 +6,7 @@ public enum Traffic {
     PLAIN,
     /** Large request bodies that take time to arrive and to process. */
     BULK,
-    /** Files, which take minutes to arrive if the caller has a slow line. */
+    /** Files, which take minutes to arrive over a slow connection. */
     UPLOAD,
     /** Responses that last as long as the client is connected. */
     STREAM;

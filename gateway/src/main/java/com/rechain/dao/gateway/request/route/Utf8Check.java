@@ -11,7 +11,7 @@ final class Utf8Check {
     private int lowest = 0x80;
     private int highest = 0xbf;
 
-    /** Whether {@code octet} may come next. */
+    /** Consumes {@code octet}; returns false if it is invalid at this position. */
     boolean accept(int octet) {
         if (needed == 0) {
             return begin(octet);

@@ -12,7 +12,7 @@ import org.eclipse.microprofile.config.Config;
 
 /**
  * Configures the public server for TLS, and with it HTTP/2, if a Quarkus TLS configuration is
- * named. Sessions are resumed by encrypted tickets, so the gateway stores nothing per caller.
+ * named. TLS sessions resume with encrypted tickets, so the gateway stores nothing per caller.
  */
 final class TlsSetup implements Consumer<HttpServerOptions> {
     private final HttpConfig http;

@@ -78,7 +78,7 @@ final class FrontVerticle extends AbstractVerticle {
     }
 
     private Http2Settings streams(LimitsConfig limits) {
-        // In HTTP/2, the address is one of the headers.
+        // In HTTP/2, the request path is one of the headers.
         long head = limits.headers().asLongValue() + limits.requestLine().asLongValue();
         return new Http2Settings()
                 .setMaxConcurrentStreams(gateway.http().maxStreams())

@@ -81,11 +81,11 @@ public final class Gateway {
     private final List<String> deployments = new CopyOnWriteArrayList<>();
 
     /**
-     * @param pages the pages for programs, by path; {@code /health} and the one for measurements
-     *     are added
-     * @param app what browsers get
+     * @param pages the pages outside the web app, by path; {@code /health} and the page for browser
+     * reports are added
+     * @param app the web app
      * @param redis carries purges of the micro-cache and counts of requests; null if there is no
-     *     Redis
+     * Redis
      * @param tls configures the server for TLS if TLS is configured
      */
     public Gateway(
@@ -128,7 +128,7 @@ public final class Gateway {
         this.tls = tls;
     }
 
-    /** Listens on {@code eventLoops} event loops; completes once it does. */
+    /** Starts the server on {@code eventLoops} event loops; completes once it listens. */
     public Future<Void> start(int eventLoops) {
         DeploymentOptions instances = new DeploymentOptions().setInstances(eventLoops);
         return vertx.deployVerticle(this::backgroundTasks, new DeploymentOptions())
@@ -143,7 +143,7 @@ public final class Gateway {
         return Future.join(deployments.stream().map(vertx::undeploy).toList()).mapEmpty();
     }
 
-    /** The port it listens on. */
+    /** The port that the gateway listens on; 0 before the start. */
     public int port() {
         return port;
     }
@@ -153,7 +153,7 @@ public final class Gateway {
         return cache;
     }
 
-    /** What outdates the parts of pages that it keeps. */
+    /** The invalidations that outdate cached parts of pages. */
     public Changes changes() {
         return changes;
     }
@@ -166,7 +166,7 @@ public final class Gateway {
         return warmUp;
     }
 
-    /** Whether load balancers should send it requests. */
+    /** Whether load balancers should send requests to this gateway. */
     public boolean isReady() {
         return port != 0 && warmUp.isOver() && !keys.awaited() && !draining.hasBegun();
     }
@@ -249,7 +249,7 @@ public final class Gateway {
                 tracing);
     }
 
-    /** A count that is lost lets a caller send a few more requests. */
+    /** Publishes a request count. A lost message only allows a few extra requests. */
     private void shareCount(String message) {
         publish(Buckets.CHANNEL, message);
     }

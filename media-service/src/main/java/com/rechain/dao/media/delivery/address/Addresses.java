@@ -21,7 +21,7 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Finds the addresses of files for a reader. */
+/** Builds the URLs of the files that a user may read. */
 @ApplicationScoped
 public class Addresses {
     private final ReadableFiles files;
@@ -35,9 +35,8 @@ public class Addresses {
     }
 
     /**
-     * The addresses of those files that the reader may read.
-     *
-     * @throws ProblemException {@code membership-unknown} if it cannot be found out
+     * The URLs of the files that the user may read.
+     * @throws ProblemException {@code membership-unknown} if membership cannot be checked
      */
     AddressesView of(List<String> keys, UUID readerId) {
         Instant end = signed.end();
@@ -46,9 +45,8 @@ public class Addresses {
     }
 
     /**
-     * The files that the reader may read, in the order of their keys.
-     *
-     * @throws ProblemException {@code membership-unknown} if it cannot be found out
+     * The files that the user may read, in the order of their keys.
+     * @throws ProblemException {@code membership-unknown} if membership cannot be checked
      */
     public List<ReadableFile> readable(List<String> keys, UUID readerId) {
         Set<FileKey> wanted =

@@ -5,7 +5,7 @@ import jakarta.validation.constraints.Size;
 import java.util.List;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
 
-/** Files whose addresses are wanted. */
+/** The keys of the files whose URLs are requested. */
 @Schema(name = "FileAddressesRequest")
 public record AddressesRequest(
         @Schema(description = "The keys of files, as texts and views have them")

@@ -5,14 +5,13 @@ import java.util.List;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.jspecify.annotations.Nullable;
 
-/** The addresses of those files that the caller may read. */
+/** The URLs of the requested files that the caller may read. */
 @Schema(name = "FileAddresses")
 public record AddressesView(List<Address> addresses) {
     /**
-     * The address of a file. For another width or format of a picture, append it to the path.
-     *
-     * @param query null if the address needs none
-     * @param expiresAt null if the address works without a limit
+     * The URL of a file. To get a picture in another width or format, append it to the path.
+     * @param query the signature parameters; null if the URL needs none
+     * @param expiresAt null if the URL does not expire
      */
     @Schema(name = "FileAddress")
     public record Address(

@@ -17,8 +17,8 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Signs the addresses of files, so that nothing has to be stored about them. An address holds for
- * all sizes and formats of its file.
+ * Signs file URLs with an HMAC, so that nothing has to be stored about them. A signature is valid
+ * for all sizes and formats of its file.
  */
 @ApplicationScoped
 public class SignedAddresses {
@@ -36,8 +36,8 @@ public class SignedAddresses {
     }
 
     /**
-     * Until when an address works that is signed now. It is a full hour, so that a page that is
-     * opened again has the same addresses, and the browser has their files.
+     * The expiry time for a URL signed now. It is rounded up to the full hour, so that a reloaded
+     * page gets the same URLs and the browser's cache is used.
      */
     public Instant end() {
         Instant earliest = clock.instant().plus(validFor);
@@ -45,16 +45,13 @@ public class SignedAddresses {
         return hour.equals(earliest) ? hour : hour.plus(1, ChronoUnit.HOURS);
     }
 
-    /** The query of the address of a file that works until {@code end}. */
+    /** The signed query string for a file URL that expires at {@code end}. */
     public String query(FileKey file, Instant end) {
         return "until=%d&signature=%s"
                 .formatted(end.getEpochSecond(), signature(file, end.getEpochSecond()));
     }
 
-    /**
-     * How long an address works from now on; empty if it has no valid signature, or does not work
-     * any more.
-     */
+    /** The remaining lifetime of a signed URL; empty if it is invalid or has expired. */
     public Optional<Duration> remaining(
             FileKey file, @Nullable String until, @Nullable String signature) {
         if (until == null || signature == null || !until.matches("[0-9]{1,12}")) {

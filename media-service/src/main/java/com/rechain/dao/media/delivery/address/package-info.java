@@ -1,6 +1,6 @@
 /**
- * Addresses of files for browsers, which send no access token with an {@code <img>}. Those of
- * private spaces are signed, and work for an hour or two.
+ * File URLs for browsers, which send no access token with an {@code <img>}. URLs of files in
+ * private spaces are signed, and expire after one to two hours.
  */
 @NullMarked
 package com.rechain.dao.media.delivery.address;

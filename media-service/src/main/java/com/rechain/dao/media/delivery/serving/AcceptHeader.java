@@ -11,8 +11,8 @@ final class AcceptHeader {
     private AcceptHeader() {}
 
     /**
-     * Whether the reader names WebP. Everyone accepts {@code image/*}, also readers who cannot show
-     * WebP.
+     * Whether the header lists WebP explicitly. {@code image/*} does not count, because clients
+     * without WebP support send it too.
      */
     static boolean includeWebp(String accept) {
         return Stream.of(accept.toLowerCase(Locale.ROOT).split(",", -1))

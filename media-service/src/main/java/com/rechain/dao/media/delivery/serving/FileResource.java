@@ -115,7 +115,7 @@ public class FileResource {
                 .orElseGet(NoSuchFile::response);
     }
 
-    /** Open pictures have their own address, which shared caches know. */
+    /** Only public documents need no signature here; public pictures use {@code /images}. */
     private static Optional<String> openCaching(ReadableFile file) {
         return file.isOpen() && file.key().picture() == null
                 ? Optional.of(ImageResource.CACHING)

@@ -18,14 +18,14 @@ import org.eclipse.microprofile.openapi.annotations.parameters.Parameter;
 import org.eclipse.microprofile.openapi.annotations.responses.APIResponse;
 import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 
-/** The HTTP route for pictures that everyone may see who has their address. */
+/** The HTTP route for public pictures, which anyone with the URL may see. */
 @Path("/images/{name}")
 @Tag(name = "uploads")
 @RunOnVirtualThread
 public class ImageResource {
     /**
-     * A key always means the same picture. Shared caches forget it after a day, so that a removed
-     * one disappears.
+     * The content of a key never changes. Shared caches keep it for only a day, so that a removed
+     * picture disappears.
      */
     static final String CACHING = "public, max-age=31536000, s-maxage=86400, immutable";
 

@@ -9,10 +9,9 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What an address asks for: {@code {key}[-{width}][.{format}]}.
- *
+ * The file named in a URL: {@code {key}[-{width}][.{format}]}.
  * @param width the width to read from the store; 0 for a document
- * @param format null if the reader's {@code Accept} decides, and for a document
+ * @param format null if the {@code Accept} header decides, and for a document
  */
 record RequestedFile(FileKey key, int width, @Nullable Format format) {
     private static final Pattern NAME =
@@ -20,7 +19,7 @@ record RequestedFile(FileKey key, int width, @Nullable Format format) {
     private static final int WIDTH = 3;
     private static final int FORMAT = 4;
 
-    /** Reads the last part of an address; empty if no file has such a name. */
+    /** Parses the last segment of a URL; empty if it is not a valid file name. */
     static Optional<RequestedFile> parse(String name) {
         Matcher parts = NAME.matcher(name);
         if (!parts.matches()) {
@@ -52,7 +51,7 @@ record RequestedFile(FileKey key, int width, @Nullable Format format) {
         return suffix.equals(Format.WEBP.suffix()) ? Format.WEBP : Format.JPEG;
     }
 
-    /** The format for a reader who sends {@code accept}. */
+    /** The format in the URL, or else the best one for the {@code Accept} header. */
     Format formatFor(@Nullable String accept) {
         if (format != null) {
             return format;

@@ -17,8 +17,8 @@ import jakarta.ws.rs.core.StreamingOutput;
 import java.util.Optional;
 
 /**
- * Answers with the content of files. Browsers must neither guess its type nor run anything in it,
- * and documents are always downloads.
+ * Builds the HTTP responses for files. Their headers forbid type sniffing and scripts, and
+ * documents are always downloads.
  */
 @ApplicationScoped
 class ServedFiles {
@@ -31,9 +31,8 @@ class ServedFiles {
     }
 
     /**
-     * The answer with a file.
-     *
-     * @param caching who may keep it, and for how long
+     * The response for a file.
+     * @param caching the value of {@code Cache-Control}
      */
     Response of(
             RequestedFile requested, ReadableFile file, String caching, HttpServerRequest request) {

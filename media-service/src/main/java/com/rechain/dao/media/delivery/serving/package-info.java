@@ -1,7 +1,7 @@
 /**
- * Hands out files, at the addresses that {@code <img>} and links have. {@link
- * com.rechain.dao.media.delivery.serving.RequestedFile} reads an address, and {@link
- * com.rechain.dao.media.delivery.serving.FileResponses} writes the answer.
+ * Serves files at the URLs used in {@code <img>} and links. {@link
+ * com.rechain.dao.media.delivery.serving.RequestedFile} parses a URL, and {@link
+ * com.rechain.dao.media.delivery.serving.ServedFiles} builds the response.
  */
 @NullMarked
 package com.rechain.dao.media.delivery.serving;

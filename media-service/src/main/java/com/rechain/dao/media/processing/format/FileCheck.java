@@ -19,22 +19,21 @@ import java.nio.file.Path;
 import java.util.Optional;
 
 /**
- * Decides by the content of a received file what it is, and refuses what is not safe to decode or
- * to pass on. No picture is decoded here.
+ * Detects the type of a received file from its content, and refuses files that are not safe to
+ * decode or to pass on. No picture is decoded here.
  */
 public final class FileCheck {
-    /** The largest pictures that are decoded, such as 7,300 x 5,475. */
+    /** The maximum pixel count of a picture, such as 7,300 x 5,475. */
     public static final long MAX_PIXELS = 40_000_000;
 
-    /** The longest side that a JPEG can have. Keys of pictures have no space for more. */
+    /** The longest side that a JPEG can have. File keys have no room for more. */
     private static final long LONGEST_SIDE = 65_535;
 
     private FileCheck() {}
 
     /**
      * Checks a complete file.
-     *
-     * @param name as the person sent it, perhaps with folders; empty if there is none
+     * @param name the uploaded file name, possibly with a path; empty if there is none
      */
     public static FileVerdict check(Path received, String name) {
         try (FileChannel channel = FileChannel.open(received);
@@ -78,7 +77,7 @@ public final class FileCheck {
         if (PdfFile.hasHeader(file) && !(isText && namedText.isPresent())) {
             return checked(FileType.PDF, file, name);
         }
-        // Drawings, pages and scripts are text too. Only their names tell what they are meant as.
+        // SVG, HTML and scripts are text too; only the extension reveals them.
         return isText && named(namedText.orElse(FileType.TXT), name) instanceof Accepted text
                 ? text
                 : Refused.NOT_SUPPORTED;

@@ -11,7 +11,7 @@ import java.util.stream.Stream;
 final class FileExtensionCheck {
     private static final int MAX_CHARACTERS = 120;
 
-    /** Letters and digits after the last dot. "Agenda 3. June" has no such end. */
+    /** A name with an extension. "Agenda 3. June" has none. */
     private static final Pattern EXTENSION = Pattern.compile("(.*)\\.([A-Za-z][A-Za-z0-9]{0,9})");
 
     private static final Pattern UNSAFE =
@@ -20,11 +20,11 @@ final class FileExtensionCheck {
 
     private FileExtensionCheck() {}
 
-    /** Pictures that browsers and phones turn into one of our types, often without a new name. */
+    /** Picture types that browsers and phones convert to ours, often without renaming. */
     private static final Set<String> OTHER_PICTURES =
             Set.of("avif", "bmp", "gif", "heic", "heif", "mpo", "tif", "tiff");
 
-    /** Programs, pages, archives and films. */
+    /** Programs, web pages, archives, audio and video. */
     private static final Set<String> OTHER_FILES =
             Set.of(
                     ("apk app bat bin cmd com cpl deb dll dmg exe hta htm html iso jar js lnk mhtml mjs msi"
@@ -36,10 +36,10 @@ final class FileExtensionCheck {
             Set.of("doc docm docx odp ods odt ppt pptm pptx rtf xls xlsm xlsx".split(" "));
 
     /**
-     * The name under which a file of this type may be downloaded: without folders and characters
-     * that file systems refuse, and with an extension of the type. Empty if the name says that the
-     * file is something else. Pictures may be named like another kind of picture, and office
-     * documents like another office document, because programs mix them up.
+     * The download name for a file of this type: without a path or characters that file systems
+     * refuse, and with the type's extension. Empty if the extension claims a different type. A
+     * picture may have another picture's extension, and an office document another office
+     * extension, because programs mix them up.
      */
     static Optional<String> fitting(FileType type, String name) {
         String plain = UNSAFE.matcher(name.substring(lastFolder(name) + 1)).replaceAll("").strip();

@@ -49,7 +49,7 @@ public enum FileType {
         this.extensions = List.of(extensions);
     }
 
-    /** Tells a picture or a PDF by its first bytes; empty for all other files. */
+    /** Detects a picture or a PDF by its first bytes; empty for all other files. */
     public static Optional<FileType> of(byte[] first) {
         if (begins(first, 0, new byte[] {(byte) 0xff, (byte) 0xd8, (byte) 0xff})) {
             return Optional.of(JPEG);
@@ -63,7 +63,7 @@ public enum FileType {
         return begins(first, 0, ascii("%PDF-")) ? Optional.of(PDF) : Optional.empty();
     }
 
-    /** The type whose extension a name has. The names of stored files always have one. */
+    /** The type for a file name's extension. Stored files always have a known one. */
     public static Optional<FileType> ofName(String name) {
         String extension = name.substring(name.lastIndexOf('.') + 1).toLowerCase(Locale.ROOT);
         return Arrays.stream(values())

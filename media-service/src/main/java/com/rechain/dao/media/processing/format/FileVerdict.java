@@ -4,14 +4,13 @@ package com.rechain.dao.media.processing.format;
 public sealed interface FileVerdict {
     /**
      * The file may be encoded (a picture) or stored as it is (a document).
-     *
-     * @param name the name to show and to download as: without folders, ends as the type does
+     * @param name the display and download name, without a path and with the type's extension
      */
     record Accepted(FileType type, String name) implements FileVerdict {}
 
     /** The file is refused. */
     enum Refused implements FileVerdict {
-        /** The file is no picture or document that we accept. */
+        /** The file is not a supported picture or document. */
         NOT_SUPPORTED,
         /** The file is two types at once, or its name says that it is another type. */
         DISGUISED,
@@ -21,7 +20,7 @@ public sealed interface FileVerdict {
         TOO_MANY_PIXELS,
         /** The file is a PDF with scripts or programs. */
         ACTIVE_CONTENT,
-        /** The file is an office document with macros or programs, or of a format for macros. */
+        /** The file is an office document with macros or programs, or macro-enabled. */
         MACROS,
         /** The file is an office document whose password hides whether it has macros. */
         ENCRYPTED,

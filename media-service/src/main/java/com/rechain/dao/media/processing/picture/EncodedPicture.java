@@ -17,9 +17,8 @@ public record EncodedPicture(int width, int height, String colour, List<Variant>
     }
 
     /**
-     * One file for browsers.
-     *
-     * @param width what it is asked for as: 400, 800 or 1600. It may be narrower itself.
+     * One encoded file.
+     * @param width the nominal width: 400, 800 or 1600. The picture itself may be narrower.
      */
     @SuppressWarnings("ArrayRecordComponent") // Passed on to the store, never compared.
     public record Variant(int width, Format format, byte[] bytes) {}
@@ -37,7 +36,7 @@ public record EncodedPicture(int width, int height, String colour, List<Variant>
             this.contentType = contentType;
         }
 
-        /** How addresses of this format end, without the dot. */
+        /** The URL extension of this format, without the dot. */
         public String suffix() {
             return suffix;
         }

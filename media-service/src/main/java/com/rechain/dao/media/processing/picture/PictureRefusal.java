@@ -2,13 +2,13 @@ package com.rechain.dao.media.processing.picture;
 
 /** Why a received picture was not encoded. */
 public enum PictureRefusal implements PictureOutcome {
-    /** It has more pixels than {@link FileCheck#MAX_PIXELS}. */
+    /** The picture has more pixels than {@link FileCheck#MAX_PIXELS}. */
     TOO_MANY_PIXELS,
-    /** It is incomplete, or its content is not what its header says. */
+    /** The picture is incomplete, or its content contradicts its header. */
     DAMAGED,
-    /** It is none of the pictures that are accepted, or a rare kind of them. */
+    /** The picture's format, or its variant of the format, is not supported. */
     NOT_SUPPORTED,
-    /** It took longer than the limit. */
+    /** Encoding exceeded the time limit. */
     TOO_SLOW,
     /** All decoders were busy for too long. The same picture may be sent again later. */
     BUSY

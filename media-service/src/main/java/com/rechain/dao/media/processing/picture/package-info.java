@@ -1,6 +1,6 @@
 /**
- * Encodes pictures anew, in several widths. {@code pool} runs the processes of {@code worker},
- * which decode them.
+ * Re-encodes pictures in several widths. The package {@code pool} manages the processes that do it,
+ * and {@code worker} is the code that runs in them.
  */
 @NullMarked
 package com.rechain.dao.media.processing.picture;

@@ -1,6 +1,6 @@
 package com.rechain.dao.media.processing.virus;
 
-/** What the virus scanner says about a file. */
+/** The result of a virus scan. */
 public sealed interface ScanResult {
     /** Nothing was found, or no scanner is configured. */
     record Clean() implements ScanResult {}

@@ -15,10 +15,7 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/**
- * Sends files to clamd, by its command {@code INSTREAM}: blocks with their length before them, and
- * an empty one at the end.
- */
+/** Sends files to clamd with {@code INSTREAM}: length-prefixed blocks, then an empty block. */
 @ApplicationScoped
 public class VirusScanner {
     private static final byte[] COMMAND = "zINSTREAM\0".getBytes(UTF_8);

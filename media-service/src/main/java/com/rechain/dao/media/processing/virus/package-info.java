@@ -1,4 +1,4 @@
-/** Asks a virus scanner about received files, if one is configured. */
+/** Scans received files for viruses, if a scanner is configured. */
 @NullMarked
 package com.rechain.dao.media.processing.virus;
 

@@ -10,7 +10,7 @@ import java.time.temporal.ChronoUnit;
 import java.util.Optional;
 import java.util.UUID;
 
-/** Deletes the content of files and uploads that are gone. */
+/** A queue of content to delete from the storage: of removed files and ended uploads. */
 @ApplicationScoped
 public class DiscardedContents {
     private static final Duration LEASE = Duration.ofMinutes(5);
@@ -28,17 +28,17 @@ public class DiscardedContents {
         this.clock = clock;
     }
 
-    /** Notes that content is going to be written, and is to be deleted if it is not kept. */
+    /** Call before writing content: schedules its deletion unless {@link #keep} follows. */
     public void beginWriting(UUID id) {
         add(id, clock.instant().plus(LONGEST_WRITE));
     }
 
-    /** Keeps content that was written, if the current transaction commits. */
+    /** Cancels the deletion of written content, if the current transaction commits. */
     public void keep(UUID id) {
         primary.call(connection -> DiscardedRows.remove(connection, id));
     }
 
-    /** Notes that everything that is stored under {@code id} is to be deleted. */
+    /** Schedules the deletion of everything that is stored under {@code id}. */
     public void add(UUID id) {
         add(id, clock.instant());
     }
@@ -48,10 +48,9 @@ public class DiscardedContents {
     }
 
     /**
-     * Deletes what is due for the longest time. Instances share the work. What fails is tried again
-     * in some minutes, and does not keep back the others.
-     *
-     * @return how many entries were worked through: 1, or 0 if nothing is due
+     * Deletes the content of the oldest due entry. A lease lets instances share the work. A failed
+     * entry is retried after five minutes and does not block the others.
+     * @return the number of entries processed: 1, or 0 if none is due
      */
     public int deleteDue() {
         Instant now = clock.instant().truncatedTo(ChronoUnit.MICROS);

@@ -10,7 +10,7 @@ import java.util.UUID;
 
 /** The rows of the table {@code discarded_content}. */
 final class DiscardedRows {
-    // An entry that is being worked through is worked through again.
+    // Adding an entry that is being processed makes it due again.
     private static final String ADD =
             "INSERT INTO discarded_content (id, due_at) VALUES (?, ?) ON DUPLICATE KEY UPDATE due_at = VALUES(due_at)";
     private static final String DUE =
@@ -27,14 +27,14 @@ final class DiscardedRows {
         return Sql.of("DELETE FROM discarded_content WHERE id = ?").with(id).update(connection);
     }
 
-    /** Removes an entry that was worked through, unless it was added again meanwhile. */
+    /** Removes a processed entry, unless it was added again meanwhile. */
     static int finish(Connection connection, UUID id, Instant reservedUntil) throws SQLException {
         return Sql.of("DELETE FROM discarded_content WHERE id = ? AND due_at = ?")
                 .with(id, reservedUntil)
                 .update(connection);
     }
 
-    /** Reserves the entry that is due for the longest time, until {@code until}. */
+    /** Leases the oldest due entry until {@code until}. */
     static Optional<UUID> claim(Connection connection, Instant now, Instant until)
             throws SQLException {
         Optional<UUID> due = Sql.of(DUE).with(now).first(connection, row -> Columns.id(row, 1));

@@ -1,7 +1,7 @@
 /**
- * The content of files in the storage. It is written before the row of its file. Until that row is
- * there, it is on the list of what {@link com.rechain.dao.media.storage.content.DiscardedContents}
- * deletes, so that a crash leaves nothing behind.
+ * The content of files in the storage. Content is written before the file's row. Until the row
+ * exists, {@link com.rechain.dao.media.storage.content.DiscardedContents} has it scheduled for
+ * deletion, so that a crash leaves nothing behind.
  */
 @NullMarked
 package com.rechain.dao.media.storage.content;

@@ -4,12 +4,12 @@ import com.rechain.dao.platform.problem.Problem;
 
 /** The result of adding a file. */
 public sealed interface AddFileOutcome {
-    /** It is stored. */
+    /** The file was stored. */
     record Added() implements AddFileOutcome {}
 
     /** The same file was added at the same time, by another request. */
     record Present(MediaFile file) implements AddFileOutcome {}
 
-    /** A limit is reached. */
+    /** A quota would be exceeded. */
     record Exceeded(Problem problem) implements AddFileOutcome {}
 }

@@ -15,10 +15,7 @@ import java.util.Optional;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Adds, changes and removes the rows of files, together with the storage that they count against
- * quotas.
- */
+/** Adds, changes and removes the rows of files, and keeps quota usage up to date. */
 @ApplicationScoped
 public class FileCatalogue {
     private final Primary primary;
@@ -50,12 +47,12 @@ public class FileCatalogue {
         return primary.call(connection -> FileRows.find(connection, id));
     }
 
-    /** Those of the files that exist, whatever their state. */
+    /** The existing files with these hashes, whatever their state. */
     public List<MediaFile> find(Collection<String> hashes) {
         return primary.call(connection -> FileRows.find(connection, hashes));
     }
 
-    /** The limit that another file would exceed; empty if there is none. */
+    /** The problem if a file of this size would exceed a quota; empty if it fits. */
     public Optional<Problem> exceeded(UUID personId, @Nullable UUID spaceId, long bytes) {
         return primary.call(connection -> quotas.exceeded(connection, personId, spaceId, bytes));
     }
@@ -86,8 +83,8 @@ public class FileCatalogue {
     }
 
     /**
-     * Keeps a file that was sent again for as long as a new one. Returns false if it is gone
-     * meanwhile.
+     * Renews the retention of a file that was uploaded again. Returns false if the file has been
+     * deleted meanwhile.
      */
     public boolean keep(String hash, UUID senderId) {
         return primary.call(connection -> keep(connection, hash, senderId));
@@ -95,14 +92,14 @@ public class FileCatalogue {
 
     private boolean keep(Connection connection, String hash, UUID senderId) throws SQLException {
         Instant checkAt = nextCheck();
-        // An unused file goes at its second check.
+        // An unused file is deleted at its second check.
         Instant sharedUntil = checkAt.plus(config.unused().pause());
         return FileRows.keep(connection, hash, senderId, checkAt, sharedUntil);
     }
 
     /**
-     * Deletes an unused file for its uploader. Returns false if it stays, because another person
-     * has sent it too and may be about to use it.
+     * Deletes an unused file at its uploader's request. Returns false and keeps it if another user
+     * has uploaded it too and may be about to use it.
      */
     public boolean takeBack(MediaFile file) {
         return primary.transact(connection -> {
@@ -115,16 +112,15 @@ public class FileCatalogue {
         });
     }
 
-    /** Something that must still hold when everything that a change needs is locked. */
+    /** A condition that is checked again once the locks for a change are held. */
     @FunctionalInterface
     public interface Condition {
         boolean holds() throws SQLException;
     }
 
     /**
-     * Deletes a file and its content, without a trace. Must be called in a transaction.
-     *
-     * @return false if {@code condition} does not hold, or if it is gone or removed by a moderator
+     * Deletes a file's row and content. Must be called in a transaction.
+     * @return false if {@code condition} does not hold, or the file is already deleted or banned
      */
     public boolean delete(Connection connection, MediaFile file, Condition condition)
             throws SQLException {
@@ -135,30 +131,28 @@ public class FileCatalogue {
     }
 
     /**
-     * Deletes the content of a file for good. The same file cannot be added again. Must be called
-     * in a transaction.
-     *
-     * @return whether it was there, and not removed before
+     * Deletes a file's content and blocks it from being uploaded again. Must be called in a
+     * transaction.
+     * @return false if the file does not exist or was already banned
      */
     public boolean ban(Connection connection, MediaFile file) throws SQLException {
         lock(connection, file);
         return FileRows.ban(connection, file.id()) && discard(connection, file);
     }
 
-    /** Withholds files of a space. Files of others are left as they are. */
+    /** Hides these files of a space from readers. Files of other spaces are ignored. */
     public void withhold(UUID spaceId, Collection<String> hashes) {
         change(spaceId, hashes, FileState.AVAILABLE, FileState.WITHHELD);
     }
 
-    /** Shows files again that were withheld. */
+    /** Makes withheld files available again. */
     public void release(UUID spaceId, Collection<String> hashes) {
         change(spaceId, hashes, FileState.WITHHELD, FileState.AVAILABLE);
     }
 
     /**
-     * Deletes the pictures for the profile of a person, and removes the person from all other
-     * files. The other services are asked at once whether they use those. Must be called in a
-     * transaction.
+     * Deletes a user's profile pictures and removes the user's id from their other files, whose
+     * usage is checked at once unless they are shared. Must be called in a transaction.
      */
     public void forget(UUID personId) {
         primary.call(connection -> {

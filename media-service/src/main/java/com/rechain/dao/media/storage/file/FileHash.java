@@ -13,8 +13,8 @@ import java.security.MessageDigest;
 import java.util.UUID;
 
 /**
- * Computes the hash with which the key of a file begins. It covers the content and where it was
- * uploaded, so that a key does not reveal what is stored elsewhere.
+ * Computes the hash that starts a file's key. It covers the content and the space or user it was
+ * uploaded to, so that a key does not reveal what is stored elsewhere.
  */
 public final class FileHash {
     private static final String ALPHABET = "abcdefghijklmnopqrstuvwxyz234567";
@@ -25,8 +25,7 @@ public final class FileHash {
 
     /**
      * The hash of a received file.
-     *
-     * @param placeId the space, or the person if it is a picture for a profile
+     * @param placeId the id of the space, or of the user for a profile picture
      */
     public static String of(UUID placeId, Path received) {
         MessageDigest content = Digests.sha256();

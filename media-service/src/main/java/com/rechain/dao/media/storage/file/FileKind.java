@@ -5,8 +5,8 @@ import org.eclipse.microprofile.openapi.annotations.media.Schema;
 /** Whether pages show a file or offer it as a download. */
 @Schema(name = "UploadKind")
 public enum FileKind {
-    /** It is shown. */
+    /** Shown in the page. */
     PICTURE,
-    /** It is a download. */
+    /** Offered as a download. */
     DOCUMENT
 }

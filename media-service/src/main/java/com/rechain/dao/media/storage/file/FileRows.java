@@ -25,7 +25,7 @@ final class FileRows {
                 state, created_at, check_at)
             VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)\
             """;
-    // A file that is sent again will soon be used, so what is known of its use no longer counts.
+    // Resets the usage check of a re-uploaded file, which is likely to be used soon.
     private static final String KEEP =
             """
             UPDATE file SET check_at = ?, unused_since = NULL, shared_until = IF(uploader_id <=> ?, shared_until, ?)
@@ -41,8 +41,8 @@ final class FileRows {
             WHERE id = ? AND state <> 'REMOVED'\
             """;
 
-    // Unused files of a closed account go at the first answer, not at the second one, unless
-    // another person has sent them too.
+    // Sets unused_since, so that a closed account's unused files are deleted at the first check
+    // instead of the second, unless another user has uploaded them too.
     private static final String FORGET =
             """
             UPDATE file SET uploader_id = NULL, name = IF(width IS NULL, name, ''),
@@ -73,8 +73,7 @@ final class FileRows {
 
     /**
      * Adds a file. Returns false if there is one with the same hash.
-     *
-     * @param checkAt when the other services are asked whether they refer to it
+     * @param checkAt when to check whether other services use the file
      */
     static boolean add(Connection connection, MediaFile file, Instant checkAt) throws SQLException {
         FileKey.Picture picture = file.key().picture();
@@ -91,9 +90,9 @@ final class FileRows {
     }
 
     /**
-     * Keeps a file until {@code checkAt} at least. Returns false if it is gone.
-     *
-     * @param sharedUntil until when its uploader cannot take it back, if another person sends it
+     * Keeps a file at least until {@code checkAt}. Returns false if it is deleted or banned.
+     * @param sharedUntil if the sender is not the original uploader, the time until which that
+     * uploader cannot delete the file
      */
     static boolean keep(
             Connection connection, String hash, UUID senderId, Instant checkAt, Instant sharedUntil)
@@ -101,7 +100,7 @@ final class FileRows {
         return Sql.of(KEEP).with(checkAt, senderId, sharedUntil, hash).update(connection) > 0;
     }
 
-    /** Locks a file, and tells whether it stays for another person who has sent it too. */
+    /** Locks a file's row; returns whether another user's recent upload protects it. */
     static boolean lockAndTellIfShared(Connection connection, UUID id, Instant now)
             throws SQLException {
         return Sql.of(SHARED_UNTIL)
@@ -125,7 +124,7 @@ final class FileRows {
         return Sql.of(BAN).with(id).update(connection) > 0;
     }
 
-    /** The pictures for the profile of a person that were not removed by a moderator. */
+    /** A user's profile pictures, except those removed by a moderator. */
     static List<MediaFile> ofProfile(Connection connection, UUID personId) throws SQLException {
         return Sql.of(SELECT)
                 .where("uploader_id = ?", personId)
@@ -134,7 +133,7 @@ final class FileRows {
                 .list(connection, FileRows::read);
     }
 
-    /** Removes a person from their files, which are checked at {@code now}. */
+    /** Removes a user's id from their files; unshared ones become due at {@code now}. */
     static int forget(Connection connection, UUID personId, Instant now) throws SQLException {
         return Sql.of(FORGET).with(now, now, now, now, personId).update(connection);
     }

@@ -4,10 +4,10 @@ package com.rechain.dao.media.storage.file;
 public enum FileState {
     AVAILABLE,
     /**
-     * A moderator has hidden the comment that shows it. As the logo or cover of its space, it can
-     * be read nevertheless.
+     * A moderator has hidden the comment that shows the file. It stays readable if it is also its
+     * space's logo or cover.
      */
     WITHHELD,
-    /** A moderator has removed it for good. Its content is deleted. */
+    /** A moderator has removed the file permanently. Its content is deleted. */
     REMOVED
 }

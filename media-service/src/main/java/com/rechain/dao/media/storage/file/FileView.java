@@ -46,7 +46,7 @@ public record FileView(
                 path(file.key()));
     }
 
-    /** The path of a file that everyone may read, and of every file in texts. */
+    /** The unsigned path of a file: the URL of public files, and the form used in texts. */
     public static String path(FileKey key) {
         return (key.picture() == null ? "/files/" : "/images/") + key;
     }

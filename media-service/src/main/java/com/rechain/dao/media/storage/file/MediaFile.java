@@ -7,9 +7,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A file that was uploaded.
- *
  * @param id names its content in the storage
- * @param spaceId null for a picture for a profile
+ * @param spaceId null for a profile picture
  * @param uploaderId null after the account was closed
  * @param contentType of the received file
  * @param bytes the length of the received file

@@ -15,15 +15,14 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Limits how much a person can upload on one day, and how much the files of a space take up. What
- * counts is the length of the received files.
+ * Limits the bytes that a user can upload per day, and the total size of a space's files. Sizes are
+ * those of the files as uploaded.
  */
 @ApplicationScoped
 public class Quotas {
     private static final long MEGABYTE = 1_000_000;
-    // With INSERT IGNORE, all who wait for a row would share a lock on it. Then each would wait for
-    // the
-    // others before it could change the row: a deadlock.
+    // Not INSERT IGNORE: concurrent transactions would each take a shared lock on the row, and
+    // deadlock when they update it.
     private static final String ADD_PERSON =
             "INSERT INTO daily_usage (account_id, day, bytes) VALUES (?, ?, 0) ON DUPLICATE KEY UPDATE bytes = bytes";
     private static final String OF_PERSON =
@@ -49,7 +48,7 @@ public class Quotas {
         this.clock = clock;
     }
 
-    /** The limit that {@code bytes} more would exceed; empty if there is none. Changes nothing. */
+    /** The problem if {@code bytes} more would exceed a quota, else empty. Changes nothing. */
     Optional<Problem> exceeded(
             Connection connection, UUID personId, @Nullable UUID spaceId, long bytes)
             throws SQLException {
@@ -61,8 +60,8 @@ public class Quotas {
     }
 
     /**
-     * Locks what the person and the space have used, and adds {@code bytes} if no limit is
-     * exceeded. Must be called in a transaction.
+     * Locks the usage rows of the user and the space, and adds {@code bytes}; or returns the
+     * problem if that would exceed a quota. Must be called in a transaction.
      */
     Optional<Problem> use(Connection connection, UUID personId, @Nullable UUID spaceId, long bytes)
             throws SQLException {
@@ -80,20 +79,18 @@ public class Quotas {
         return exceeded;
     }
 
-    /** Locks the usage of a space, which every change of its files does first. */
+    /** Locks a space's usage row, the first lock of an add or delete; returns the bytes used. */
     long lock(Connection connection, UUID spaceId) throws SQLException {
         Sql.of(ADD_SPACE).with(spaceId).update(connection);
         return number(connection, Sql.of(OF_SPACE).with(spaceId).add(LOCK));
     }
 
-    /**
-     * Gives back what a removed file took up in its space. That of the person is not given back.
-     */
+    /** Subtracts a removed file from its space's usage, but not from the user's daily usage. */
     void free(Connection connection, UUID spaceId, long bytes) throws SQLException {
         Sql.of(CHANGE_SPACE).with(-bytes, spaceId).update(connection);
     }
 
-    /** Deletes how much a person has uploaded today. */
+    /** Deletes a user's daily usage row. */
     public void forget(UUID personId) {
         primary.call(connection ->
                 Sql.of("DELETE FROM daily_usage WHERE account_id = ?")

@@ -5,11 +5,10 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A file that can be read, by those who see its space.
- *
+ * A file that can be served to users who may see its space.
  * @param id names its content in the storage
- * @param spaceId null for a picture of a person
- * @param isOpen whether everyone may read it who has its address
+ * @param spaceId null for a profile picture
+ * @param isOpen whether anyone with its URL may read it
  */
 public record ReadableFile(
         UUID id, FileKey key, @Nullable UUID spaceId, String name, boolean isOpen) {}

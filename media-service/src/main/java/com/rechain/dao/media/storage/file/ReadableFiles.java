@@ -16,9 +16,9 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Finds the files that can be read: those that are neither removed nor withheld, and the pictures
- * of a space even if a hidden comment shows them too. It reads from the replica, and asks the
- * primary for what is missing there, because a page shows a picture as soon as it is uploaded.
+ * Finds the files that can be served: those that are neither removed nor withheld, plus a space's
+ * logo and cover even if withheld. Reads the replica and falls back to the primary for missing
+ * keys, because a page shows a picture as soon as it is uploaded.
  */
 @ApplicationScoped
 public class ReadableFiles {
@@ -41,7 +41,7 @@ public class ReadableFiles {
         return find(Set.of(key)).stream().findFirst();
     }
 
-    /** Those of the files that can be read, in no order. */
+    /** The readable files with these keys, in no particular order. */
     public List<ReadableFile> find(Collection<FileKey> keys) {
         List<ReadableFile> found =
                 new ArrayList<>(reads.read(connection -> find(connection, keys)));
@@ -60,7 +60,7 @@ public class ReadableFiles {
         if (keys.isEmpty()) {
             return List.of();
         }
-        // A key with another size or colour is not one of ours.
+        // Drops keys whose hash matches but whose size or colour does not.
         return Sql.of(FIND)
                 .add(Sql.marks(keys.size()), keys.stream().map(FileKey::hash).toArray())
                 .list(connection, ReadableFiles::read)

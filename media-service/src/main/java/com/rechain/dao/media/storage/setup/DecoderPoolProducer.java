@@ -41,7 +41,7 @@ public class DecoderPoolProducer {
         return pool;
     }
 
-    /** Starts the first process while the service starts, which does not wait for it. */
+    /** Starts the first process in the background, without delaying the service's start. */
     void start(@Observes StartupEvent event) {
         Thread.ofVirtual().name("first-decoder").start(this::startFirst);
     }

@@ -5,7 +5,7 @@ import com.rechain.dao.platform.runtime.production.ProductionCheck;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.util.List;
 
-/** Checks that files are stored where they stay, and where all instances find them. */
+/** Checks in production that a durable, shared storage is configured. */
 @ApplicationScoped
 public class StorageCheck implements ProductionCheck {
     private final MediaConfig config;

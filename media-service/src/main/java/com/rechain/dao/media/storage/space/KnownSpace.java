@@ -20,9 +20,8 @@ public record KnownSpace(
         @Nullable String cover) {
 
     /**
-     * A space as user-service describes it.
-     *
-     * @param visibility its name there
+     * Converts a space as user-service describes it.
+     * @param visibility the name of the visibility in user-service
      * @param logo the key of a picture; null if there is none
      * @param cover the key of a picture; null if there is none
      */

@@ -15,7 +15,7 @@ import java.util.Optional;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
-/** Decides who may do what with the files of a space. user-service is asked each time. */
+/** Authorizes uploads and removals in a space. Asks user-service on every request. */
 @ApplicationScoped
 public class SpaceAccess {
     private final UserServiceClient users;
@@ -37,10 +37,9 @@ public class SpaceAccess {
     }
 
     /**
-     * Why {@code caller} may not remove files that others have added; empty if they may: as a
-     * moderator of the space, or as an operator of the platform. Programs never act as operators.
-     *
-     * @param spaceId null for a picture of a person
+     * Why {@code caller} may not remove other users' files; empty for a moderator of the space or
+     * an operator of the platform. API tokens never count as operators.
+     * @param spaceId null for a profile picture
      */
     public Optional<Problem> refusesModerationBy(Caller caller, @Nullable UUID spaceId) {
         Membership membership =
@@ -85,7 +84,7 @@ public class SpaceAccess {
         };
     }
 
-    /** The problem if the space gets no new files. Makes sure that the space is stored here. */
+    /** The problem if the space is closed. Fetches and stores the space if it is unknown. */
     private Optional<Problem> closed(UUID spaceId) {
         Optional<KnownSpace> stored = spaces.find(spaceId);
         if (stored.isPresent()) {
@@ -116,7 +115,7 @@ public class SpaceAccess {
                             space.isClosed(),
                             space.logo(),
                             space.cover()),
-                    // Not now: a change that is being committed would look older than this answer.
+                    // Not the current time, which would make a concurrent change look older.
                     Objects.requireNonNullElse(space.updatedAt(), Instant.EPOCH));
         }
         return found;

@@ -8,7 +8,7 @@ import java.time.Instant;
 import java.util.Optional;
 import java.util.UUID;
 
-/** Stores who can see which space, and its pictures. */
+/** The local copy of each space's visibility, closed flag, logo and cover. */
 @ApplicationScoped
 public class Spaces {
     private static final String ADD =
@@ -30,7 +30,7 @@ public class Spaces {
         this.primary = primary;
     }
 
-    /** Stores how the space was at {@code asOf}, unless something newer is stored. */
+    /** Stores the space's state as of {@code asOf}, unless a newer state is stored. */
     public void store(KnownSpace space, Instant asOf) {
         primary.call(connection -> {
             Sql.of(ADD)
@@ -44,7 +44,7 @@ public class Spaces {
         });
     }
 
-    /** The space, if an event or an upload has told of it. */
+    /** The space, if an event or an earlier lookup has stored it. */
     public Optional<KnownSpace> find(UUID id) {
         return primary.call(connection ->
                 Sql.of(FIND)

@@ -3,9 +3,9 @@ package com.rechain.dao.media.storage.space;
 /** Who can see a space, and so its files. */
 public enum Visibility {
     PUBLIC,
-    /** Everyone who has its address. */
+    /** Anyone with the space's URL. */
     UNLISTED,
-    /** Its members. Names that we do not know count as this. */
+    /** Members only. Unknown visibility names also map to this. */
     PRIVATE;
 
     /** The visibility with this name in user-service. */
@@ -17,7 +17,7 @@ public enum Visibility {
         };
     }
 
-    /** Whether its files need no signature. */
+    /** Whether the space's files can be read without a signature. */
     public boolean isOpen() {
         return this != PRIVATE;
     }

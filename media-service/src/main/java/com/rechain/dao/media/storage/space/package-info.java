@@ -1,6 +1,6 @@
 /**
- * The spaces that files belong to. Events tell who can see a space; whether a person is a member is
- * asked each time.
+ * The spaces that files belong to. Visibility is copied from events; membership is checked with
+ * user-service on every request.
  */
 @NullMarked
 package com.rechain.dao.media.storage.space;

@@ -7,18 +7,14 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Keeps files by name, for all instances of the service.
- *
- * <p>Names are parts of small letters, digits, {@code .}, {@code _} and {@code -}, separated by
- * {@code /}. A part begins with a letter or digit. A name has at most 200 characters. Other names
- * are an {@link IllegalArgumentException}.
- *
+ * Stores files by name, shared by all instances of the service.
+ * <p>A name has at most 200 characters and consists of segments separated by {@code /}. A segment
+ * has lower-case letters, digits, {@code .}, {@code _} and {@code -}, and begins with a letter or
+ * digit. Other names cause an {@link IllegalArgumentException}.
  * <p>All methods block. They throw {@link StoreException} if the storage can't be used.
  */
 public interface FileStore {
-    /**
-     * Stores a file, in place of one with the same name. Readers see the old one or the new one.
-     */
+    /** Stores a file, atomically replacing one with the same name. */
     void put(String name, Path content);
 
     /** Stores a small file, as {@link #put(String, Path)} does. */
@@ -48,7 +44,7 @@ public interface FileStore {
             try {
                 content.close();
             } catch (IOException e) {
-                // It was only read.
+                // Harmless, because the file was only read.
             }
         }
     }

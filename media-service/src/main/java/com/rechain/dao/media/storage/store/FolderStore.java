@@ -22,17 +22,17 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps files in a folder, which several instances may share. A file is written elsewhere first,
- * and then moved to its place.
+ * Stores files in a folder, which several instances may share. Each file is written to a temporary
+ * folder first, and then moved into place.
  */
 public final class FolderStore implements FileStore {
     /** A folder for files that are being written. No name of a stored file begins with a dot. */
     private static final String UNFINISHED = ".unfinished";
 
-    /** Far longer than writing takes. What is older was left by a process that was killed. */
+    /** An unfinished file older than this was left by a killed process. */
     private static final Duration GIVEN_UP = Duration.ofDays(1);
 
-    /** What other programs on the same disk need to go on. */
+    /** The disk space that stays free for other programs. */
     private static final long RESERVE = 64L << 20;
 
     private static final int ATTEMPTS = 100;
@@ -55,7 +55,7 @@ public final class FolderStore implements FileStore {
         this.reserve = reserve;
         try {
             Files.createDirectories(folder);
-            // The folder may be a link. What lies in it may not.
+            // The folder itself may be a symbolic link, but its contents must not be.
             root = folder.toRealPath();
             unfinished = Files.createDirectories(root.resolve(UNFINISHED));
             deleteGivenUp();
@@ -165,9 +165,7 @@ public final class FolderStore implements FileStore {
         }
     }
 
-    /**
-     * Gives a file its name. It keeps it after a power failure, because a database relies on it.
-     */
+    /** Moves a file into place and syncs the folder, because a database row relies on it. */
     private static void publish(Path written, Path file) throws IOException {
         Path folder = file.getParent();
         for (int attempt = 1; ; attempt++) {
@@ -180,7 +178,7 @@ public final class FolderStore implements FileStore {
                         StandardCopyOption.REPLACE_EXISTING);
                 break;
             } catch (NoSuchFileException | FileAlreadyExistsException e) {
-                // The folder was deleted at the same moment, because it was empty.
+                // Another request has just deleted the empty folder; retry.
                 if (attempt == ATTEMPTS) {
                     throw e;
                 }
@@ -194,7 +192,7 @@ public final class FolderStore implements FileStore {
     }
 
     private void deleteGivenUp() throws IOException {
-        // The clock of the disk, which may be another one than ours.
+        // Reads the file system's clock, which may differ from ours.
         Path latest = Files.createFile(unfinished.resolve(Ids.next().toString()));
         long limit = latest.toFile().lastModified() - GIVEN_UP.toMillis();
         Files.delete(latest);
@@ -209,7 +207,7 @@ public final class FolderStore implements FileStore {
 
     private void deleteEmptyFolders(@Nullable Path folder) {
         Path next = folder;
-        // Fails at the first folder that is not empty.
+        // Stops at the first folder that is not empty.
         while (next != null && !next.equals(root) && next.toFile().delete()) {
             next = next.getParent();
         }

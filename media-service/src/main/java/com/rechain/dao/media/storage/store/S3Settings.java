@@ -4,12 +4,11 @@ import java.net.URI;
 import java.util.Optional;
 
 /**
- * Where a bucket is.
- *
- * @param prefix what the names of all objects begin with, such as {@code media/}; may be empty
- * @param endpoint the address of the storage, if it is not that of AWS
- * @param isPathStyle whether the bucket is in the path of the address, and not in its host name
- * @param keys empty to use what the environment provides, such as the role of a pod
+ * The connection settings of an S3 bucket.
+ * @param prefix the prefix of all object names, such as {@code media/}; may be empty
+ * @param endpoint the URL of the storage; empty for AWS
+ * @param isPathStyle whether the bucket name is in the URL's path instead of its host name
+ * @param keys empty to use the environment's credentials, such as the role of a pod
  */
 public record S3Settings(
         String bucket,

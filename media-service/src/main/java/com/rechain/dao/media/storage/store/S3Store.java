@@ -22,7 +22,7 @@ import software.amazon.awssdk.services.s3.model.NoSuchKeyException;
 import software.amazon.awssdk.services.s3.model.S3Exception;
 import software.amazon.awssdk.utils.Md5Utils;
 
-/** Keeps files in a bucket of S3 or of a storage with the same interface. */
+/** Stores files in a bucket of S3 or an S3-compatible storage. */
 public final class S3Store implements FileStore, AutoCloseable {
     private static final Duration CONNECT_LIMIT = Duration.ofSeconds(2);
     private static final Duration ANSWER_LIMIT = Duration.ofSeconds(10);
@@ -44,7 +44,7 @@ public final class S3Store implements FileStore, AutoCloseable {
                 S3Client.builder()
                         .region(Region.of(settings.region()))
                         .forcePathStyle(settings.isPathStyle())
-                        // Other storages than S3 don't know the newer checksums.
+                        // S3-compatible storages don't support the newer checksums.
                         .requestChecksumCalculation(RequestChecksumCalculation.WHEN_REQUIRED)
                         .responseChecksumValidation(ResponseChecksumValidation.WHEN_REQUIRED)
                         .overrideConfiguration(calls -> calls.apiCallTimeout(CALL_LIMIT))
@@ -127,7 +127,7 @@ public final class S3Store implements FileStore, AutoCloseable {
                                         new Entry(
                                                 object.key().substring(prefix.length()),
                                                 object.size()))
-                                // Asks now, so that failures are told as those of this class.
+                                // Fetches all pages now, so that failures become a StoreException.
                                 .toList()
                                 .stream());
     }
@@ -137,7 +137,7 @@ public final class S3Store implements FileStore, AutoCloseable {
         client.close();
     }
 
-    /** A bucket with Object Lock needs a checksum, and MD5 is the one that all makers know. */
+    /** A bucket with Object Lock needs a checksum, and all vendors support MD5. */
     private void put(String name, RequestBody content, String md5) {
         String key = key(name);
         call(

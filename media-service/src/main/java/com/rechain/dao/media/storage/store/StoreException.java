@@ -8,13 +8,13 @@ public class StoreException extends RuntimeException {
 
     private final boolean full;
 
-    /** The message names the cause too, because logs show only the message of passing failures. */
+    /** Appends the cause to the message, because transient failures are logged without it. */
     public StoreException(String message, boolean full, @Nullable Throwable cause) {
         super(cause == null ? message : message + ": " + cause, cause);
         this.full = full;
     }
 
-    /** Whether there is no space left. Otherwise the storage can't be reached, or refuses us. */
+    /** Whether the storage is full, as opposed to unreachable or denying access. */
     public boolean full() {
         return full;
     }

@@ -2,7 +2,7 @@ package com.rechain.dao.media.storage.store;
 
 import java.util.regex.Pattern;
 
-/** Checks the names of stored files, so that none leads out of its folder. */
+/** Validates the names of stored files, to prevent path traversal. */
 final class StoredName {
     private static final int MAX_CHARACTERS = 200;
     private static final Pattern NAME =

@@ -15,8 +15,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * Keeps each part as a file whose name tells where it begins and how long it is. So nothing needs
- * to be locked, and parts that overlap do no harm: they come from the same upload.
+ * Stores each part as a file named after its offset and length, so no locking is needed.
+ * Overlapping parts do no harm, because they come from the same upload.
  */
 public final class StoredParts implements UploadParts {
     private static final Pattern NAME = Pattern.compile(".*/([0-9]{1,18})-([0-9]{1,18})");
@@ -64,7 +64,7 @@ public final class StoredParts implements UploadParts {
         entries(uploadId).forEach(entry -> store.delete(entry.name()));
     }
 
-    /** Copies a part without the bytes at its beginning that are there already. */
+    /** Copies a part, skipping its first bytes if earlier parts have covered them. */
     private void copy(Part part, long skipped, OutputStream out) throws IOException {
         try (FileStore.StoredFile file =
                 store.read(part.name())
@@ -86,7 +86,7 @@ public final class StoredParts implements UploadParts {
         return chain;
     }
 
-    /** The part that leads on the farthest. */
+    /** The part that continues at {@code reached} and extends farthest. */
     private static Optional<Part> next(List<Part> parts, long reached) {
         return parts.stream()
                 .filter(part -> part.offset() <= reached && part.end() > reached)

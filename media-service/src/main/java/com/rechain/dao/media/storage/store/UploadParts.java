@@ -3,18 +3,14 @@ package com.rechain.dao.media.storage.store;
 import java.nio.file.Path;
 import java.util.UUID;
 
-/**
- * Keeps the parts of an upload that is not complete. The parts lie in the shared storage, so every
- * instance can continue.
- */
+/** Stores the parts of an incomplete upload in shared storage, so any instance can resume. */
 public interface UploadParts {
-    /** How many bytes are stored, from the first one without a gap. 0 if there is nothing. */
+    /** The number of contiguous bytes stored from the start; 0 if there are none. */
     long length(UUID uploadId);
 
     /**
-     * Stores the next part. The same part may come again, also at the same time and with another
-     * length, as after a lost connection.
-     *
+     * Stores the next part. After a lost connection the same part may arrive again, even
+     * concurrently and with another length.
      * @param offset where the part begins: at most {@link #length}
      */
     void append(UUID uploadId, long offset, Path part);

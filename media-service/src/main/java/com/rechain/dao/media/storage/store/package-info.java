@@ -1,4 +1,4 @@
-/** Where uploaded files lie. */
+/** The storage backends for uploaded files: a folder or an S3 bucket. */
 @NullMarked
 package com.rechain.dao.media.storage.store;
 

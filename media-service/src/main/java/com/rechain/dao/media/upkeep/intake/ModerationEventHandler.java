@@ -13,8 +13,8 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Withholds the files of a comment that a moderator hides, and shows them again with it. Nothing is
- * deleted.
+ * Withholds a comment's files when a moderator hides it, and releases them when it is shown again.
+ * Nothing is deleted.
  */
 @ApplicationScoped
 public class ModerationEventHandler implements EventHandler {

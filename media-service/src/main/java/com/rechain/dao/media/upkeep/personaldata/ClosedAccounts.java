@@ -8,8 +8,8 @@ import jakarta.enterprise.context.ApplicationScoped;
 import java.util.UUID;
 
 /**
- * Deletes the pictures of a closed account, and the uploads that are not complete. Files in texts
- * stay, but no longer lead to the person. Those that no text uses are removed within minutes.
+ * Deletes a closed account's profile pictures and incomplete uploads. Files used in texts stay, but
+ * are no longer linked to the user. Unused files are removed within minutes.
  */
 @ApplicationScoped
 class ClosedAccounts implements PersonalDataRemoval {

@@ -14,7 +14,7 @@ import java.time.Instant;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
-/** The files that a person has uploaded, with the addresses at which they are. */
+/** Lists a user's files and incomplete uploads for the personal data export. */
 @ApplicationScoped
 class UploadedFiles implements PersonalData {
     private static final String FILES =
@@ -28,7 +28,7 @@ class UploadedFiles implements PersonalData {
             WHERE account_id = ? AND id > ? AND hash IS NULL ORDER BY id LIMIT 1000\
             """;
 
-    /** A file. */
+    /** A file in the export. */
     record OwnFile(
             UUID id,
             @Nullable UUID spaceId,

@@ -1,4 +1,4 @@
-/** What this service stores about a person: handing it out, and removing it. */
+/** Exports and deletes the personal data that this service stores. */
 @NullMarked
 package com.rechain.dao.media.upkeep.personaldata;
 

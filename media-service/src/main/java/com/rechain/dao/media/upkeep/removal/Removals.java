@@ -29,9 +29,9 @@ import org.jboss.logging.Logger;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides who may remove a file, and removes it. People can take back their own files as long as
- * nothing uses them. What a moderator removes is gone for good, and everyone who sees the space is
- * told.
+ * Decides who may remove a file, and removes it. Users can delete their own files while they are
+ * unused. A moderator's removal is permanent, and publishes an event for the space's moderation
+ * log.
  */
 @ApplicationScoped
 class Removals {
@@ -62,9 +62,8 @@ class Removals {
 
     /**
      * Removes a file.
-     *
-     * @param reason needed to remove files of others, and files that are in use
-     * @return why it is not removed; empty if it is
+     * @param reason required to remove other users' files, and files that are in use
+     * @return why the removal was refused; empty if it succeeded
      */
     Optional<Problem> remove(FileKey key, Caller caller, @Nullable String reason) {
         MediaFile file =
@@ -115,7 +114,7 @@ class Removals {
         LOG.infof("User %s has removed the file %s", moderatorId, file.key());
     }
 
-    /** Strangers must not learn whether a private space has a file, which they may have too. */
+    /** Uses one 404 text, so non-members cannot test whether a private space has a file. */
     private static Problem withoutTraces(Problem refusal) {
         return refusal.status() == PlatformProblem.NOT_FOUND.status() ? noSuchFile() : refusal;
     }

@@ -1,4 +1,4 @@
-/** Removes files on request: unused ones of the caller, and all that moderators refuse. */
+/** Removes files on request: a user's own unused files, and any file for a moderator. */
 @NullMarked
 package com.rechain.dao.media.upkeep.removal;
 

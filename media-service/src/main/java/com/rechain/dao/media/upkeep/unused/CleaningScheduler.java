@@ -10,10 +10,7 @@ import jakarta.enterprise.context.ApplicationScoped;
 import java.util.function.IntSupplier;
 import org.jboss.logging.Logger;
 
-/**
- * Removes unused files, uploads that were given up, and content that is not needed, in every
- * instance.
- */
+/** Periodically removes unused files, abandoned uploads and discarded content, on all instances. */
 @ApplicationScoped
 public class CleaningScheduler {
     private static final Logger LOG = Logger.getLogger(CleaningScheduler.class);

@@ -4,8 +4,7 @@ import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A file whose check for use is due.
- *
- * @param unusedSince since when they do not refer to it; null if they did, or were not asked yet
+ * A file whose usage check is due.
+ * @param unusedSince when a check first found it unused; null if it was in use or is unchecked
  */
 record DueFile(String hash, @Nullable Instant unusedSince) {}

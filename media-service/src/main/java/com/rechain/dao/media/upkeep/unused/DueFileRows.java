@@ -9,7 +9,7 @@ import java.util.Collection;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** The columns of the table {@code file} that tell whether a file is used. */
+/** The SQL for the usage checks on the table {@code file}. */
 final class DueFileRows {
     private static final String DUE =
             """
@@ -24,7 +24,7 @@ final class DueFileRows {
 
     private DueFileRows() {}
 
-    /** Reserves up to {@code most} files that are due, until {@code until}. */
+    /** Leases up to {@code most} due files until {@code until}. */
     static List<DueFile> claim(Connection connection, int most, Instant now, Instant until)
             throws SQLException {
         List<DueFile> due =
@@ -45,8 +45,8 @@ final class DueFileRows {
     }
 
     /**
-     * Notes what is known of some files now. Those that were uploaded again since they were
-     * reserved stay as they are.
+     * Stores a check's result and the time of the next check. Skips files that were uploaded again
+     * since they were leased.
      */
     static int note(
             Connection connection,
@@ -63,7 +63,7 @@ final class DueFileRows {
                         .update(connection);
     }
 
-    /** Locks a file. Returns false if it was uploaded again since it was reserved, or is gone. */
+    /** Locks a file's row; false if it was deleted or uploaded again since it was leased. */
     static boolean lock(Connection connection, String hash, Instant reservedUntil)
             throws SQLException {
         return Sql.of(LOCK).with(hash, reservedUntil).first(connection, _ -> true).isPresent();

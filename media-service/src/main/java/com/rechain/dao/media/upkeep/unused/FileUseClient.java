@@ -16,7 +16,7 @@ import org.eclipse.microprofile.rest.client.inject.RestClient;
  */
 @ApplicationScoped
 public class FileUseClient {
-    /** How many files can be asked about at once. */
+    /** The maximum number of files in one request. */
     public static final int MAX_FILES = 500;
 
     private final SpacesApi users;

@@ -14,8 +14,8 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Asks the other services about files, and removes the unused ones. Without an answer, no file is
- * removed.
+ * Asks the other services which files they use, and removes the unused ones. If a service does not
+ * answer, nothing is removed.
  */
 @ApplicationScoped
 public class UnusedFiles {
@@ -42,9 +42,9 @@ public class UnusedFiles {
     }
 
     /**
-     * Checks some of the files that are due. Instances share the work.
-     *
-     * @return how many were checked
+     * Checks a batch of due files, and deletes those found unused for the second time. A lease lets
+     * instances share the work.
+     * @return how many files were checked
      */
     int check() {
         Instant now = clock.instant().truncatedTo(ChronoUnit.MICROS);

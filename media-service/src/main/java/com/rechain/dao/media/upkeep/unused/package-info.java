@@ -1,6 +1,6 @@
 /**
- * Removes files that no text, person or space uses. Each file is asked about twelve hours after its
- * upload, and then twice a day. One that is unused twice in a row is removed.
+ * Removes files that no text, user or space uses. Each file is checked twelve hours after its
+ * upload, and then twice a day. A file that is unused at two checks in a row is removed.
  */
 @NullMarked
 package com.rechain.dao.media.upkeep.unused;

@@ -18,7 +18,7 @@ import java.time.Duration;
 import java.time.Instant;
 import org.jboss.logging.Logger;
 
-/** Writes bodies to the disk, so that their length does not matter for the memory. */
+/** Streams request bodies to disk, so that memory use does not depend on their size. */
 @ApplicationScoped
 public class BodyReceiver {
     /** The largest file that can be uploaded. */
@@ -26,7 +26,7 @@ public class BodyReceiver {
 
     private static final Logger LOG = Logger.getLogger(BodyReceiver.class);
     private static final int BUFFER = 65_536;
-    // Less than the limit of the HTTP server, which would end the connection without a reason.
+    // Below the HTTP server's limit, at which it would disconnect without an error.
     private static final long MAX_SKIPPED = LARGEST + 1_000_000;
 
     private final CurrentVertxRequest request;
@@ -40,12 +40,11 @@ public class BodyReceiver {
     }
 
     /**
-     * Writes the next {@code most} bytes, or fewer if the body ends before. If it fails, {@code
-     * target} has what has arrived.
-     *
+     * Writes the next {@code most} bytes, or fewer if the body ends first. After a failure, {@code
+     * target} holds the bytes received so far.
      * @return how many bytes were written
      * @throws ProblemException {@code request-timeout} if the connection is lost or the body takes
-     *     too long, {@code storage-unavailable} if the disk is full
+     * too long, {@code storage-unavailable} if the disk is full
      */
     public long receive(InputStream body, Path target, long most) {
         try (OutputStream out = Files.newOutputStream(target)) {
@@ -74,7 +73,7 @@ public class BodyReceiver {
         return written;
     }
 
-    /** Whether nothing more comes. */
+    /** Whether the body has ended. Consumes one byte if it has not. */
     public boolean isAtEnd(InputStream body) {
         return read(body, new byte[1], 1) < 0;
     }
@@ -91,9 +90,9 @@ public class BodyReceiver {
     }
 
     /**
-     * Reads the rest of a body whose request is refused. Many clients read the answer only when
-     * they have sent everything. If there is too much to come, the connection ends after the
-     * answer. Nothing is stored, because {@link UploadSlots} does not limit the number of refusals.
+     * Drains the body of a refused request, because many clients read the response only after they
+     * have sent everything. If the body is too long, closes the connection after the response.
+     * Stores nothing, because {@link UploadSlots} does not limit refused requests.
      */
     public void skip(InputStream body) {
         try {
@@ -106,7 +105,7 @@ public class BodyReceiver {
         closeAfterAnswer();
     }
 
-    /** Ends the connection after the answer, because the rest of the body is not read. */
+    /** Closes the connection after the response, because the body is not fully read. */
     public void closeAfterAnswer() {
         RoutingContext current = request.getCurrent();
         current.response().putHeader("Connection", "close");

@@ -5,7 +5,7 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/** A place on the local disk for a file that is being received. Closing deletes the file. */
+/** A temporary file for an upload that is being received. Closing deletes it. */
 public final class TemporaryFile implements AutoCloseable {
     private final Path folder;
 

@@ -10,7 +10,7 @@ import jakarta.ws.rs.core.Response;
 import java.util.concurrent.Semaphore;
 import java.util.function.Supplier;
 
-/** Limits how many files an instance receives at the same time, and so how much disk they need. */
+/** Limits an instance's concurrent uploads, and with that the disk space they need. */
 @ApplicationScoped
 public class UploadSlots {
     private final BodyReceiver receiver;
@@ -26,7 +26,7 @@ public class UploadSlots {
                 .register(metrics);
     }
 
-    /** Runs {@code reception}, or answers 503 if too many others run. */
+    /** Runs {@code reception}, or responds with 503 if all slots are taken. */
     public Response run(Supplier<Response> reception) {
         if (!free.tryAcquire()) {
             receiver.closeAfterAnswer();

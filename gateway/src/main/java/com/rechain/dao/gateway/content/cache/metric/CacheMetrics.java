@@ -20,7 +20,7 @@ public final class CacheMetrics {
     private final Counter purgesOfAll;
     private final Counter evictions;
 
-    // A meter that is pushed as deltas tells only its last interval, so the totals are kept here.
+    // Meters pushed as deltas keep only their last interval, so totals are kept here.
     private final LongAdder hitCount = new LongAdder();
     private final LongAdder missCount = new LongAdder();
     private final LongAdder loadCount = new LongAdder();

@@ -4,8 +4,8 @@ import io.vertx.core.http.HttpHeaders;
 import java.util.Locale;
 
 /**
- * What the cache did for a request. The names appear in metrics, the fields in the {@code
- * Cache-Status} header (RFC 9211).
+ * How the cache handled a request. The constant's name appears in metrics, and its text in the
+ * {@code Cache-Status} header (RFC 9211).
  */
 public enum CacheResult {
     /** Sent a fresh response. */
@@ -41,7 +41,7 @@ public enum CacheResult {
         return field;
     }
 
-    /** The same for a response that has been stale for {@code seconds}. */
+    /** The {@code Cache-Status} value for a response that is {@code seconds} stale. */
     public CharSequence field(long seconds) {
         return field + "; ttl=-" + seconds;
     }

@@ -1,4 +1,4 @@
-/** What the micro-cache did, counted for metrics and operators. */
+/** Metrics and statistics of the micro-cache. */
 @NullMarked
 package com.rechain.dao.gateway.content.cache.metric;
 

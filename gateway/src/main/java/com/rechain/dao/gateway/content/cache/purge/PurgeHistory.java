@@ -61,7 +61,7 @@ public final class PurgeHistory {
                 return true;
             }
         }
-        // Read after the tags: they are deleted only once this has been written.
+        // Read after the tags, because outdateAll writes this before it clears them.
         return lastOfAll > number;
     }
 

@@ -10,6 +10,6 @@ public interface PurgeTarget {
     /** Outdates all responses. */
     void purgeAll();
 
-    /** Says whether purges are received from now on, or may be missed. */
+    /** Called with true while purges are received, and with false if they may be missed. */
     void setPurgesReceived(boolean received);
 }

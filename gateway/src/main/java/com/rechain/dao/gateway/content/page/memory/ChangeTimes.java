@@ -6,7 +6,7 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.LongSupplier;
 
-/** Remembers when the gateway last heard that a tag was invalidated. Thread-safe. */
+/** Records when the gateway last received an invalidation for each tag. Thread-safe. */
 final class ChangeTimes {
     static final int MAX_TAGS = 100_000;
 
@@ -49,7 +49,7 @@ final class ChangeTimes {
                 return true;
             }
         }
-        // Read after the tags: they are deleted only once this has been written.
+        // Read after the tags, because this time is written before the tags are cleared.
         return ofAll - time >= 0;
     }
 }

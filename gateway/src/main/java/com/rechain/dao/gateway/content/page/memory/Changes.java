@@ -11,14 +11,17 @@ import java.util.Objects;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 
-/** What the gateway has heard of changes, and whether it is sure to have heard them all. */
+/**
+ * Tracks the invalidations that the gateway has received, and the leases that guarantee that it has
+ * missed none.
+ */
 public final class Changes {
-    /** The services whose answers are kept. */
+    /** The services whose responses are cached. */
     static final List<Service> SERVICES = List.of(Service.USER, Service.PROPOSAL, Service.VOTING);
 
     /**
-     * The instances of a service hear of a change at other moments than the gateway. Until their
-     * leases have ended, they may give the old answer.
+     * A service's instances may receive an invalidation later than the gateway, so they may return
+     * old data for up to one lease length.
      */
     private static final long SETTLING = AnnouncementLease.LENGTH.toNanos();
 
@@ -34,7 +37,7 @@ public final class Changes {
         this.nanos = nanos;
         times = new ChangeTimes(nanos);
         members = new MemberWatch(nanos, times::changed);
-        // A lease watches the instances of one service. Its instants are those of our own clock.
+        // One lease per service. Its instants come from the nanosecond clock, not wall time.
         for (Service service : SERVICES) {
             leases.put(
                     service,
@@ -57,12 +60,15 @@ public final class Changes {
         times.allChanged();
     }
 
-    /** Whether the gateway has both leases. Without them, nothing in its memory may be used. */
+    /**
+     * Whether the leases for user-service and for memberships are both valid. If not, cached parts
+     * must not be used.
+     */
     public boolean areKnown() {
         return lease(Service.USER).isSettled() && members.isCurrent();
     }
 
-    /** Whether an answer that was requested at {@code askedAt} has all changes of its tags. */
+    /** Whether a response requested at {@code askedAt} reflects all changes to its tags. */
     boolean isCurrent(Service service, long askedAt, List<String> tags) {
         long completeSince = lease(service).completeSince();
         return completeSince != Long.MAX_VALUE

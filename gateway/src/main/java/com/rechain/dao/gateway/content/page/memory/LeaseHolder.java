@@ -10,9 +10,9 @@ import java.util.function.BiConsumer;
 import java.util.stream.Stream;
 
 /**
- * Takes part in the announcements as the instances of the services do: it beats, and acknowledges
- * the changes of members. It also listens to the invalidations of the services. Used on one event
- * loop only.
+ * Keeps the gateway's cache leases valid with the protocol that service instances use: sends
+ * heartbeats and acknowledges membership changes. Also receives the services' invalidations. Used
+ * on one event loop only.
  */
 public final class LeaseHolder implements Subscriber {
     private static final String FLUSH = "cache:";
@@ -30,7 +30,7 @@ public final class LeaseHolder implements Subscriber {
         this.publish = publish;
     }
 
-    /** All must share one connection, and be subscribed in this order. */
+    /** These subscribers must share one connection, and be subscribed in this order. */
     public List<Subscriber> subscribers() {
         return Stream.<Subscriber>concat(
                         Changes.SERVICES.stream()
@@ -59,7 +59,7 @@ public final class LeaseHolder implements Subscriber {
         }
     }
 
-    /** Says goodbye, so that no change waits for the end of this lease. */
+    /** Releases the lease, so that no change has to wait for it to expire. */
     @Override
     public void stop() {
         setConnected(false);

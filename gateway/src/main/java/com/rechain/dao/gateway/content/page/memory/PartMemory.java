@@ -14,10 +14,9 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps the answers that services have marked, and gives each only to the readers that its mark
- * names. Shared by all event loops; never blocks.
- *
- * @param <T> what is kept of an answer
+ * Caches the responses that services mark as cacheable, and serves each only to the readers that
+ * its {@link PartMark} allows. Shared by all event loops; never blocks.
+ * @param <T> the cached form of a response
  */
 public final class PartMemory<T> {
     private static final long LAG = TimeUnit.SECONDS.toNanos(1);
@@ -28,16 +27,15 @@ public final class PartMemory<T> {
     private final Cache<Key, Kept<T>> entries;
 
     /**
-     * Who asks.
-     *
+     * The user who requests a part.
      * @param memberOf the space of the page, if the caller is known to be a member of it
      */
     public record Reader(UUID userId, @Nullable String memberOf) {}
 
-    /** When and from whom an answer was requested, and what the service allows. */
+    /** Which service a response came from, when it was requested, and its caching rules. */
     public record Source(Service service, long askedAt, PartMark mark) {}
 
-    /** Without a user, it is the key of an answer that several readers share. */
+    /** A cache key; {@code userId} is null for a response that several readers share. */
     private record Key(@Nullable UUID userId, String address) {}
 
     private record Kept<T>(T value, Source source, List<String> tags) {}
@@ -62,7 +60,7 @@ public final class PartMemory<T> {
         return changes.now();
     }
 
-    /** Keeps the answer that {@code userId} has got. */
+    /** Caches a response that was fetched for {@code userId}. */
     public void keep(String address, UUID userId, T value, Source source) {
         if (!Changes.SERVICES.contains(source.service())) {
             return;
@@ -77,7 +75,7 @@ public final class PartMemory<T> {
         }
     }
 
-    /** The answer, if it is current and the service would give it to this reader. */
+    /** The cached response, if it is current and this reader may see it; else null. */
     public @Nullable T find(String address, Reader reader) {
         Kept<T> kept = entries.getIfPresent(new Key(null, address));
         if (kept == null) {
@@ -88,13 +86,13 @@ public final class PartMemory<T> {
         return kept != null && changes.areKnown() && isCurrent(kept) ? kept.value() : null;
     }
 
-    /** The space whose members share the answer, however old it is; null if that is not known. */
+    /** The space whose members share the cached response, even if stale; null if unknown. */
     public @Nullable String spaceOf(String address) {
         Kept<T> kept = entries.getIfPresent(new Key(null, address));
         return kept == null ? null : kept.source().mark().readers();
     }
 
-    /** The memory in use. */
+    /** The approximate size of the cache in bytes. */
     public long bytes() {
         return entries.policy().eviction().orElseThrow().weightedSize().orElse(0);
     }

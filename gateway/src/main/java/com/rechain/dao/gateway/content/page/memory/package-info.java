@@ -1,4 +1,4 @@
-/** Keeps the parts of pages for as long as the gateway is sure to hear of their changes. */
+/** Caches the parts of pages, and uses them only while no invalidation can be missed. */
 @NullMarked
 package com.rechain.dao.gateway.content.page.memory;
 

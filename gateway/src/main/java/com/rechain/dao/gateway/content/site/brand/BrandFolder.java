@@ -26,7 +26,7 @@ final class BrandFolder {
     private static final Pattern TEXT =
             Pattern.compile("(imprint|privacy|terms)([._-][a-z]{2})?(\\.(md|markdown|txt))+");
 
-    /** What systems put into folders, and notes about the folder. */
+    /** Hidden files, readmes and files that operating systems create. */
     private static final Pattern IGNORED =
             Pattern.compile("\\..*|readme.*|thumbs\\.db|desktop\\.ini");
 

@@ -10,18 +10,18 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import javax.imageio.ImageIO;
 
-/** A picture of an operator: a logo or an icon. */
+/** An operator's logo or icon. */
 interface BrandPicture {
-    /** The width, if the height is 1. */
+    /** The aspect ratio: width divided by height. */
     double ratio();
 
-    /** The ending of the file for browsers: {@code svg} or {@code png}. */
+    /** The extension of the file that is served: {@code svg} or {@code png}. */
     String ending();
 
-    /** The file for browsers. */
+    /** The content of the file that is served. */
     byte[] content();
 
-    /** Draws the whole picture into {@code area}, which has its ratio. */
+    /** Draws the whole picture into {@code area}, which has the same aspect ratio. */
     void draw(Graphics2D target, Rectangle2D area);
 
     /** Reads a file whose name ends with {@code svg} or {@code png}. */
@@ -30,11 +30,10 @@ interface BrandPicture {
     }
 
     /**
-     * An icon for the home screens of phones, as PNG. Those cut the corners and show no transparent
-     * areas, so that the ground is white.
-     *
+     * A PNG icon for phones' home screens. The background is white, because phones crop the corners
+     * and do not show transparency.
      * @param size width and height
-     * @param part how much of the width or the height the picture takes
+     * @param part the fraction of the width or height that the picture fills
      */
     default byte[] icon(int size, double part) {
         BufferedImage icon = new BufferedImage(size, size, BufferedImage.TYPE_INT_RGB);
@@ -51,7 +50,7 @@ interface BrandPicture {
         return png(icon);
     }
 
-    /** The file of {@code image}. */
+    /** Encodes {@code image} as PNG. */
     static byte[] png(BufferedImage image) {
         ByteArrayOutputStream file = new ByteArrayOutputStream();
         try {

@@ -6,11 +6,10 @@ import com.rechain.dao.platform.brand.Rgb;
 /**
  * The shades of the brand colour for one theme. The hue stays, and the lightness changes just
  * enough to keep all text readable.
- *
  * @param primary for links, lines and marks
- * @param strong the same under the mouse
- * @param onPrimary for text on both of them
- * @param soft for areas behind text
+ * @param strong the primary colour on hover
+ * @param onPrimary for text on {@code primary} and {@code strong}
+ * @param soft for backgrounds behind text
  */
 record BrandShades(Rgb primary, Rgb strong, Rgb onPrimary, Rgb soft) {
     private static final double STRONGER = 0.07;
@@ -23,9 +22,9 @@ record BrandShades(Rgb primary, Rgb strong, Rgb onPrimary, Rgb soft) {
     }
 
     /**
-     * @param lighter whether text is lighter than the ground
-     * @param soft the lightness of soft areas
-     * @param pale how colourful they may be
+     * @param lighter whether text is lighter than the background
+     * @param soft the lightness of soft backgrounds
+     * @param pale the maximum chroma of soft backgrounds
      */
     private static BrandShades of(
             Oklch seen, ThemeBackground ground, boolean lighter, double soft, double pale) {

@@ -17,17 +17,17 @@ import java.util.stream.Collectors;
  * whose names change with their content, so that browsers can cache them.
  */
 public final class BrandedSite {
-    /** The height of a logo in the header. Its place is kept until it is loaded. */
+    /** The logo's height in the header, which reserves its space while it loads. */
     private static final int LOGO_HEIGHT = 36;
 
-    /** Icons reach to the edges, but logos need room around them. */
+    /** The fraction of an icon that a logo fills, which leaves a margin around it. */
     private static final double PART_OF_LOGO = 0.8;
 
     private final BrandConfig config;
     private final BrandFolder folder;
     private final SiteFiles files;
 
-    /** Files that the app also needs without a connection. */
+    /** The paths of the added files that the service worker caches for offline use. */
     private final List<String> kept = new ArrayList<>();
 
     private BrandedSite(BrandConfig config, BrandFolder folder, SiteFiles files) {
@@ -37,10 +37,9 @@ public final class BrandedSite {
     }
 
     /**
-     * The files of the app with the look of {@code config}. Throws an exception that says why if a
-     * file of the operator cannot be used.
-     *
-     * @param files by path; compressed ones stand beside theirs
+     * Applies the branding in {@code config} to the app's files. Throws with an explanation if one
+     * of the operator's files cannot be used.
+     * @param files by path, including the precompressed variants
      */
     public static Map<String, byte[]> of(Map<String, byte[]> files, BrandConfig config) {
         BrandFolder folder = BrandFolder.read(config.folder().map(Path::of));
@@ -62,7 +61,7 @@ public final class BrandedSite {
         return files.all();
     }
 
-    /** What the app shows in its header and footer; {@code brand.ts} reads it. */
+    /** The brand data for the app's header and footer; {@code brand.ts} reads it. */
     private ObjectNode data(String name) {
         ObjectNode data = SiteHead.object().put("name", name);
         folder.picture("logo")
@@ -87,7 +86,7 @@ public final class BrandedSite {
         return data;
     }
 
-    /** The path of an icon, made from the logo if the operator has no other. */
+    /** Adds an icon, made from the logo if the operator has none, and returns its path. */
     private Optional<String> icon(int size) {
         return folder.picture("icon")
                 .map(icon -> icon.icon(size, 1))
@@ -102,8 +101,8 @@ public final class BrandedSite {
     }
 
     /**
-     * Browsers load the app anew when the worker has changed. So it names the files of the
-     * operator, and the version of the document, whose address stays the same.
+     * Adds the operator's files and a hash of the document to the service worker. Browsers reload
+     * the app only when the worker changes, because the document's URL stays the same.
      */
     private String worker(String code) {
         String list = "const FILES=[";

@@ -14,7 +14,7 @@ import javax.imageio.stream.ImageInputStream;
 record PngPicture(BufferedImage image) implements BrandPicture {
     private static final long MAX_PIXELS = 16_000_000;
 
-    /** Enough for the sharpest screens: the header has 36 pixels for it. */
+    /** The maximum height in pixels: four times the header's 36, for high-density screens. */
     private static final int HIGHEST = 144;
 
     static PngPicture read(String name, byte[] file) {

@@ -28,7 +28,7 @@ public final class SiteFiles {
         return Map.copyOf(files);
     }
 
-    /** Adds a file that browsers can keep, and returns its path. */
+    /** Adds a file under a content-hashed name, so it can be cached; returns its path. */
     String add(String name, String ending, byte[] content) {
         String path = "/assets/%s-%s.%s".formatted(name, hash(content), ending);
         files.put(path, content);
@@ -38,7 +38,7 @@ public final class SiteFiles {
         return path;
     }
 
-    /** Changes a text that the app has. */
+    /** Edits an existing text file, and replaces its compressed variants. */
     public void change(String path, UnaryOperator<String> change) {
         byte[] content = change.apply(text(path)).getBytes(UTF_8);
         files.put(path, content);
@@ -54,7 +54,7 @@ public final class SiteFiles {
         return new String(content, UTF_8);
     }
 
-    /** A short name for {@code content}. */
+    /** A short hash of {@code content}, for file names. */
     static String hash(byte[] content) {
         byte[] hash = Digests.sha256().digest(content);
         return HexFormat.of().formatHex(hash, 0, HASH_BYTES);

@@ -9,19 +9,18 @@ import java.util.Optional;
 
 /**
  * Writes the operator's name, icon and colours into the HTML head and the manifest of the web app.
- *
- * @param name what people call the platform
- * @param icon the path of the icon with 192 pixels, if the operator has one
- * @param largeIcon the same with 512 pixels
- * @param styles the path of the colours, if the operator has set one
+ * @param name the platform's display name
+ * @param icon the path of the 192-pixel icon, if the operator has one
+ * @param largeIcon the path of the 512-pixel icon, if the operator has one
+ * @param styles the path of the style sheet, if the operator has set a colour
  */
 record SiteHead(
         String name, Optional<String> icon, Optional<String> largeIcon, Optional<String> styles) {
     private static final ObjectMapper JSON = new ObjectMapper();
 
     /**
-     * @param page the document as it was built
-     * @param data for the app; browsers do not run it
+     * @param page the unbranded HTML document
+     * @param data brand data for the app, embedded as JSON
      */
     String document(String page, ObjectNode data) {
         String named =
@@ -38,7 +37,7 @@ record SiteHead(
                         .orElse(named);
         String sheet =
                 styles.map("  <link rel=\"stylesheet\" href=\"%s\">\n"::formatted).orElse("");
-        // A name must not end the element.
+        // Escapes '<', so that a name cannot close the script element.
         String json = UncheckedJson.text(JSON, data).replace("<", "\\u003c");
         return replaced(
                 marked,
@@ -49,9 +48,7 @@ record SiteHead(
                         + "</script>\n</head>");
     }
 
-    /**
-     * @param manifest as it was built
-     */
+    /** Returns the web app manifest with the operator's name, colour and icons. */
     String manifest(String manifest, Optional<Rgb> color) {
         try {
             ObjectNode changed = JSON.readValue(manifest, ObjectNode.class);

@@ -16,7 +16,7 @@ final class StyleSheet {
                 .collect(Collectors.joining());
     }
 
-    // More exact than the selectors of the app, so that the order of the sheets does not matter.
+    // The selector is more specific than the app's, so style sheet order does not matter.
     private static String rule(String theme, BrandShades shades, ButtonColors button) {
         return """
         html:root[data-theme="%s"] {

@@ -26,7 +26,7 @@ import javax.xml.stream.events.XMLEvent;
 record SvgPicture(SVGDocument document, String source, double ratio) implements BrandPicture {
     private static final QName ROOT = new QName("http://www.w3.org/2000/svg", "svg");
 
-    /** It names the encoding that the file had. */
+    /** The XML declaration, which is removed because it names the original encoding. */
     private static final Pattern DECLARATION = Pattern.compile("^\\s*<\\?xml[^>]*\\?>\\s*");
 
     private static final int SAMPLE = 64;
@@ -48,7 +48,7 @@ record SvgPicture(SVGDocument document, String source, double ratio) implements 
         return picture;
     }
 
-    /** Reads the whole file, because browsers show nothing if any part of it is wrong. */
+    /** Parses the whole file, because browsers show nothing if any part is malformed. */
     private static StartElement root(String name, String source) {
         try {
             XMLEventReader events = events(source);
@@ -87,13 +87,13 @@ record SvgPicture(SVGDocument document, String source, double ratio) implements 
         return isLength(root, "width") && isLength(root, "height");
     }
 
-    /** A part of the page, such as 100 %, says nothing about the picture. */
+    /** A percentage does not count, because it says nothing about the picture's own size. */
     private static boolean isLength(StartElement root, String attribute) {
         Attribute value = root.getAttributeByName(new QName(attribute));
         return value != null && !value.getValue().strip().endsWith("%");
     }
 
-    /** Some drawing programs declare entities of their own; nothing is loaded from elsewhere. */
+    /** Allows internal entities, which some editors declare, but loads no external ones. */
     private static XMLEventReader events(String source) throws XMLStreamException {
         XMLInputFactory factory = XMLInputFactory.newDefaultFactory();
         factory.setProperty(XMLInputFactory.IS_SUPPORTING_EXTERNAL_ENTITIES, false);

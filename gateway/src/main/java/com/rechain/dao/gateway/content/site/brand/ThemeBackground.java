@@ -20,12 +20,12 @@ enum ThemeBackground {
         this.texts = texts.stream().map(Rgb::of).toList();
     }
 
-    /** The areas that text stands on: ground, surface and sunken. */
+    /** The background colours: the design tokens ground, surface and sunken. */
     List<Rgb> areas() {
         return areas;
     }
 
-    /** The colours of other text: ink and quiet. */
+    /** The normal text colours: the design tokens ink and quiet. */
     List<Rgb> texts() {
         return texts;
     }

@@ -1,6 +1,6 @@
 package com.rechain.dao.gateway.content.site.brand;
 
-/** A file of the operator cannot be used. The gateway does not start, and this says why. */
+/** Thrown if a brand file cannot be used; stops the gateway's start and says why. */
 final class UnusableFileException extends RuntimeException {
     private static final long serialVersionUID = 1;
 

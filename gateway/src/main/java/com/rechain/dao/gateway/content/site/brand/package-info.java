@@ -1,9 +1,9 @@
 /**
- * Gives the web app the look of an operator. {@link
- * com.rechain.dao.gateway.content.site.brand.BrandFolder} reads the files, and refuses those that
- * cannot be used, so that a mistake shows at the start. {@link
- * com.rechain.dao.gateway.content.site.brand.BrandShades} finds the colours, and {@link
- * com.rechain.dao.gateway.content.site.brand.BrandedSite} writes all of it into the files of the
+ * Applies an operator's branding to the web app. {@link
+ * com.rechain.dao.gateway.content.site.brand.BrandFolder} reads the files and rejects unusable
+ * ones, so that mistakes show at startup. {@link
+ * com.rechain.dao.gateway.content.site.brand.BrandShades} derives the colours, and {@link
+ * com.rechain.dao.gateway.content.site.brand.BrandedSite} writes everything into the files of the
  * app.
  */
 @NullMarked

@@ -26,7 +26,7 @@ public final class HttpClients {
 
     public HttpClients(Vertx vertx, DeadlineConfig deadlines, ResilienceConfig resilience) {
         for (Traffic traffic : Traffic.values()) {
-            // The limit of an instance is checked before, so no request ever waits for the pool.
+            // The instance's limit is checked first, so no request ever waits for the pool.
             PoolOptions pool = new PoolOptions().setHttp1MaxSize(max(resilience, traffic));
             HttpClient client = vertx.createHttpClient(options(deadlines, traffic), pool);
             // A failed connection is reported to the request that uses it. Idle ones do not matter.
@@ -58,16 +58,16 @@ public final class HttpClients {
 
     private static HttpClientOptions options(Traffic traffic) {
         HttpClientOptions options = new HttpClientOptions();
-        // If a caller is slow, old events must not fill the buffers of the connection: the service
-        // skips those that it has not sent yet.
+        // A small buffer keeps old events from piling up for a slow caller, because the service can
+        // only skip events that it has not sent yet.
         return traffic == Traffic.STREAM ? options.setReceiveBufferSize(STREAM_BUFFER) : options;
     }
 
     static HttpClientOptions options(DeadlineConfig deadlines, Traffic traffic) {
         long responseTime = deadlines.responseMillis(traffic) + 1_000;
         long readIdle = deadlines.silenceMillis(traffic);
-        // The idle time counts from the last response. A request that takes a connection out of the
-        // pool must still have the full time until its own response.
+        // The read timeout counts from the last response, so the keep-alive must end early enough
+        // to leave a pooled connection the full response time.
         long keepAlive = Math.min(LONGEST_KEEP_ALIVE_SECONDS, (readIdle - responseTime) / 1_000);
         return options(traffic)
                 .setConnectTimeout((int) deadlines.connect().toMillis())

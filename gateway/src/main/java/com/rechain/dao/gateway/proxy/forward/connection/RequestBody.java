@@ -39,7 +39,7 @@ public final class RequestBody {
         return complete;
     }
 
-    /** Whether it is waiting for the caller, not for the instance. */
+    /** Whether the transfer is waiting for the caller, not for the instance. */
     public boolean awaitsCaller() {
         return !complete && !paused;
     }

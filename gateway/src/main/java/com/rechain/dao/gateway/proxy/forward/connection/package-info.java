@@ -1,9 +1,8 @@
 /**
- * What lies between the gateway and an instance: the {@link
+ * The transport between the gateway and an instance: the {@link
  * com.rechain.dao.gateway.proxy.forward.connection.HttpClients connections}, the {@link
  * com.rechain.dao.gateway.proxy.forward.connection.RequestBody body} that is streamed over them,
- * and {@link com.rechain.dao.gateway.proxy.forward.connection.DeadlineConfig how long} that may
- * take.
+ * and the {@link com.rechain.dao.gateway.proxy.forward.connection.DeadlineConfig timeouts}.
  */
 @NullMarked
 package com.rechain.dao.gateway.proxy.forward.connection;

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 
-/** Knows which header fields the gateway does not pass on. */
+/** Decides which header fields the gateway does not pass on. */
 public final class DroppedHeaders {
     /** Valid for one connection only: RFC 9110, 7.6.1, and older ones that are still sent. */
     private static final HeaderNameSet HOP_BY_HOP =
@@ -25,8 +25,8 @@ public final class DroppedHeaders {
                     "HTTP2-Settings");
 
     /**
-     * Set by the gateway itself, or able to make a service handle another request than the one that
-     * was checked.
+     * Headers that the gateway sets itself, or that could make a service handle a different request
+     * than the one that was checked.
      */
     private static final HeaderNameSet OURS =
             HeaderNameSet.of(
@@ -51,7 +51,7 @@ public final class DroppedHeaders {
     private static final List<String> OUR_PREFIXES =
             List.of("X-Forwarded-", "X-User-", "X-Original-", "X-Envoy-", "Dao-Internal-");
 
-    /** Reveals internals; {@code Cache-Tag} is meant for the micro-cache only. */
+    /** Response headers that reveal internals; {@code Cache-Tag} is for the micro-cache. */
     private static final HeaderNameSet REVEALING =
             HeaderNameSet.of("Server", "X-Powered-By", "Via", "Cache-Tag", RequestIds.HEADER);
 

@@ -15,7 +15,7 @@ final class HeaderNameSet {
     }
 
     static HeaderNameSet of(String... names) {
-        // At most a quarter full, so that a lookup of another name mostly ends at the first slot.
+        // At most a quarter full, so that a miss usually ends at the first slot.
         HeaderNameSet set = new HeaderNameSet(Integer.highestOneBit(names.length) * 8);
         for (String name : Set.of(names)) {
             set.slots[set.slot(name)] = AsciiString.of(name);
@@ -27,7 +27,7 @@ final class HeaderNameSet {
         return slots[slot(name)] != null;
     }
 
-    /** Where {@code name} is, or would be. */
+    /** The slot that holds {@code name}, or the empty slot where it would go. */
     private int slot(CharSequence name) {
         int mask = slots.length - 1;
         int at = AsciiString.hashCode(name) & mask;

@@ -17,12 +17,12 @@ public final class BinaryOfficeFile {
 
     private BinaryOfficeFile() {}
 
-    /** Whether a file begins as such a document does. */
+    /** Whether the file starts with the compound file signature. */
     public static boolean begins(ByteBuffer file) {
         return file.limit() >= Long.BYTES && file.getLong(0) == CompoundFile.SIGNATURE;
     }
 
-    /** The content type of the document. Throws {@link BadFileException}. */
+    /** Checks the document and returns its content type. Throws {@link BadFileException}. */
     public static String check(ByteBuffer file) {
         try {
             return check(new CompoundFile(file));
@@ -56,7 +56,7 @@ public final class BinaryOfficeFile {
         return "application/vnd.ms-powerpoint";
     }
 
-    /** Macros of Excel 4 are sheets of their own kind, not VBA. */
+    /** Refuses passwords and Excel 4 macros, which are a special sheet type, not VBA. */
     private static void checkSheets(ByteBuffer records) {
         for (int at = 0; records.getChar(at) != END_RECORD; at += 4 + records.getChar(at + 2)) {
             if (records.getChar(at) == PASSWORD_RECORD) {

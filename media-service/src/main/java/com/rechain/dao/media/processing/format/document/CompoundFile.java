@@ -48,7 +48,7 @@ final class CompoundFile {
         return names;
     }
 
-    /** The entries of the top folder by their names. Embedded documents lie deeper. */
+    /** The offsets of the root folder's entries, by name. Embedded documents lie deeper. */
     Map<String, Integer> topEntries() {
         Map<String, Integer> entries = new HashMap<>();
         Deque<Integer> open = new ArrayDeque<>();
@@ -82,7 +82,7 @@ final class CompoundFile {
         return name.toString().toUpperCase(Locale.ROOT);
     }
 
-    /** The sectors that hold the allocation table. Beyond 7 MB, their list leaves the header. */
+    /** The sectors of the allocation table. Above 7 MB, the list continues outside the header. */
     private int[] tables() {
         int perSector = sector / Integer.BYTES;
         int[] found = new int[Math.clamp(file.getInt(44), 0, file.limit() / sector)];

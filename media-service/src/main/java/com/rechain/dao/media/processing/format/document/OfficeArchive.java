@@ -24,7 +24,7 @@ import javax.xml.stream.XMLStreamReader;
 
 /** Checks documents that are ZIP archives: Office Open XML and OpenDocument. */
 public final class OfficeArchive {
-    /** The most bytes of all parts together. A sheet of 10 MB usually unpacks to about 100 MB. */
+    /** The maximum unpacked size of all parts. A 10 MB sheet unpacks to about 100 MB. */
     public static final long MAX_UNPACKED = 200 << 20;
 
     public static final int MAX_PARTS = 10_000;
@@ -54,7 +54,7 @@ public final class OfficeArchive {
         return file.limit() >= Integer.BYTES && file.getInt(0) == SIGNATURE;
     }
 
-    /** The content type that the document declares. Throws {@link BadFileException}. */
+    /** Checks the document and returns its content type. Throws {@link BadFileException}. */
     public static String check(Path file) throws IOException {
         try (ZipFile zip = new ZipFile(file.toFile(), StandardCharsets.ISO_8859_1)) {
             return new OfficeArchive(zip).check();
@@ -68,7 +68,7 @@ public final class OfficeArchive {
         List<? extends ZipEntry> files = zip.stream().filter(part -> !part.isDirectory()).toList();
         for (ZipEntry part : files) {
             String name = part.getName().replace('\\', '/').toLowerCase(Locale.ROOT);
-            // Programs do not agree on which of two parts with one name they open.
+            // Refuses duplicate names, because programs differ in which part they open.
             refuseIf(parts.put(name, part) != null, Flaw.DAMAGED);
         }
         String type = parts.containsKey("mimetype") ? openDocumentType() : officeType();
@@ -135,7 +135,7 @@ public final class OfficeArchive {
         }
     }
 
-    /** Counts the bytes, because the sizes that an archive states can be false. */
+    /** Counts the unpacked bytes, because the sizes that an archive states can be false. */
     private void unpackAll() throws IOException {
         byte[] buffer = new byte[1 << 16];
         long unpacked = 0;

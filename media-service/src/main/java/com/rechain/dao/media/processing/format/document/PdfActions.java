@@ -5,8 +5,8 @@ import com.rechain.dao.media.processing.format.structure.BadFileException.Flaw;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads a PDF byte by byte, and refuses scripts, programs that it starts, and attached programs.
- * The same words in a link or a title mean nothing.
+ * Scans a PDF byte by byte, and refuses scripts, launch actions and attached programs. The same
+ * words inside a string, such as a link or a title, are ignored.
  */
 final class PdfActions {
     private static final int OBJECT = 'o' << 16 | 'b' << 8 | 'j';
@@ -17,13 +17,13 @@ final class PdfActions {
     private boolean isInText;
     private int lastBytes;
 
-    /** The name before the current position; empty while an object may be a single name. */
+    /** The previous PDF name; empty at the start of an object, which may be a bare name. */
     private String key = "";
 
     private boolean hasAttachment;
     private boolean namesProgram;
 
-    /** Takes the next byte. Returns the name that has ended with it, or null. */
+    /** Consumes the next byte. Returns the PDF name that it completes, or null. */
     @Nullable String accept(byte next) {
         lastBytes = (lastBytes << 8 | (next & 0xff)) & 0xffffff;
         if (lastBytes == OBJECT && (isInText || !names.isInName())) {
@@ -49,8 +49,8 @@ final class PdfActions {
     }
 
     /**
-     * A bracket in a comment or in a stream opens no text, so a text is only trusted to the end of
-     * its line, and never across the start of an object.
+     * A bracket in a comment or a stream does not open a real string, so a string is assumed to end
+     * at the end of its line or at the start of an object.
      */
     private void acceptInText(char next) {
         isInText = next != ')' && next != '\n' && next != '\r';

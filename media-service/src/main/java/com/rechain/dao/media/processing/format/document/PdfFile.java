@@ -10,9 +10,9 @@ import java.util.zip.Inflater;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Refuses PDFs that are incomplete or run something. Objects may be packed in compressed streams,
- * which are unpacked here up to a limit. A PDF that is locked, if only against editing, has these
- * streams encrypted, so only its other objects are checked.
+ * Refuses PDFs that are incomplete or have active content. Compressed object streams are unpacked
+ * up to a limit. In a protected PDF, even one locked only against editing, these streams are
+ * encrypted, so only its other objects are checked.
  */
 public final class PdfFile {
     private static final String PACKED_OBJECTS = "ObjStm";
@@ -48,10 +48,10 @@ public final class PdfFile {
     private final PdfActions actions = new PdfActions();
     private int unpacked;
 
-    /** Why packed objects could not be read; no more are unpacked then. */
+    /** Why an object stream could not be read; once set, no more are unpacked. */
     private @Nullable Flaw unreadable;
 
-    /** The begin of the last stream whose dictionary was checked. */
+    /** The start of the last stream whose dictionary was checked. */
     private int lastStream;
 
     /** No other stream begins before this position. */
@@ -66,7 +66,7 @@ public final class PdfFile {
         return find(file, START, 0, START_LENGTH) >= 0;
     }
 
-    /** Throws {@link BadFileException} if the file is incomplete or active. */
+    /** Throws {@link BadFileException} if the file is incomplete or has active content. */
     public static void check(ByteBuffer file) {
         if (!isComplete(file)) {
             throw new BadFileException(Flaw.DAMAGED);
@@ -74,7 +74,7 @@ public final class PdfFile {
         new PdfFile(file).checkNames();
     }
 
-    /** Anything may follow the end mark except more objects: then the real end was cut off. */
+    /** Anything may follow the last %%EOF except more objects, which indicate truncation. */
     private static boolean isComplete(ByteBuffer file) {
         for (int at = file.limit() - 1; at >= 0; at--) {
             if (isAt(file, at, END)) {
@@ -100,8 +100,8 @@ public final class PdfFile {
     }
 
     /**
-     * Checks the objects in the stream whose dictionary is around a position. Reads no part of the
-     * file again and again, however often it names such objects.
+     * Checks the object stream whose dictionary contains this position. Never rescans a region,
+     * however often the file contains the name ObjStm.
      */
     private void checkPacked(int inDictionary) {
         if (inDictionary < lastStream) {
@@ -111,7 +111,7 @@ public final class PdfFile {
         int end = find(file, STREAM, Math.max(inDictionary, searchedTo), most);
         if (end < 0) {
             searchedTo = most;
-            return; // Only a word in a text.
+            return; // No stream follows, so this is just text.
         }
         int start = inDictionary;
         while (start > Math.max(lastStream, inDictionary - DICTIONARY_LENGTH)

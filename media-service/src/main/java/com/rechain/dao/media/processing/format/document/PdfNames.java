@@ -13,7 +13,7 @@ final class PdfNames {
     private final StringBuilder name = new StringBuilder();
     private boolean isInName;
 
-    /** Takes the next byte. Returns the name that has ended with it, or null. */
+    /** Consumes the next byte. Returns the PDF name that it completes, or null. */
     @Nullable String accept(byte next) {
         char character = (char) (next & 0xff);
         if (!isInName) {

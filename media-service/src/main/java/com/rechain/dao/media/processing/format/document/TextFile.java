@@ -5,7 +5,7 @@ import java.nio.ByteOrder;
 
 /** Recognizes plain text: UTF-8, UTF-16 or a code page, without control characters. */
 public final class TextFile {
-    /** Tabs and line breaks, the end mark of DOS, and the escape of ISO 2022. */
+    /** Tabs and line breaks, the DOS end-of-file mark, and the ISO 2022 escape. */
     private static final String ALLOWED_CONTROLS = "\t\n\u000b\f\r\u001a\u001b";
 
     private static final char BYTE_ORDER_MARK = 0xfeff;
@@ -28,7 +28,7 @@ public final class TextFile {
         return true;
     }
 
-    /** Almost any bytes are valid UTF-16, so it must begin with its mark or with ASCII. */
+    /** Almost any bytes are valid UTF-16, so it must start with a BOM or with ASCII. */
     private static boolean isUtf16(ByteBuffer file) {
         return file.limit() % 2 == 0
                 && (file.getChar(0) == BYTE_ORDER_MARK || file.getChar(0) < 0x80)

@@ -19,11 +19,11 @@ public final class BadFileException extends RuntimeException {
     public enum Flaw {
         /** The file is incomplete, or contradicts itself. */
         DAMAGED,
-        /** The file is a rare kind of its type. */
+        /** The file is an unsupported variant of its format. */
         NOT_SUPPORTED,
         /** The file is a PDF with scripts or programs, or one that can't be checked for them. */
         ACTIVE_CONTENT,
-        /** The file is an office document with macros or programs, or of a format for macros. */
+        /** The file is an office document with macros or programs, or macro-enabled. */
         MACROS,
         /** The file is an office document that only opens with a password. */
         ENCRYPTED,

@@ -10,9 +10,8 @@ import java.util.zip.Inflater;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds the colour profile (ICC) of a picture: which colours its values mean. Without one they are
- * sRGB. A profile that can't be read counts as none, as in browsers. Whether its content makes
- * sense is not checked here.
+ * Extracts a picture's ICC colour profile. A picture without one is sRGB. An unreadable profile
+ * counts as none, as in browsers. The profile's content is not validated here.
  */
 public final class ColourProfile {
     /** Profiles of cameras and screens have a few kilobytes, those of printers up to 3 MB. */
@@ -37,13 +36,13 @@ public final class ColourProfile {
         JpegFile.profile(file.duplicate()).forEach(part -> part.put(0, (byte) '-'));
     }
 
-    /** The profile in a complete PNG, or that of {@link #ofNumbersInPng}. */
+    /** The profile in a complete PNG, or else the one from {@link #ofNumbersInPng}. */
     public static Optional<byte[]> ofPng(ByteBuffer file) {
         ByteBuffer packed = PngFile.find(file, PNG_PROFILE, PNG_PIXELS);
         return packed == null ? ofNumbersInPng(file) : unpacked(packed);
     }
 
-    /** A profile made of the numbers that a PNG can have instead of one. */
+    /** A profile built from the gAMA and cHRM chunks, which a PNG can have instead. */
     public static Optional<byte[]> ofNumbersInPng(ByteBuffer file) {
         ByteBuffer exponent = PngFile.find(file, PNG_EXPONENT, PNG_PIXELS);
         if (exponent == null
@@ -80,7 +79,7 @@ public final class ColourProfile {
                 : Optional.of(colours.profile());
     }
 
-    /** Unpacks a profile behind its name and the number of the compression, which is always 0. */
+    /** Inflates an iCCP chunk, after its name and compression method (always 0). */
     private static Optional<byte[]> unpacked(ByteBuffer packed) {
         int start = 0;
         while (start < Math.min(LONGEST_NAME, packed.limit()) && packed.get(start) != 0) {

@@ -13,9 +13,8 @@ final class Exif {
     private Exif() {}
 
     /**
-     * The orientation, 1 to 8. Metadata that is broken or has none means upright.
-     *
-     * @param tiff the metadata, from its byte order on
+     * The orientation, 1 to 8; upright if the metadata is broken or has none.
+     * @param tiff the metadata, starting at its byte order mark
      */
     static int orientation(ByteBuffer tiff) {
         if (tiff.remaining() < 8) {

@@ -16,7 +16,7 @@ final class JpegFile {
     private static final byte[] EXIF = ascii("Exif\0\0");
     private static final byte[] ICC = ascii("ICC_PROFILE\0");
 
-    /** Behind {@link #ICC}: the number of the part, and how many there are. */
+    /** The bytes after {@link #ICC}: the part's number and the number of parts. */
     private static final int PART_LENGTH = 2;
 
     private final ByteBuffer file;

@@ -7,9 +7,8 @@ import java.util.stream.Stream;
 
 /**
  * The gamma and the chromaticities with which a PNG describes its colours instead of a profile.
- *
- * @param exponent the power to which a value from 0 to 1 is raised to get its light
- * @param points x and y of white, red, green and blue in the diagram of CIE 1931
+ * @param exponent the gamma: the power that turns a value from 0 to 1 into linear light
+ * @param points x and y of white, red, green and blue in the CIE 1931 diagram
  */
 @SuppressWarnings("ArrayRecordComponent") // Never compared.
 record PngChromaticities(double exponent, double[] points) {
@@ -21,10 +20,10 @@ record PngChromaticities(double exponent, double[] points) {
 
     private static final double SAME_EXPONENT = 0.1;
 
-    /** The white of all profiles: paper in the light of D50. */
+    /** The D50 white point, which all ICC profiles use. */
     private static final double[] PAPER = {0.9642, 1, 0.8249};
 
-    /** From XYZ to what the three kinds of cones in the eye see (Bradford), and back. */
+    /** The Bradford matrices, from XYZ to cone responses and back. */
     private static final double[][] TO_CONES = {
         {0.8951, 0.2664, -0.1614}, {-0.7502, 1.7135, 0.0367}, {0.0389, -0.0685, 1.0296}
     };
@@ -40,7 +39,7 @@ record PngChromaticities(double exponent, double[] points) {
     private static final int POINT_LENGTH = 20;
     private static final String[] TAGS = {"rTRC", "gTRC", "bTRC", "wtpt", "rXYZ", "gXYZ", "bXYZ"};
 
-    /** Colours with the red, green and blue of sRGB. */
+    /** Uses the primaries and the white point of sRGB. */
     PngChromaticities(double exponent) {
         this(exponent, SRGB);
     }
@@ -51,7 +50,7 @@ record PngChromaticities(double exponent, double[] points) {
                         .allMatch(i -> Math.abs(points[i] - SRGB[i]) < SAME_POINT);
     }
 
-    /** Whether white is a mixture of the three colours. */
+    /** Whether the values are valid: white must be a mixture of the three primaries. */
     boolean areReal() {
         return DoubleStream.of(shares()).allMatch(share -> share > 0 && share < 1);
     }
@@ -84,7 +83,7 @@ record PngChromaticities(double exponent, double[] points) {
         return profile.array();
     }
 
-    /** White, red, green and blue as XYZ, seen next to white paper. */
+    /** White, red, green and blue as XYZ, adapted to D50. */
     private double[][] colours() {
         double[] shares = shares();
         return new double[][] {
@@ -92,7 +91,7 @@ record PngChromaticities(double exponent, double[] points) {
         };
     }
 
-    /** How much red, green and blue add to the light of white. */
+    /** The shares of red, green and blue in the luminance of white. */
     private double[] shares() {
         double[] white = xyz(0);
         double[] red = xyz(1);

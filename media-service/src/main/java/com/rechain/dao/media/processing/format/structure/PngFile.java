@@ -35,7 +35,7 @@ final class PngFile {
         return new PictureHeader(width, height, orientation);
     }
 
-    /** The content of the first chunk of a type that comes before another type, or null. */
+    /** The content of the first {@code wanted} chunk ahead of {@code before}, or null. */
     static @Nullable ByteBuffer find(ByteBuffer png, int wanted, int before) {
         ByteBuffer file = png.duplicate().position(SIGNATURE_LENGTH);
         for (int type = type(file); type != before && type != END; type = type(file)) {

@@ -6,10 +6,11 @@ import java.util.List;
 
 /**
  * Detects polyglots: files that are also valid as a second type, and that other programs would open
- * as such. Other data may follow a picture, because cameras append short films and second pictures.
+ * as such. Trailing data after a picture is allowed, because cameras append short videos and second
+ * pictures.
  */
 public final class PolyglotCheck {
-    /** The range in which programs still accept the beginning of a PDF. */
+    /** PDF readers accept a header anywhere in this many leading bytes. */
     private static final int FIRST_KILOBYTE = 1024;
 
     private static final int ZIP_END = 0x504b0506;
@@ -38,7 +39,7 @@ public final class PolyglotCheck {
         return false;
     }
 
-    /** Whether the list of entries lies where the end of an archive says. */
+    /** Whether the central directory is where the end record says it is. */
     private static boolean hasEntries(ByteBuffer file, int end) {
         long length = Integer.reverseBytes(file.getInt(end + 12)) & 0xffffffffL;
         long first = end - length;
@@ -67,7 +68,7 @@ public final class PolyglotCheck {
         return false;
     }
 
-    /** Compares without regard to capital letters. */
+    /** Whether the lower-case text {@code small} is at this position, ignoring case. */
     private static boolean isAt(ByteBuffer file, int at, byte[] small) {
         if (at + small.length > file.limit()) {
             return false;

@@ -49,7 +49,7 @@ final class WebpFile {
             }
             ByteBuffer content = chunks.slice(chunks.position(), (int) length);
             webp.chunk(type, content.order(ByteOrder.LITTLE_ENDIAN));
-            // Chunks are filled up to an even length.
+            // Chunks are padded to an even length.
             chunks.position((int) Math.min(end, chunks.position() + length + (length & 1)));
         }
         if (!webp.hasPixels) {

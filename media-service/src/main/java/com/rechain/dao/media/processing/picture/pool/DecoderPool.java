@@ -22,7 +22,7 @@ import org.jboss.logging.Logger;
 
 /**
  * Decodes pictures in other processes, so that a hostile picture can't harm the service. Processes
- * are started when they are needed, and used again. One that is lost or too slow is replaced.
+ * are started on demand and reused. One that crashes or times out is replaced.
  */
 public final class DecoderPool implements PictureEncoder, AutoCloseable {
     private static final Logger LOG = Logger.getLogger(DecoderPool.class);
@@ -78,7 +78,7 @@ public final class DecoderPool implements PictureEncoder, AutoCloseable {
         }
     }
 
-    /** How many processes have ended by themselves, or were stopped because they took too long. */
+    /** How many processes have crashed, or were killed after a timeout. */
     public long lost() {
         return lost.sum();
     }
@@ -95,7 +95,7 @@ public final class DecoderPool implements PictureEncoder, AutoCloseable {
     }
 
     private PictureOutcome encode(FileType type, Path received) throws IOException {
-        // The system may have killed the process for another reason, so the picture gets two.
+        // Tries twice, because the process may have died for an unrelated reason.
         for (int attempt = 1; attempt <= 2; attempt++) {
             WorkerProcess worker = take();
             try {
@@ -145,7 +145,7 @@ public final class DecoderPool implements PictureEncoder, AutoCloseable {
     private void giveBack(WorkerProcess worker) {
         synchronized (idle) {
             busy.remove(worker);
-            // start() may have started one while pictures started the others.
+            // start() bypasses the semaphore, so there may be one process too many.
             boolean isOneTooMany = idle.size() + busy.size() >= settings.processes();
             if (isClosed || isOneTooMany) {
                 worker.close();

@@ -24,10 +24,10 @@ final class WorkerCommand {
                     "-XX:MinHeapFreeRatio=10",
                     "-XX:MaxHeapFreeRatio=20",
                     "-XX:+ExitOnOutOfMemoryError",
-                    // It writes no files.
+                    // The worker must not write files.
                     "-XX:-UsePerfData",
                     "-XX:+SuppressFatalErrorMessage",
-                    // Its output is for answers only.
+                    // Keeps JVM logs off stdout, which carries the protocol.
                     "-Xlog:disable",
                     "-Xlog:all=error:stderr",
                     "-Djava.awt.headless=true",
@@ -46,7 +46,7 @@ final class WorkerCommand {
         }
         ProcessBuilder builder =
                 new ProcessBuilder(command).redirectError(ProcessBuilder.Redirect.INHERIT);
-        // The passwords of the service are in its environment.
+        // Keeps the service's passwords, which are in its environment, from the worker.
         builder.environment().clear();
         // Keeps libvips from writing warnings about pictures to the log of the service.
         builder.environment().put("VIPS_WARNING", "0");

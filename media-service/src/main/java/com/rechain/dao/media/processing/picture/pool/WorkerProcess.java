@@ -39,7 +39,7 @@ final class WorkerProcess implements AutoCloseable {
         }
     }
 
-    /** The library that it uses, with its version. */
+    /** The image library that the process uses, with its version. */
     String library() {
         return library;
     }
@@ -50,8 +50,7 @@ final class WorkerProcess implements AutoCloseable {
 
     /**
      * Encodes a picture. After an exception the process can't be used any more.
-     *
-     * @throws IOException if the process is lost
+     * @throws IOException if the process has died or sent an invalid response
      */
     PictureOutcome encode(FileType type, Path picture, Duration limit)
             throws IOException, TimeoutException {
@@ -73,8 +72,8 @@ final class WorkerProcess implements AutoCloseable {
     }
 
     /**
-     * Talks to the process on a thread of its own, because reading from a process can't be
-     * interrupted. It ends when the process is killed.
+     * Runs the exchange on its own thread with a timeout, because reading from a process can't be
+     * interrupted. The thread ends when the process is killed.
      */
     private <T> T within(Duration limit, Callable<T> exchange)
             throws IOException, TimeoutException {

@@ -22,15 +22,14 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.TimeUnit;
 
 /**
- * The main class of the process that decodes pictures. It encodes one picture after the other, and
- * ends as soon as its input is closed, even in the middle of a picture: so it never outlives the
- * service.
+ * The main class of the process that decodes pictures. It encodes one picture at a time. It exits
+ * as soon as stdin is closed, even in the middle of a picture, so it never outlives the service.
  */
 public final class PictureWorker {
     /** Uses ImageIO even where libvips is installed. */
     public static final String WITHOUT_LIBVIPS = "without-libvips";
 
-    /** 500 x 2 pixels: enough to load all that a picture needs. */
+    /** A WebP of 500 x 2 pixels, encoded at startup to load all required code. */
     private static final String SAMPLE = "UklGRh4AAABXRUJQVlA4TBEAAAAv80EAEAdQ5CrUo3+BiOh/AAA=";
 
     private static final long IDLE_SECONDS = 10;
@@ -38,9 +37,8 @@ public final class PictureWorker {
     private PictureWorker() {}
 
     /**
-     * Says which library it uses, and then answers requests.
-     *
-     * @param arguments the most memory in MiB, and perhaps {@link #WITHOUT_LIBVIPS}
+     * Writes the name of its image library to stdout, and then answers requests.
+     * @param arguments the memory limit in MiB, and optionally {@link #WITHOUT_LIBVIPS}
      */
     public static void main(String[] arguments) throws IOException {
         ProcessLimits limits = new ProcessLimits();
@@ -59,7 +57,7 @@ public final class PictureWorker {
         readUntilEnd(new DataInputStream(new FileInputStream(FileDescriptor.in)), requests);
     }
 
-    /** Reads on while a picture is decoded, to notice at once when the service is gone. */
+    /** Keeps reading during decoding, to notice at once when the service has exited. */
     private static void readUntilEnd(DataInputStream in, BlockingQueue<Request> requests) {
         try {
             while (true) {
@@ -85,7 +83,7 @@ public final class PictureWorker {
                 WorkerProtocol.writeAnswer(out, outcome(encoder, request));
             }
         } catch (IOException | InterruptedException | RuntimeException | Error e) {
-            // The service sees that the process is lost, and starts another.
+            // The service notices the exit and starts another process.
             Runtime.getRuntime().halt(1);
         }
     }
@@ -98,7 +96,7 @@ public final class PictureWorker {
         }
     }
 
-    /** An encoder that works: a picture was encoded with it. */
+    /** Creates the best available encoder, and tests it with the sample picture. */
     private static Encoder encoder(boolean isWithoutVips) throws IOException {
         byte[] sample = Base64.getDecoder().decode(SAMPLE);
         if (!isWithoutVips) {
@@ -107,7 +105,7 @@ public final class PictureWorker {
                 encoder.encode(FileType.WEBP, sample);
                 return encoder;
             } catch (IllegalArgumentException | NoSuchElementException | RefusedException e) {
-                // It is not installed, too old, or was built without one of the formats.
+                // libvips is not installed, too old, or built without one of the formats.
             }
         }
         Encoder encoder = new ImageIoEncoder();

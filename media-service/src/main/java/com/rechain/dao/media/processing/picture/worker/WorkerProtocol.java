@@ -14,8 +14,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * What the service and a {@link PictureWorker} send each other. The service does not trust the
- * worker: whatever comes back has limits, and anything unexpected is an {@link IOException}.
+ * The messages between the service and a {@link PictureWorker}. The service does not trust the
+ * worker: responses have size limits, and anything unexpected is an {@link IOException}.
  */
 public final class WorkerProtocol {
     private static final int MAX_BYTES_OUT = 32 << 20;

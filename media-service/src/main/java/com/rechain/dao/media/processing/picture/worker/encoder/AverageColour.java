@@ -5,9 +5,8 @@ public final class AverageColour {
     private AverageColour() {}
 
     /**
-     * Six hexadecimal digits.
-     *
-     * @param pixels red, green and blue, one after the other
+     * The average colour as six hexadecimal digits.
+     * @param pixels interleaved red, green and blue values
      */
     public static String of(byte[] pixels) {
         long[] sums = new long[3];

@@ -5,10 +5,10 @@ import com.rechain.dao.media.processing.picture.PictureRefusal;
 
 /** The size of a picture or of one of its variants. */
 public record PictureSize(int width, int height) {
-    /** More than any photo of 1,600 px has; only very long pictures become narrower by it. */
+    /** The pixel limit of a variant. At 1,600 px, only very long pictures reach it. */
     private static final double MAX_PIXELS = 10_000_000;
 
-    /** WebP can't be longer. */
+    /** The maximum side length of a WebP. */
     private static final double LONGEST_SIDE = 16_383;
 
     /** The size after the picture was turned upright. Refuses too many pixels. */
@@ -20,7 +20,7 @@ public record PictureSize(int width, int height) {
         return isOnItsSide ? new PictureSize(height, width) : new PictureSize(width, height);
     }
 
-    /** The size for a width. A picture never grows, and keeps its proportions. */
+    /** Scales down to a width, keeping the aspect ratio. Never enlarges. */
     public PictureSize shrunk(int wanted) {
         double scale =
                 Math.min(
@@ -31,7 +31,7 @@ public record PictureSize(int width, int height) {
         return new PictureSize(scaled(width, scale), scaled(height, scale));
     }
 
-    /** The same size lying on its side. */
+    /** The size with width and height swapped. */
     public PictureSize turned() {
         return new PictureSize(height, width);
     }

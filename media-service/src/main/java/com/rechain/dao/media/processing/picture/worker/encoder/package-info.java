@@ -1,4 +1,4 @@
-/** What all encoders share: their contract, the sizes of pictures and their average colour. */
+/** Code common to all encoders: their interface, picture sizes and the average colour. */
 @NullMarked
 package com.rechain.dao.media.processing.picture.worker.encoder;
 

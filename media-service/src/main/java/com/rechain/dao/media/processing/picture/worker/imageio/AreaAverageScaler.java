@@ -16,10 +16,8 @@ final class AreaAverageScaler {
     private final byte[] values;
 
     /**
-     * Prepares the work.
-     *
-     * @param source with 8 or 16 bits a value
-     * @param hasAlpha whether the last value of a pixel is its opacity
+     * @param source a raster with 8 or 16 bits per sample
+     * @param hasAlpha whether the last sample of a pixel is its opacity
      */
     AreaAverageScaler(Raster source, PictureSize target, boolean hasAlpha) {
         this.source = source;

@@ -5,9 +5,8 @@ final class CmykConversion {
     private CmykConversion() {}
 
     /**
-     * Converts to red, green and blue, as if the inks were perfect.
-     *
-     * @param inks how much of each ink a pixel gets
+     * Converts to RGB with the naive formula, without a colour profile.
+     * @param inks the CMYK values of the pixels
      */
     static PixelBuffer toRgb(PixelBuffer inks) {
         byte[] from = inks.values();

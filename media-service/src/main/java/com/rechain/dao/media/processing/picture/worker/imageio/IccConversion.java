@@ -21,13 +21,13 @@ import java.util.Optional;
  * Broken profiles are ignored.
  */
 final class IccConversion {
-    /** The kinds of colours that pictures have, by the number of their values. */
+    /** The colour space types by their number of components. */
     private static final Map<Integer, Integer> TYPES =
             Map.of(1, ColorSpace.TYPE_GRAY, 3, ColorSpace.TYPE_RGB, 4, ColorSpace.TYPE_CMYK);
 
     private IccConversion() {}
 
-    /** What the profile of a picture says that its values mean. */
+    /** The colour space of the picture's profile; empty if it has no usable one. */
     static Optional<ColorSpace> of(FileType type, byte[] received) {
         ByteBuffer file = ByteBuffer.wrap(received);
         return switch (type) {
@@ -39,8 +39,8 @@ final class IccConversion {
     }
 
     /**
-     * The file without its profile, if ImageIO would use it: it would convert all pixels, while few
-     * are left after shrinking, and fail if the profile is that of another kind of picture.
+     * A JPEG with its profile hidden from ImageIO; other files unchanged. ImageIO would convert all
+     * pixels before shrinking, and fail if the profile does not match the picture's colour model.
      */
     static byte[] hidden(FileType type, byte[] received) {
         if (type != FileType.JPEG) {
@@ -59,7 +59,7 @@ final class IccConversion {
         }
     }
 
-    /** Converts a picture. Empty if the profile is broken, or that of another kind of picture. */
+    /** Converts a picture. Empty if the profile is broken or for another colour model. */
     static Optional<PixelBuffer> toSrgb(PixelBuffer samples, boolean hasAlpha, ColorSpace from) {
         boolean isGrey = samples.bands() < 3;
         PixelBuffer picture = isGrey && from.getNumComponents() == 3 ? samples.inRgb() : samples;
@@ -85,7 +85,7 @@ final class IccConversion {
         return Optional.of(new PixelBuffer(picture.width(), picture.height(), 4, values));
     }
 
-    /** Copies the first values of each pixel. */
+    /** Copies the first {@code count} samples of each pixel. */
     private static void copy(byte[] from, int fromBands, byte[] to, int toBands, int count) {
         for (int source = 0, target = 0; source < from.length; source += fromBands) {
             System.arraycopy(from, source, to, target, count);

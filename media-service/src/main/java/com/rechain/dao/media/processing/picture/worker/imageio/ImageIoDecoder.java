@@ -18,20 +18,19 @@ import javax.imageio.ImageReadParam;
 import javax.imageio.ImageReader;
 import javax.imageio.stream.ImageInputStream;
 
-/** Decodes a received picture with ImageIO: small enough, and in sRGB. */
+/** Decodes a received picture with ImageIO, shrinks it and converts it to sRGB. */
 final class ImageIoDecoder {
-    /** Larger pictures are read with gaps or in strips, to save memory. */
+    /** Larger pictures are subsampled or read in strips, to save memory. */
     private static final double MAX_PIXELS = 16_000_000;
 
-    /** How the warning begins that the file ends too early. Other warnings are harmless. */
+    /** The text of the warning about a truncated file. Other warnings are harmless. */
     private static final String INCOMPLETE = "Premature end of";
 
     private ImageIoDecoder() {}
 
     /**
      * Decodes a picture.
-     *
-     * @param target its size, before it is turned upright
+     * @param target the size to shrink to, before the picture is turned upright
      */
     static PixelBuffer decode(FileType type, byte[] received, PictureSize target) {
         Optional<ColorSpace> described = IccConversion.of(type, received);
@@ -60,13 +59,13 @@ final class ImageIoDecoder {
         int step = (int) Math.ceil(Math.sqrt(excess));
         if (reader.getWidth(0) / step >= target.width()) {
             param.setSourceSubsampling(step, step, 0, 0);
-        } else if (type != FileType.WEBP) { // Its reader cannot read a part.
+        } else if (type != FileType.WEBP) { // The WebP reader cannot read a region.
             return readStrips(reader, (int) Math.ceil(excess), target, described);
         }
         return shrink(reader.read(0, param), target, described);
     }
 
-    /** For long pictures, such as screenshots, which gaps would leave narrower than the target. */
+    /** For long pictures, such as screenshots, which subsampling would make too narrow. */
     private static PixelBuffer readStrips(
             ImageReader reader, int strips, PictureSize target, Optional<ColorSpace> described)
             throws IOException {

@@ -30,13 +30,13 @@ import javax.imageio.ImageWriteParam;
 import javax.imageio.ImageWriter;
 import javax.imageio.stream.ImageOutputStream;
 
-/** Encodes pictures with the JDK, where libvips is not installed. It needs twice the time. */
+/** Encodes pictures with the JDK if libvips is not installed. Takes twice as long. */
 public final class ImageIoEncoder implements Encoder {
     private static final float WEBP_QUALITY = 0.78f;
     private static final int WEBP_EFFORT = 2;
     private static final float JPEG_QUALITY = 0.78f;
 
-    /** Loads the WebP library, which is unpacked to a file for this. */
+    /** Loads the native WebP library, which unpacks itself to a temporary file. */
     public ImageIoEncoder() throws IOException {
         ImageIO.setUseCache(false);
         String temporary = System.getProperty("java.io.tmpdir");
@@ -118,7 +118,7 @@ public final class ImageIoEncoder implements Encoder {
         return param;
     }
 
-    /** The library stays loaded without its file. So nothing is left if this process is killed. */
+    /** Deletes the loaded library's file now, so nothing is left if the process is killed. */
     private static void delete(Path folder) throws IOException {
         try (Stream<Path> files = Files.list(folder)) {
             for (Path file : files.toList()) {

@@ -5,10 +5,8 @@ import java.awt.image.BufferedImage;
 import java.awt.image.Raster;
 
 /**
- * A picture as the values of its pixels, for {@link ImageIoEncoder}.
- *
- * @param bands how many values a pixel has: red, green and blue, and perhaps opacity; or the four
- *     colours of a printer
+ * A picture as raw samples, for {@link ImageIoEncoder}.
+ * @param bands the samples per pixel: grey or RGB, each with optional alpha, or CMYK
  * @param values from 0 to 255, pixel by pixel
  */
 @SuppressWarnings("ArrayRecordComponent") // Never compared.
@@ -48,7 +46,7 @@ record PixelBuffer(int width, int height, int bands, byte[] values) {
         };
     }
 
-    /** The picture without opacity. What is transparent becomes white. */
+    /** The picture without alpha, flattened onto a white background. */
     PixelBuffer onWhite() {
         if (bands == 3) {
             return this;

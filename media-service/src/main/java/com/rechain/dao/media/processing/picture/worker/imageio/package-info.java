@@ -1,6 +1,6 @@
 /**
- * Encodes pictures with the JDK. {@code ImageIoDecoder} makes the largest one as {@code
- * PixelBuffer}, and {@code ImageIoEncoder} shrinks and saves it.
+ * Encodes pictures with the JDK. {@code ImageIoDecoder} decodes the largest size into a {@code
+ * PixelBuffer}, and {@code ImageIoEncoder} shrinks and encodes it.
  */
 @NullMarked
 package com.rechain.dao.media.processing.picture.worker.imageio;

@@ -32,7 +32,7 @@ public final class NativeLibrary {
         this.symbols = symbols;
     }
 
-    /** The C library that every process has. */
+    /** The standard C library. */
     static NativeLibrary standard() {
         return new NativeLibrary(Linker.nativeLinker().defaultLookup());
     }
@@ -44,15 +44,14 @@ public final class NativeLibrary {
 
     /**
      * Calls a function that returns an {@code int}.
-     *
-     * @param fixed how many of the arguments are declared by name; the others are options
-     * @param arguments integers, longs, doubles and addresses
+     * @param fixed the number of fixed parameters; the other arguments are variadic
+     * @param arguments integers, longs, doubles and pointers
      */
     public int call(String function, int fixed, Object... arguments) {
         return (int) requireNonNull(invoke(function, JAVA_INT, fixed, arguments));
     }
 
-    /** Calls a function that returns an address. */
+    /** Calls a function that returns a pointer. */
     public MemorySegment address(String function, int fixed, Object... arguments) {
         return (MemorySegment) requireNonNull(invoke(function, ADDRESS, fixed, arguments));
     }

@@ -24,10 +24,9 @@ public final class ProcessLimits {
     private final boolean isLinux = System.getProperty("os.name").equals("Linux");
 
     /**
-     * Votes and everything else come before pictures. For the threads that are started later.
-     *
-     * <p>Linux may divide processor time between sessions first, so this process gets one of its
-     * own with the same low priority.
+     * Lowers the priority of this thread and of those started later, so that voting comes first.
+     * <p>Linux may divide processor time between sessions first, so this process gets a session of
+     * its own with the same low priority.
      */
     public void yieldToOthers() {
         if (!isLinux) {
@@ -39,7 +38,7 @@ public final class ProcessLimits {
             try {
                 Files.writeString(SESSION_PRIORITY, Integer.toString(NICE));
             } catch (IOException ignored) {
-                // This kernel has no sessions with priorities, and the first call is enough.
+                // This kernel has no autogroups, so nice is enough.
             }
         }
     }
@@ -52,14 +51,14 @@ public final class ProcessLimits {
     public void apply(long memory) {
         if (isLinux) {
             limit(DATA, memory);
-            // It writes no files: neither its own nor those of a crash.
+            // Forbids writing files, including core dumps.
             limit(FILE_SIZE, 0);
             limit(CORE, 0);
             c.call("prctl", 1, NO_NEW_PRIVILEGES, 1L, 0L, 0L, 0L);
         }
     }
 
-    /** Gives memory back to the system, until the next picture. */
+    /** Returns unused memory to the system while the worker is idle. */
     public void freeMemory() {
         System.gc();
         if (isLinux) {

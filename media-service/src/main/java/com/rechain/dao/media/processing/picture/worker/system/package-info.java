@@ -1,4 +1,4 @@
-/** Functions of C that the process calls: those that limit its rights, and libraries by name. */
+/** Native calls of the worker: limiting its own privileges, and calling C libraries. */
 @NullMarked
 package com.rechain.dao.media.processing.picture.worker.system;
 

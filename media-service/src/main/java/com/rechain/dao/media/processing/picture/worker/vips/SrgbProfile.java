@@ -5,8 +5,9 @@ import com.rechain.dao.media.processing.picture.worker.system.NativeLibrary;
 import java.util.stream.IntStream;
 
 /**
- * Recognises the many profiles that describe sRGB by what they do: they change no colour. Browsers
- * put one into every picture that they write, and converting takes longer than decoding a JPEG.
+ * Recognises the many variants of the sRGB profile by testing that they change no colour. That lets
+ * us skip the conversion, which takes longer than decoding a JPEG. Browsers embed such a profile in
+ * every picture that they write.
  */
 final class SrgbProfile {
     private static final int STEPS = 16;
@@ -29,7 +30,7 @@ final class SrgbProfile {
         }
     }
 
-    /** All mixtures of sixteen reds, greens and blues. */
+    /** A test pattern with all combinations of 16 levels of red, green and blue. */
     private static byte[] colours() {
         byte[] values = new byte[3 * STEPS * STEPS * STEPS];
         int step = 255 / (STEPS - 1);

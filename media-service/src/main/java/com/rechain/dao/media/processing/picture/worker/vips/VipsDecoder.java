@@ -10,9 +10,9 @@ import java.lang.foreign.MemorySegment;
 import java.util.Optional;
 import java.util.function.Function;
 
-/** Decodes a received picture with libvips: upright, small enough, in sRGB. */
+/** Decodes a received picture with libvips: upright, shrunk, and in sRGB. */
 final class VipsDecoder {
-    /** How much larger a JPEG is decoded than it is needed, so that shrinking it makes it sharp. */
+    /** A JPEG is decoded at least this much larger than needed, for a sharp result. */
     private static final double SPARE = 1.2;
 
     private static final String OPTIONS = "access=sequential,fail_on=error";
@@ -32,9 +32,8 @@ final class VipsDecoder {
 
     /**
      * Decodes the picture, without its metadata.
-     *
-     * @param whole its size
-     * @param target the size to get
+     * @param whole the picture's full size
+     * @param target the size to shrink to
      */
     VipsImage decode(MemorySegment file, FileType type, PictureSize whole, PictureSize target) {
         VipsImage picture = VipsImage.open(vips, file, options(type, whole, target));
@@ -79,7 +78,7 @@ final class VipsDecoder {
         };
     }
 
-    /** The picture with a profile, if it has numbers instead, which libvips does not know. */
+    /** Adds a profile built from a PNG's gAMA and cHRM chunks, which libvips ignores. */
     private static VipsImage described(VipsImage picture, MemorySegment file, FileType type) {
         return Optional.of(file.asByteBuffer())
                 .filter(content -> type == FileType.PNG)
@@ -98,7 +97,7 @@ final class VipsDecoder {
                 if (converted.bands() == (picture.hasAlpha() ? 4 : 3)) {
                     return converted;
                 }
-                // The profile was that of another kind of picture.
+                // The profile was for another colour model.
                 converted.close();
             } catch (RefusedException e) {
                 // A broken profile. Browsers ignore it too.
@@ -111,7 +110,7 @@ final class VipsDecoder {
         return then(picture, VipsImage::inMemory);
     }
 
-    /** Applies an operation, and closes what it was applied to. */
+    /** Applies an operation and closes its input. */
     private static VipsImage then(VipsImage picture, Function<VipsImage, VipsImage> operation) {
         try (picture) {
             return operation.apply(picture);

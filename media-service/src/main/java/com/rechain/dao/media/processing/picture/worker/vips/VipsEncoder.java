@@ -31,8 +31,8 @@ public final class VipsEncoder implements Encoder {
     private static final int JPEG_QUALITY = 78;
 
     /**
-     * For large pictures with much detail, such as foliage. They take longest, and more effort
-     * makes them hardly smaller (ADR 0054).
+     * The WebP effort for large, detailed pictures, such as foliage. They take longest, and more
+     * effort makes them hardly smaller (ADR 0054).
      */
     private static final int DETAILED_EFFORT = 1;
 
@@ -52,13 +52,13 @@ public final class VipsEncoder implements Encoder {
             if (vips.call("vips_init", 1, arena.allocateFrom("pictures")) != 0) {
                 throw new IllegalArgumentException("libvips does not start.");
             }
-            // Only what we accept is ever decoded, whatever else this build of libvips can read.
+            // Blocks all loaders except JPEG, PNG and WebP.
             vips.run("vips_operation_block_set", arena.allocateFrom("VipsForeignLoad"), 1);
             for (String loader : LOADERS) {
                 vips.run("vips_operation_block_set", arena.allocateFrom(loader), 0);
             }
         }
-        // There are several processes. Few threads in each keep the others' time short.
+        // One libvips thread per process, so that it does not slow the other processes.
         vips.run("vips_concurrency_set", 1);
         vips.run("vips_cache_set_max", 0);
     }
@@ -102,7 +102,7 @@ public final class VipsEncoder implements Encoder {
             throw e.getCause() instanceof RefusedException refused ? refused : e;
         } finally {
             picture.close();
-            // The caller frees the pixels that it reads.
+            // Waits for the second thread, because the caller frees the pixels that it reads.
             slowest.exceptionally(_ -> null).join();
         }
     }
@@ -113,7 +113,7 @@ public final class VipsEncoder implements Encoder {
         return List.of(webp(picture, width, effort), jpeg);
     }
 
-    /** The size of the JPEG tells how much detail a picture has. */
+    /** Chooses the WebP effort, using the JPEG's size as a measure of detail. */
     static int webpEffort(long pixels, int jpegBytes) {
         boolean isDetailed = (double) Byte.SIZE * jpegBytes / pixels >= DETAILED_BITS_PER_PIXEL;
         return isDetailed && pixels >= LARGE_PIXELS ? DETAILED_EFFORT : WEBP_EFFORT;

@@ -15,8 +15,8 @@ import java.lang.foreign.MemorySegment;
 import java.util.stream.Stream;
 
 /**
- * A picture of libvips, which is freed on closing. Operations give a new picture. They compute its
- * pixels only when it is copied to memory or saved.
+ * A libvips image, freed on close. Operations return a new image, whose pixels are computed only
+ * when it is copied to memory or saved.
  */
 final class VipsImage implements AutoCloseable {
     private static final int CUBIC = 2;
@@ -41,7 +41,7 @@ final class VipsImage implements AutoCloseable {
         }
     }
 
-    /** One row of pixels, each of them red, green and blue. */
+    /** Creates an image of one row from RGB values. */
     static VipsImage row(NativeLibrary vips, byte[] values) {
         try (Arena arena = Arena.ofConfined()) {
             MemorySegment bytes = arena.allocateFrom(JAVA_BYTE, values);
@@ -67,7 +67,7 @@ final class VipsImage implements AutoCloseable {
         return vips.call("vips_image_hasalpha", 1, image) != 0;
     }
 
-    /** Whether it lies on its side until it is turned upright. */
+    /** Whether turning the picture upright swaps its width and height. */
     boolean isOnItsSide() {
         return vips.call("vips_image_get_orientation_swap", 1, image) != 0;
     }
@@ -79,7 +79,7 @@ final class VipsImage implements AutoCloseable {
         }
     }
 
-    /** Only if it {@link #hasProfile}. */
+    /** The ICC profile. Call only if {@link #hasProfile} is true. */
     byte[] profile() {
         try (Arena arena = Arena.ofConfined()) {
             MemorySegment name = arena.allocateFrom(PROFILE);
@@ -90,7 +90,7 @@ final class VipsImage implements AutoCloseable {
         }
     }
 
-    /** The picture in sRGB, whose values have another meaning from now on. */
+    /** The picture as RGB with {@code profile} attached, but not applied. */
     VipsImage withProfile(byte[] profile) {
         VipsImage described = in(ColourSpace.SRGB);
         try (Arena arena = Arena.ofConfined()) {
@@ -114,7 +114,7 @@ final class VipsImage implements AutoCloseable {
         return apply("vips_colourspace", 3, space.number());
     }
 
-    /** Converts the colours from the profile of the picture, or else from another, to sRGB. */
+    /** Converts to sRGB from the embedded profile, or else from {@code otherwise}. */
     VipsImage convertedToSrgb(String otherwise) {
         return apply("vips_icc_transform", 3, "srgb", "embedded", 1, "input_profile", otherwise);
     }
@@ -129,7 +129,7 @@ final class VipsImage implements AutoCloseable {
         return apply("vips_resize", 3, across, "vscale", down, "kernel", CUBIC);
     }
 
-    /** Makes colours as dark as they are transparent, so that hidden ones don't shine through. */
+    /** Premultiplies alpha, so that hidden colours don't bleed through when resizing. */
     VipsImage premultiplied() {
         return apply("vips_premultiply", 2);
     }
@@ -140,7 +140,7 @@ final class VipsImage implements AutoCloseable {
         }
     }
 
-    /** What is transparent becomes white. */
+    /** Flattens transparency onto a white background. */
     VipsImage onWhite() {
         try (Arena arena = Arena.ofConfined()) {
             MemorySegment values = arena.allocateFrom(JAVA_DOUBLE, 255, 255, 255);
@@ -159,14 +159,14 @@ final class VipsImage implements AutoCloseable {
     }
 
     /**
-     * Removes all metadata. The option to leave it out when saving is not enough: libvips 8.14
-     * writes it to WebP nevertheless. Only for pictures {@link #inMemory}, which no other shares.
+     * Removes all metadata. The strip option is not enough, because libvips 8.14 still writes
+     * metadata to WebP. Call only on an unshared picture from {@link #inMemory}.
      */
     void removeMetadata() {
         MemorySegment names = vips.address("vips_image_get_fields", 1, image);
         MemorySegment list = names.reinterpret(MAX_FIELDS * ADDRESS.byteSize());
         for (long i = 0; list.getAtIndex(ADDRESS, i).address() != 0; i++) {
-            // Does nothing to width, height and what else every picture has.
+            // Built-in fields such as width and height are not affected.
             vips.call("vips_image_remove", 2, image, list.getAtIndex(ADDRESS, i));
         }
         vips.run("g_strfreev", names);
@@ -183,7 +183,7 @@ final class VipsImage implements AutoCloseable {
         }
     }
 
-    /** The values of all pixels, band by band. */
+    /** The samples of all pixels, interleaved. */
     byte[] pixels() {
         try (Arena arena = Arena.ofConfined()) {
             MemorySegment length = arena.allocate(JAVA_LONG);

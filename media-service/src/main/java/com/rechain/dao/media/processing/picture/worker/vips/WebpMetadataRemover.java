@@ -5,14 +5,14 @@ import java.nio.ByteOrder;
 import java.util.Arrays;
 import java.util.Set;
 
-/** Removes what libvips 8.14 adds to every WebP: metadata about the resolution. */
+/** Removes the resolution metadata that libvips 8.14 adds to every WebP. */
 final class WebpMetadataRemover {
     private static final int CONTAINER_LENGTH = 12;
     private static final int EXTENDED = 0x38585056; // "VP8X"
     private static final Set<Integer> METADATA =
             Set.of(0x46495845, 0x20504d58, 0x50434349); // "EXIF", "XMP " and "ICCP"
 
-    /** The bits of the first byte that announce metadata. */
+    /** The VP8X flag bits that announce metadata. */
     private static final int ANNOUNCED = 0x2c;
 
     private WebpMetadataRemover() {}

@@ -1,6 +1,6 @@
 /**
- * Encodes pictures with libvips. {@code VipsDecoder} makes the largest one, {@code VipsEncoder}
- * shrinks and saves it, and {@code VipsImage} has the functions of libvips that both need.
+ * Encodes pictures with libvips. {@code VipsDecoder} decodes the largest size, {@code VipsEncoder}
+ * shrinks and encodes it, and {@code VipsImage} wraps the libvips functions that both need.
  */
 @NullMarked
 package com.rechain.dao.media.processing.picture.worker.vips;
