@@ -15,7 +15,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** Writes a backup. */
+/** The {@code backup} command: writes a backup to a file, a folder or an S3 bucket. */
 @Command(name = "backup", description = "Backs up the platform, which may be in use.")
 final class BackupCommand implements Callable<Integer> {
     @Spec

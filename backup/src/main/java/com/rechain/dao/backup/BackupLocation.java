@@ -17,10 +17,9 @@ import java.util.regex.Pattern;
 
 /**
  * The location of a backup: a file, or an object such as {@code s3://bucket/backups/monday.zip}.
- * For a folder, or an address that ends with a slash, the file is named after the time.
- *
- * @param storage the folder, or the part of the bucket
- * @param name the name in it
+ * For a folder, or a URL that ends with a slash, the file is named after the current time.
+ * @param storage the folder, or the bucket with a key prefix
+ * @param name the name of the file in that storage
  */
 record BackupLocation(Storage storage, String name) implements AutoCloseable {
     private static final String S3 = "s3://";
@@ -56,7 +55,7 @@ record BackupLocation(Storage storage, String name) implements AutoCloseable {
         return name.isEmpty() ? NAME.format(now) : name;
     }
 
-    /** Deletes the oldest backups that are named after their time, but keeps {@code count}. */
+    /** Deletes all backups with a timestamp in their name, except the newest {@code count}. */
     void keep(int count) throws IOException {
         List<String> backups = new ArrayList<>();
         storage.forEachName(file -> {

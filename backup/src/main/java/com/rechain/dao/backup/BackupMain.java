@@ -20,7 +20,7 @@ public final class BackupMain {
     private BackupMain() {}
 
     public static void main(String... arguments) {
-        // The libraries log nothing here: what matters arrives as an exception.
+        // Silences the libraries' logging; failures arrive as exceptions.
         System.setProperty("slf4j.internal.verbosity", "ERROR");
         System.exit(
                 new CommandLine(new BackupMain())

@@ -25,7 +25,7 @@ import java.util.Optional;
 final class PlatformBackup {
     static final String FILES = "files/";
 
-    /** Where media-service stores. The same bucket may hold other things, such as older backups. */
+    /** The folders of media-service. The bucket may hold other files too, such as backups. */
     private static final List<String> UPLOADED = List.of("files/", "parts/");
 
     private final Settings settings;
@@ -43,7 +43,7 @@ final class PlatformBackup {
         this.files = files;
     }
 
-    /** Writes everything to {@code out}. Returns one sentence about it. */
+    /** Writes the whole backup to {@code out}. Returns a summary for the user. */
     String write(OutputStream out) throws SQLException, IOException {
         List<SchemaAccess> schemas = settings.schemas();
         List<Schema> names = schemas.stream().map(SchemaAccess::schema).toList();
@@ -68,7 +68,7 @@ final class PlatformBackup {
         if (files.isPresent()) {
             copyFiles(files.get(), archive);
         }
-        // Last, so that no migration runs on a schema that another client has loaded in part.
+        // The Flyway history comes last, so that no migration runs on a partly loaded schema.
         for (Map.Entry<SchemaSnapshot, byte[]> history : histories.entrySet()) {
             String name = entry(history.getKey(), SchemaSnapshot.HISTORY);
             archive.text(name, entry -> entry.write(history.getValue()));
@@ -78,14 +78,14 @@ final class PlatformBackup {
                 .formatted(schemas.size(), events, fileCount, moment);
     }
 
-    /** Notes that the backup is stored, so that no alert says that it is missing. */
+    /** Records the time of this backup, which prevents the alert about missing backups. */
     void noteStored() throws SQLException {
         LastBackupTime.note(settings.schemas(), moment);
     }
 
     /**
-     * Begins all snapshots while no event is sent, which takes some milliseconds. Files are never
-     * changed, and unused ones stay for at least a day, so they can be copied later.
+     * Pauses the outbox relays for a few milliseconds and begins all snapshots. Uploaded files can
+     * be copied later: they never change, and unused ones are kept for at least a day.
      */
     private static Instant begin(
             List<SchemaSnapshot> snapshots, UnreadEvents unread, List<SchemaAccess> schemas)
@@ -110,7 +110,7 @@ final class PlatformBackup {
         return Manifest.of(moment, schemas, files.isPresent());
     }
 
-    /** Writes all tables but the history of migrations, which is returned. */
+    /** Writes all tables except Flyway's history, which is returned as SQL instead. */
     private byte[] write(SchemaSnapshot snapshot, UnreadEvents unread, ArchiveWriter archive)
             throws SQLException, IOException {
         for (String table : snapshot.tables()) {

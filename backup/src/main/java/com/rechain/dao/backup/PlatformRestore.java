@@ -29,7 +29,7 @@ import software.amazon.awssdk.core.exception.SdkException;
  * be run again after an interruption at any step (ADR 0055).
  */
 final class PlatformRestore implements AutoCloseable {
-    /** Marked first and finished last, so its mark says that the whole platform is unfinished. */
+    /** This schema is marked first and finished last, so its marker covers the whole restore. */
     private static final Schema FIRST = Schema.USERS;
 
     private final Settings settings;
@@ -47,10 +47,10 @@ final class PlatformRestore implements AutoCloseable {
     }
 
     /**
-     * Checks the backup and the platform, then restores everything. Returns one sentence about it.
-     *
-     * @param replace whether data that are there may be deleted
-     * @throws BackupException with the cause, and whether data were deleted
+     * Checks the backup and the platform, then restores everything. Returns a summary for the user.
+     * @param replace whether existing data may be deleted
+     * @throws BackupException with a message that gives the cause and says whether data were
+     * deleted
      */
     String run(ArchiveReader backup, boolean replace) {
         try {
@@ -60,7 +60,7 @@ final class PlatformRestore implements AutoCloseable {
                     new ConsumerOffsets(settings.kafka(), List.copyOf(schemas.keySet()))) {
                 tryServers(plan, offsets, replace);
                 copyFiles(plan, backup);
-                // Copying may have taken hours.
+                // Check again, because copying may have taken hours.
                 offsets.awaitNoConsumers();
                 delete(offsets);
             }
@@ -82,7 +82,7 @@ final class PlatformRestore implements AutoCloseable {
         return new BackupException(cause + System.lineSeparator() + state, failure);
     }
 
-    /** Connects to all schemas, also to those that the backup does not have yet. */
+    /** Connects to and locks all schemas, including those that an older backup lacks. */
     private void connect(Manifest manifest) throws SQLException {
         Comparator<SchemaAccess> order = Comparator.comparing(access -> access.schema() != FIRST);
         for (SchemaAccess access : settings.schemas().stream().sorted(order).toList()) {
@@ -104,7 +104,7 @@ final class PlatformRestore implements AutoCloseable {
             schema(name).tryOut(plan.schemas().getOrDefault(name, new SchemaRequirements()));
         }
         offsets.tryOut();
-        // The platform keeps in Redis only what it can lose.
+        // Safe before the restore is certain: Redis holds only data that may be lost.
         settings.redis().clear();
     }
 
@@ -118,7 +118,7 @@ final class PlatformRestore implements AutoCloseable {
         }
     }
 
-    /** A name always means the same content, so this takes nothing from the data that are there. */
+    /** Copies the uploaded files. Existing data are safe: the same name means the same content. */
     private void copyFiles(RestorePlan plan, ArchiveReader backup) throws IOException {
         if (plan.files() == 0) {
             return;
@@ -147,7 +147,7 @@ final class PlatformRestore implements AutoCloseable {
 
     private void load(RestorePlan plan, ArchiveReader backup) throws SQLException, IOException {
         backup.read(this::loadTable);
-        // What was restored is from before its own backup was stored.
+        // A backup cannot contain its own time of completion, so record the backup here.
         LastBackupTime.note(settings.schemas(), Instant.parse(plan.manifest().takenAt()));
         for (SchemaRestore schema : schemas.sequencedValues().reversed()) {
             schema.endLogOrigin();

@@ -51,7 +51,7 @@ record RedisCleaner(String mode, String urls, String masterName) {
         try {
             redis.flushDB();
         } catch (JedisDataException _) {
-            // Many installations rename or forbid this command. Keys need not be text.
+            // Many installations disable FLUSHDB, so delete key by key. Keys may be binary.
             byte[] cursor = ScanParams.SCAN_POINTER_START_BINARY;
             ScanResult<byte[]> page;
             do {

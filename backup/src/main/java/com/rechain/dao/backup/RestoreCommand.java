@@ -13,7 +13,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** Restores a backup. */
+/** The {@code restore} command: restores a backup to the stopped platform. */
 @Command(name = "restore", description = "Restores a backup to the stopped platform.")
 final class RestoreCommand implements Callable<Integer> {
     @Spec

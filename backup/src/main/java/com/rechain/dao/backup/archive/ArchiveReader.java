@@ -41,11 +41,10 @@ public final class ArchiveReader {
     }
 
     /**
-     * Reads the whole backup, and passes on all entries but the manifest and the checksums. They
-     * are known to be sound only when this returns.
-     *
-     * @throws BackupException if it is damaged, not complete, of a later version, or not the same
-     *     as in the pass before
+     * Reads the whole backup, and passes on all entries except the manifest and the checksums. The
+     * entries are verified only once this method returns.
+     * @throws BackupException if the backup is damaged, incomplete, from a later version, or has
+     * changed since the previous pass
      */
     public Manifest read(Entries entries) throws IOException {
         StringBuilder found = new StringBuilder();

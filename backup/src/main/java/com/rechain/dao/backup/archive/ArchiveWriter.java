@@ -13,13 +13,13 @@ import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
 
 /**
- * Writes a backup as a stream. {@link #finish} ends it with the checksums of all entries; without
- * them it is not accepted.
+ * Writes a backup as a stream. {@link #finish} appends the checksums of all entries; a restore
+ * rejects a backup without them.
  */
 public final class ArchiveWriter {
     static final String CHECKSUMS = "checksums.txt";
 
-    // Text shrinks to a fifth, and databases are read faster than a better compression takes.
+    // Shrinks text to a fifth. A higher level would be slower than reading the databases.
     private static final int FAST = 3;
 
     private final ZipOutputStream zip;
@@ -40,7 +40,7 @@ public final class ArchiveWriter {
         write(name, FAST, content);
     }
 
-    /** An entry that is compressed already, such as a picture. */
+    /** Writes an entry without compression, for content that is compressed already. */
     public void compressed(String name, Content content) throws IOException {
         write(name, Deflater.NO_COMPRESSION, content);
     }
@@ -59,7 +59,7 @@ public final class ArchiveWriter {
         zip.putNextEntry(new ZipEntry(name));
         content.writeTo(new DigestOutputStream(new Entry(zip), digest));
         zip.closeEntry();
-        // As sha256sum writes and reads them.
+        // The line format of sha256sum.
         checksums
                 .append(HexFormat.of().formatHex(digest.digest()))
                 .append("  ")

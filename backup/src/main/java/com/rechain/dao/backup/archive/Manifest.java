@@ -24,9 +24,8 @@ public record Manifest(int format, String takenAt, Map<String, Schema> schemas, 
     private static final ObjectMapper JSON = new ObjectMapper();
 
     /**
-     * A schema.
-     *
-     * @param server the kind of the server, such as {@code MySQL}
+     * The origin of one schema.
+     * @param server the kind of database server, such as {@code MySQL}
      * @param migration the latest migration that was applied
      */
     @JsonIgnoreProperties(ignoreUnknown = true)

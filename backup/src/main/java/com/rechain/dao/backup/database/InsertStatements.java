@@ -10,7 +10,7 @@ import java.util.stream.Collectors;
 
 /** Writes rows as INSERT statements of many rows each. */
 public final class InsertStatements implements AutoCloseable {
-    // Fast to insert, and far below the largest statement that servers take.
+    // Large enough for fast inserts, and far below a server's max_allowed_packet.
     private static final int ENOUGH = 256 << 10;
 
     private final OutputStream out;

@@ -19,7 +19,7 @@ public final class LastBackupTime {
 
     private LastBackupTime() {}
 
-    /** Does nothing on a platform that is too old to have a place for it. */
+    /** Stores the time. Does nothing if the schema is too old to have the column. */
     public static void note(List<SchemaAccess> schemas, Instant moment) throws SQLException {
         for (SchemaAccess schema : schemas) {
             if (schema.schema() == Schema.NOTIFICATIONS) {

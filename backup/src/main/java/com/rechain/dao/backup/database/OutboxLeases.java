@@ -8,17 +8,16 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Holds the leases and the rows of all outboxes: no event leaves one until this is closed. Requests
- * go on, and their events wait in the outboxes.
+ * Locks the leases and rows of all outboxes, so that no event is relayed until {@link #close}. The
+ * services keep serving requests, and new events stay in the outboxes.
  */
 public final class OutboxLeases implements AutoCloseable {
-    // A batch that is being sent is waited for. It takes at most fifteen seconds, even if Kafka
-    // hangs.
+    // Waits for a batch that is being sent, which takes at most 15 seconds if Kafka hangs.
     private static final String SET_LOCK_TIMEOUT = "SET SESSION innodb_lock_wait_timeout = 30";
     private static final String LEASES = "SELECT id FROM outbox_lease ORDER BY id FOR UPDATE";
 
-    // A relay that sends what it has just committed holds no lease, but deletes its rows
-    // afterwards.
+    // Rows are locked too: a relay that sends right after a commit takes no lease, but deletes its
+    // rows afterwards.
     private static final String ROWS =
             "SELECT sequence FROM outbox FORCE INDEX (PRIMARY) FOR UPDATE";
 
@@ -30,7 +29,7 @@ public final class OutboxLeases implements AutoCloseable {
         OutboxLeases leases = new OutboxLeases();
         boolean taken = false;
         try {
-            // First all connections, because relaying stops with the first lease.
+            // Open all connections first, because relaying stops as soon as one lease is locked.
             for (SchemaAccess schema : schemas) {
                 leases.holders.add(schema.connect());
             }
@@ -47,7 +46,7 @@ public final class OutboxLeases implements AutoCloseable {
     }
 
     private void lock(Connection holder) throws SQLException {
-        // Without locks on gaps, so that new events can be stored.
+        // READ COMMITTED takes no gap locks, so the services can still insert events.
         holder.setTransactionIsolation(Connection.TRANSACTION_READ_COMMITTED);
         holder.setAutoCommit(false);
         try (Statement sql = holder.createStatement()) {

@@ -16,10 +16,10 @@ import java.util.Map;
  * of statement on an empty table.
  */
 final class RestorePreflight {
-    // What the protocol adds to a statement, generously.
+    // An upper bound for the bytes that the protocol adds to a statement.
     private static final int PACKET_HEAD = 16;
 
-    // DROP comes first, so that an account without this right leaves no table.
+    // DROP comes first, so that an account without that privilege leaves no table behind.
     private static final List<String> RIGHTS =
             List.of(
                     "DROP TABLE IF EXISTS %s, %s".formatted(TRIAL, RENAMED_TRIAL),
@@ -54,7 +54,9 @@ final class RestorePreflight {
     }
 
     /**
-     * Names of constraints are unique in a schema, and the tables there may be of another version.
+     * Rewrites a CREATE TABLE statement for the trial table, without constraint names and
+     * references to real tables. Those names must be unique, and the real tables may be of another
+     * version.
      */
     private static String apart(String definition) {
         return RestoreTables.redirected(definition, TRIAL)

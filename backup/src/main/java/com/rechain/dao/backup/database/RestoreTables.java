@@ -13,15 +13,16 @@ final class RestoreTables {
     /** Exists from before the first deletion until the schema is complete. */
     static final String MARKER = PREFIX + "unfinished";
 
-    /** Tests rights and definitions. */
+    /** The table on which {@link RestorePreflight} tests privileges and table definitions. */
     static final String TRIAL = PREFIX + "trial";
 
-    /** The name to which the trial is renamed. */
+    /** The target of the test of RENAME TABLE. */
     static final String RENAMED_TRIAL = PREFIX + "trial_renamed";
 
     /**
-     * Deleted first, loaded under other names, and renamed last. Without the history no migration
-     * runs, and without the outbox a service cannot store a change that has an event.
+     * Tables that are dropped first, loaded under temporary names, and renamed last. Without
+     * Flyway's history no migration runs, and without the outbox a service cannot commit a change
+     * with an event.
      */
     static final List<String> HELD_BACK = List.of(SchemaSnapshot.HISTORY, SchemaSnapshot.OUTBOX);
 
@@ -33,7 +34,7 @@ final class RestoreTables {
         return table.startsWith(PREFIX);
     }
 
-    /** The name under which a table that is held back is loaded. */
+    /** The temporary name under which a table in {@link #HELD_BACK} is loaded. */
     static String staged(String table) {
         return PREFIX + table;
     }

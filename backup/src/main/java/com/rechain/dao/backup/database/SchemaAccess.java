@@ -7,9 +7,8 @@ import java.sql.SQLException;
 import java.util.Properties;
 
 /**
- * The JDBC address and account for the schema of a service.
- *
- * @param url the JDBC address of the primary, as the service has it
+ * The JDBC URL and account for the schema of a service.
+ * @param url the JDBC URL of the primary, the same as in the service's configuration
  * @param username the account that owns the schema
  */
 public record SchemaAccess(Schema schema, String url, String username, String password) {
@@ -24,8 +23,7 @@ public record SchemaAccess(Schema schema, String url, String username, String pa
         properties.setProperty("characterEncoding", "UTF-8");
         properties.setProperty("characterSetResults", "UTF-8");
         properties.setProperty("tinyInt1isBit", "false");
-        // One schema is read or written after the other, so a connection may have to wait for
-        // hours.
+        // Schemas are processed one at a time, so a connection may be idle for hours.
         properties.setProperty(
                 "sessionVariables",
                 "wait_timeout=604800,net_write_timeout=3600,time_zone='+00:00'");

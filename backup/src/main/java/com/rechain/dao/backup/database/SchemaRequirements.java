@@ -11,8 +11,8 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 
 /**
- * What a server must support to load a schema of a backup: its table definitions and its longest
- * statement.
+ * The requirements for loading one schema of a backup: the server must accept its table definitions
+ * and its longest statement.
  */
 public final class SchemaRequirements {
     private final Map<String, String> definitions = new LinkedHashMap<>();
@@ -20,7 +20,7 @@ public final class SchemaRequirements {
 
     /** Reads the statements of a table, without running them. */
     public void add(String table, InputStream statements) throws IOException {
-        // In this encoding, a character is a byte.
+        // ISO 8859-1 has one character per byte, so a line's length is its size in bytes.
         BufferedReader lines = new BufferedReader(new InputStreamReader(statements, ISO_8859_1));
         for (String line = lines.readLine(); line != null; line = lines.readLine()) {
             longestStatement = Math.max(longestStatement, line.length());

@@ -18,11 +18,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 
-/** Replaces a schema by that of a backup. */
+/** Replaces the tables of one schema with those from a backup. */
 public final class SchemaRestore implements AutoCloseable {
     private static final int STATEMENTS_IN_A_TRANSACTION = 16;
 
-    /** Tables that have rows before the platform was used. */
+    /** Tables that have rows even in a new, unused installation. */
     private static final Set<String> FILLED_AT_FIRST =
             Set.of(
                     SchemaSnapshot.HISTORY,
@@ -41,7 +41,7 @@ public final class SchemaRestore implements AutoCloseable {
             WHERE table_schema = DATABASE() AND table_type = 'BASE TABLE'\
             """;
 
-    // Waits, because a server needs a moment to notice that a restore was killed.
+    // Waits up to 5 seconds, because the lock of a killed restore is released with a delay.
     private static final String LOCK =
             "SELECT GET_LOCK(%1$s, 5), IS_USED_LOCK(%1$s)"
                     .formatted("CONCAT('dao-restore-', CRC32(DATABASE()))");
@@ -58,9 +58,7 @@ public final class SchemaRestore implements AutoCloseable {
         return new SchemaRestore(access, access.connect());
     }
 
-    /**
-     * @param kind the server that the backup comes from
-     */
+    /** Fails unless this server is of the {@code kind} that the backup was made on. */
     public void requireServer(String kind) throws SQLException {
         String here = ServerKind.of(connection);
         if (!here.equals(kind)) {
@@ -70,7 +68,7 @@ public final class SchemaRestore implements AutoCloseable {
         }
     }
 
-    /** Keeps other restores away from the schema, until this is closed. */
+    /** Locks the schema against other restores until {@link #close}. */
     public void lock() throws SQLException {
         try (Statement sql = connection.createStatement();
                 ResultSet lock = sql.executeQuery(LOCK)) {
@@ -83,7 +81,7 @@ public final class SchemaRestore implements AutoCloseable {
         }
     }
 
-    /** Tests whether the server takes {@code saved}. Changes no table of the platform. */
+    /** Tests whether the server can load {@code saved}. Changes no table of the platform. */
     public void tryOut(SchemaRequirements saved) throws SQLException {
         try (Statement sql = connection.createStatement()) {
             new RestorePreflight(access.schema(), sql).run(saved);
@@ -97,7 +95,7 @@ public final class SchemaRestore implements AutoCloseable {
                 && (tables.contains(MARKER) || tables.contains(staged(SchemaSnapshot.HISTORY)));
     }
 
-    /** Whether people have used the platform on this schema, or it belongs to something else. */
+    /** Whether the schema contains users' data, or tables of another application. */
     public boolean hasData() throws SQLException {
         List<String> tables = tables();
         tables.removeIf(RestoreTables::contains);
@@ -135,7 +133,7 @@ public final class SchemaRestore implements AutoCloseable {
         }
     }
 
-    /** Runs the statements of a table, one a line. */
+    /** Runs the statements of a table, one per line. */
     public void load(String table, InputStream statements) throws SQLException, IOException {
         BufferedReader lines = new BufferedReader(new InputStreamReader(statements, UTF_8));
         boolean heldBack = HELD_BACK.contains(table);
@@ -156,8 +154,8 @@ public final class SchemaRestore implements AutoCloseable {
     }
 
     /**
-     * Lets the public log go on under a new origin. The old one may have signed entries that the
-     * backup lacks, and must never sign others in their place.
+     * Makes the public log continue under a new origin. The old origin may have signed entries that
+     * the backup lacks, and must never sign different entries at the same positions.
      */
     public void endLogOrigin() throws SQLException {
         if (tables().contains("log_head")) {
@@ -175,7 +173,7 @@ public final class SchemaRestore implements AutoCloseable {
             execute(
                     "UPDATE secret_election SET sealed_keys = NULL WHERE proposal_id IN (SELECT proposal_id FROM box WHERE ends_at <= UTC_TIMESTAMP(6))");
         }
-        // A chair may have closed a vote before the end that the backup has, unless it is postal.
+        // Except in postal votes, a chair may have closed the vote before the backup's end time.
         if (tables().contains("meeting_journal")) {
             execute(
                     """

@@ -16,7 +16,7 @@ import java.util.List;
 
 /** A consistent read of one schema, in a transaction that does not see later writes. */
 public final class SchemaSnapshot implements AutoCloseable {
-    /** The table in which Flyway notes the migrations. */
+    /** The table in which Flyway records the applied migrations. */
     public static final String HISTORY = "flyway_schema_history";
 
     /** The table with events that are not sent yet. */
@@ -61,7 +61,7 @@ public final class SchemaSnapshot implements AutoCloseable {
         return snapshot;
     }
 
-    /** Begins the snapshot. Returns its moment. */
+    /** Begins the snapshot, and returns the database's current time. */
     public Instant begin() throws SQLException {
         try (Statement sql = connection.createStatement()) {
             sql.execute(BEGIN);
@@ -120,7 +120,7 @@ public final class SchemaSnapshot implements AutoCloseable {
         }
     }
 
-    /** Writes INSERT statements. */
+    /** Writes extra INSERT statements before the table's own rows. */
     @FunctionalInterface
     public interface RowsAhead {
         RowsAhead NONE = _ -> {};

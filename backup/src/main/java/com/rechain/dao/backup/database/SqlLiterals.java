@@ -69,9 +69,7 @@ public final class SqlLiterals {
         }
     }
 
-    /**
-     * @param value UTF-8, in which no byte of a longer character looks like one that is escaped
-     */
+    /** Escapes byte by byte, which is safe because {@code value} is UTF-8. */
     public static void writeText(byte[] value, OutputStream out) throws IOException {
         out.write('\'');
         for (byte next : value) {

@@ -16,14 +16,14 @@ import java.util.Set;
 
 /** Writes a table as SQL: its definition and its rows. Reads the rows as a stream. */
 final class TableDump {
-    /** For other clients than ours, too. */
+    /** Begins every dump, so that other SQL clients load it with the right settings too. */
     static final String SESSION =
             "SET NAMES utf8mb4, SESSION sql_mode = 'NO_AUTO_VALUE_ON_ZERO', SESSION time_zone ="
                     + " '+00:00', SESSION foreign_key_checks = 0, SESSION unique_checks = 0;\n";
 
     /**
-     * Tables whose rows are left out. Access tokens last ten minutes, so their signing keys are not
-     * worth a place in a backup. user-service makes a new one.
+     * Tables whose rows are left out. Access tokens last only ten minutes, so their signing keys
+     * need no backup; user-service creates a new key.
      */
     private static final Set<String> WITHOUT_ROWS = Set.of("signing_key");
 
@@ -61,7 +61,7 @@ final class TableDump {
         try (ResultSet row =
                 sql.executeQuery("SHOW CREATE TABLE " + InsertStatements.quoted(table))) {
             row.next();
-            // Texts in it have no line breaks, only escapes.
+            // Safe, because line breaks inside string literals are escaped.
             return row.getString(2).replace('\n', ' ');
         }
     }
@@ -77,7 +77,7 @@ final class TableDump {
                         connection.createStatement(
                                 ResultSet.TYPE_FORWARD_ONLY, ResultSet.CONCUR_READ_ONLY);
                 InsertStatements inserts = new InsertStatements(out, table, columns)) {
-            // By this number, the driver keeps one row in memory instead of all.
+            // This fetch size makes the driver stream the rows instead of loading them all.
             sql.setFetchSize(Integer.MIN_VALUE);
             try (ResultSet rows = sql.executeQuery(select)) {
                 List<SqlLiterals.Form> forms = forms(rows.getMetaData());
@@ -100,8 +100,8 @@ final class TableDump {
     }
 
     /**
-     * All columns that can be written. Those of the outbox are without {@code sequence}: the rows
-     * get new numbers, behind the events that were on their way.
+     * The writable columns. The outbox's {@code sequence} is left out, so that its rows get new
+     * numbers after those of the events taken from Kafka.
      */
     private List<String> columns() throws SQLException {
         List<String> columns = new ArrayList<>();

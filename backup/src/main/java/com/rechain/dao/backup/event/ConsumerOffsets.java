@@ -18,19 +18,15 @@ public final class ConsumerOffsets implements AutoCloseable {
     private final KafkaAdmin kafka;
     private final List<Schema> schemas;
 
-    /**
-     * @param settings of Kafka's clients
-     */
+    /** @param settings the properties of the Kafka client */
     public ConsumerOffsets(Map<String, Object> settings, List<Schema> schemas) {
         this.kafka = new KafkaAdmin(settings);
         this.schemas = List.copyOf(schemas);
     }
 
     /**
-     * Waits until no service is connected. Kafka notices only after a while that one has been
-     * killed.
-     *
-     * @throws BackupException if a service still runs then
+     * Waits until no service is connected. Kafka notices a killed consumer only after a delay.
+     * @throws BackupException if a service is still connected after the timeout
      */
     public void awaitNoConsumers() {
         long end = System.nanoTime() + STOP_TIMEOUT.toNanos();
@@ -46,7 +42,7 @@ public final class ConsumerOffsets implements AutoCloseable {
         }
     }
 
-    /** Tests the right to set positions, by setting them to their current values. */
+    /** Tests the permission to set offsets, by setting them to their current values. */
     public void tryOut() {
         Map<TopicPartition, Long> oldest = kafka.begins(partitions());
         for (Schema consumer : Schema.values()) {
@@ -56,7 +52,7 @@ public final class ConsumerOffsets implements AutoCloseable {
         }
     }
 
-    /** Skips all events that Kafka has. They are about changes that the restored data lack. */
+    /** Skips all events in Kafka, because they describe changes that the restored data lack. */
     public void skipAll() {
         Map<TopicPartition, Long> ends = kafka.ends(partitions());
         for (Schema consumer : Schema.values()) {

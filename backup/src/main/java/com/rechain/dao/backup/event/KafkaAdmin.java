@@ -32,7 +32,7 @@ final class KafkaAdmin implements AutoCloseable {
         this.admin = Admin.create(settings);
     }
 
-    /** The partitions of the topics that exist. */
+    /** The partitions of the given topics. Topics that do not exist are ignored. */
     Set<TopicPartition> partitions(Collection<String> topics) {
         Set<String> existing = new HashSet<>(answer(admin.listTopics().names()));
         existing.retainAll(topics);
@@ -43,12 +43,12 @@ final class KafkaAdmin implements AutoCloseable {
                 .collect(Collectors.toSet());
     }
 
-    /** The positions behind the last event. */
+    /** For each partition, the offset after the last event. */
     Map<TopicPartition, Long> ends(Set<TopicPartition> partitions) {
         return positions(partitions, OffsetSpec.latest());
     }
 
-    /** The positions of the first event that Kafka still has. */
+    /** For each partition, the offset of the oldest retained event. */
     Map<TopicPartition, Long> begins(Set<TopicPartition> partitions) {
         return positions(partitions, OffsetSpec.earliest());
     }
@@ -62,7 +62,7 @@ final class KafkaAdmin implements AutoCloseable {
         return positions;
     }
 
-    /** Up to where a service has applied events. Partitions without a position are left out. */
+    /** The offsets that a service has committed. Partitions without one are left out. */
     Map<TopicPartition, Long> applied(Schema reader) {
         Map<TopicPartition, Long> applied = new HashMap<>();
         try {
@@ -98,7 +98,7 @@ final class KafkaAdmin implements AutoCloseable {
         }
     }
 
-    /** Lets a service that does not run continue at these positions. */
+    /** Sets the committed offsets of a service, which must be stopped. */
     void continueAt(Schema reader, Map<TopicPartition, Long> positions) {
         Map<TopicPartition, OffsetAndMetadata> committed = new HashMap<>();
         positions.forEach(

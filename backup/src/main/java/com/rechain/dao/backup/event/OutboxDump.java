@@ -54,7 +54,7 @@ final class OutboxDump {
         this.ranges = Map.copyOf(ranges);
     }
 
-    /** Returns the number of events. */
+    /** Writes the statements, and returns the number of events. */
     long write(OutputStream out) throws IOException {
         ByteArrayDeserializer bytes = new ByteArrayDeserializer();
         try (KafkaConsumer<byte[], byte[]> kafka = new KafkaConsumer<>(settings, bytes, bytes);
@@ -88,7 +88,7 @@ final class OutboxDump {
         return range != null && event.offset() < range.end();
     }
 
-    /** Services put records that are not events aside, too. */
+    /** Whether the record is a valid event. The services skip other records, too. */
     private static boolean isOurs(ConsumerRecord<byte[], byte[]> event) {
         return event.key() != null
                 && event.value() != null
@@ -117,8 +117,8 @@ final class OutboxDump {
     }
 
     /**
-     * The lane of an aggregate, as {@code ShardSlot} of the services has it: events in the same
-     * lane stay in order.
+     * The outbox lane of an aggregate. Must match {@code ShardSlot} in the services, because events
+     * stay in order only within a lane.
      */
     static int lane(byte[] aggregate) {
         long hash =

@@ -12,9 +12,9 @@ import java.util.Set;
 import org.apache.kafka.common.TopicPartition;
 
 /**
- * The events in Kafka that at least one service has not applied. {@link #mark} is called while no
- * service can send and before the snapshots begin. So everything before the marked range has been
- * applied in the snapshots, and everything behind it is still in their outboxes.
+ * The events in Kafka that at least one service has not applied. {@link #mark} records their
+ * offsets while the relays are paused, before the snapshots begin. So the snapshots have applied
+ * all events before the marked range, and their outboxes still contain all events after it.
  */
 public final class UnreadEvents implements AutoCloseable {
     private final Map<String, Object> settings;
@@ -23,16 +23,14 @@ public final class UnreadEvents implements AutoCloseable {
     private final Map<TopicPartition, Range> ranges = new HashMap<>();
 
     /**
-     * Positions in a partition.
-     *
-     * @param end the position behind the last event
+     * A range of offsets in a partition.
+     * @param end the offset after the last event
      */
     record Range(long begin, long end) {}
 
     /**
      * Connects, so that {@link #mark} takes only a moment.
-     *
-     * @param settings of Kafka's clients
+     * @param settings the properties of the Kafka client
      */
     public UnreadEvents(Map<String, Object> settings, List<Schema> schemas) {
         this.settings = Map.copyOf(settings);
@@ -50,7 +48,7 @@ public final class UnreadEvents implements AutoCloseable {
             Map<TopicPartition, Long> applied = kafka.applied(reader);
             for (TopicPartition partition : partitions) {
                 if (reader.readTopics().contains(partition.topic())) {
-                    // A service that has not begun to read begins with the oldest event.
+                    // A service without a committed offset starts at the oldest event.
                     long first = oldest.getOrDefault(partition, 0L);
                     long next = Math.max(first, applied.getOrDefault(partition, first));
                     begins.merge(partition, next, Math::min);

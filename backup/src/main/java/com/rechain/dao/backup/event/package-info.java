@@ -1,7 +1,7 @@
 /**
- * Events that services have sent and others have not applied yet. Kafka does not belong to a
- * backup: {@link com.rechain.dao.backup.event.UnreadEvents} puts these events back into the outbox
- * that they came from, and after a restore they are sent again. Receivers skip what they have seen.
+ * Saves events that one service has sent and another has not applied yet. Kafka is not backed up:
+ * {@link com.rechain.dao.backup.event.UnreadEvents} writes these events as rows of the outbox that
+ * they came from, so they are sent again after a restore. Consumers skip duplicates.
  */
 @NullMarked
 package com.rechain.dao.backup.event;

@@ -34,7 +34,7 @@ final class BucketStorage implements Storage {
                 S3Client.builder()
                         .httpClientBuilder(UrlConnectionHttpClient.builder())
                         .forcePathStyle(access.pathStyle())
-                        // Other makers' storage does not know the newer checksums.
+                        // Other vendors' S3 servers do not support the newer checksums.
                         .requestChecksumCalculation(RequestChecksumCalculation.WHEN_REQUIRED)
                         .responseChecksumValidation(ResponseChecksumValidation.WHEN_REQUIRED);
         access.region().ifPresent(region -> client.region(Region.of(region)));

@@ -31,7 +31,7 @@ final class FolderStorage implements Storage {
     private static final String HIDDEN = ".";
     private static final String UNFINISHED = ".part";
 
-    /** Far longer than a pause in writing. What is older was left by a process that was killed. */
+    /** An unfinished file that is older than this was left by a killed process. */
     private static final Duration GIVEN_UP = Duration.ofDays(1);
 
     private static final FileAttribute<?> OWNER_ONLY =
@@ -98,14 +98,14 @@ final class FolderStorage implements Storage {
         }
     }
 
-    /** Gives a new file or folder to the owner of the folder around it. */
+    /** Gives a new file or folder the same owner as its parent folder. */
     private static void handOver(Path created) throws IOException {
         UserPrincipal owner = Files.getOwner(created.getParent());
         if (!owner.equals(Files.getOwner(created))) {
             try {
                 Files.setOwner(created, owner);
             } catch (FileSystemException _) {
-                // Only root may do that. Others write for themselves.
+                // Only root may change the owner. Other users keep the file as their own.
             }
         }
     }
@@ -123,7 +123,7 @@ final class FolderStorage implements Storage {
         return path;
     }
 
-    /** Leaves out what is hidden, because it is being written, and what is deleted meanwhile. */
+    /** Skips hidden files, which are still being written, and files deleted during the walk. */
     private static final class Visitor extends SimpleFileVisitor<Path> {
         private final Path root;
         private final NameAction action;

@@ -15,7 +15,7 @@ import software.amazon.awssdk.utils.Md5Utils;
  * one part is sent at once.
  */
 final class MultipartUpload extends PendingFile {
-    // S3 takes 10,000 parts, so an object can have over 500 GB. R2 needs parts of one size.
+    // With S3's limit of 10,000 parts, this allows over 500 GB. R2 requires equal sizes.
     static final int PART_SIZE = 55 << 20;
 
     private final S3Client s3;
@@ -106,7 +106,7 @@ final class MultipartUpload extends PendingFile {
                 "application/octet-stream");
     }
 
-    /** A bucket with Object Lock needs a checksum, and this is the one that all makers know. */
+    /** A bucket with Object Lock requires a checksum, and all S3 vendors support MD5. */
     private String md5() {
         return Md5Utils.md5AsBase64(
                 length == buffer.length ? buffer : Arrays.copyOf(buffer, length));

@@ -4,8 +4,8 @@ import java.io.IOException;
 import java.io.OutputStream;
 
 /**
- * A file that is being written. Others see it after {@link #complete}. If it is closed before, it
- * is discarded.
+ * A file that is being written. It becomes visible with {@link #complete}; closing it before that
+ * discards it.
  */
 public abstract class PendingFile extends OutputStream {
 

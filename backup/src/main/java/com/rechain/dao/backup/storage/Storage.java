@@ -6,7 +6,7 @@ import java.util.Optional;
 
 /** Holds files by name. Parts of a name are separated by {@code /}. */
 public interface Storage extends AutoCloseable {
-    /** Passes on the names of all files, in no order. */
+    /** Calls {@code action} with the name of each file, in no particular order. */
     void forEachName(NameAction action) throws IOException;
 
     /** Receives a name. */
@@ -18,7 +18,7 @@ public interface Storage extends AutoCloseable {
     /** Opens a file; empty if there is none. */
     Optional<InputStream> read(String name) throws IOException;
 
-    /** Begins a file, which replaces one with the same name. */
+    /** Starts writing a file. Once complete, it replaces any file with the same name. */
     PendingFile write(String name) throws IOException;
 
     void delete(String name) throws IOException;

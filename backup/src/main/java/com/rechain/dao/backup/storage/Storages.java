@@ -11,9 +11,8 @@ public final class Storages {
     }
 
     /**
-     * A part of an S3 bucket.
-     *
-     * @param prefix what all keys begin with, such as {@code backups/}; may be empty
+     * The objects of an S3 bucket whose keys begin with a prefix.
+     * @param prefix such as {@code backups/}; may be empty
      */
     public static Storage bucket(S3Access access, String bucket, String prefix) {
         return new BucketStorage(access, bucket, prefix, MultipartUpload.PART_SIZE);

@@ -12,7 +12,7 @@ import software.amazon.awscdk.services.logs.CfnDeliverySource;
 import software.amazon.awscdk.services.s3.Bucket;
 import software.constructs.Construct;
 
-/** The access log of CloudFront. It has no paths, because those of links are secrets. */
+/** The access log of CloudFront. It omits paths, because mailed links contain secrets. */
 final class AccessLog {
     private static final List<String> FIELDS =
             List.of(

@@ -17,8 +17,7 @@ import software.amazon.awscdk.services.cloudfront.origins.HttpOrigin;
  */
 record ApiOrigin(String domain, String secret) {
     /**
-     * An origin for the paths of the API, or for others.
-     *
+     * Creates an origin that points at the load balancer.
      * @param id unique in the distribution
      */
     IOrigin origin(String id) {
@@ -27,11 +26,11 @@ record ApiOrigin(String domain, String secret) {
                 .protocolPolicy(OriginProtocolPolicy.HTTPS_ONLY)
                 .originSslProtocols(List.of(OriginSslPolicy.TLS_V1_2))
                 .customHeaders(Map.of(OriginSecrets.HEADER, secret))
-                // Shorter than the load balancer's timeout, so that it never closes a connection in
-                // use.
+                // Shorter than the load balancer's idle timeout, so that the load balancer never
+                // closes a connection in use.
                 .keepaliveTimeout(Duration.seconds(30))
-                // The gateway responds within ten seconds, to an upload within twenty after its
-                // end, and a stream sends heartbeats more often.
+                // The gateway responds within 10 seconds, or 20 after the end of an upload. Streams
+                // send heartbeats more often than that.
                 .readTimeout(Duration.seconds(30))
                 .connectionTimeout(Duration.seconds(3))
                 .connectionAttempts(2)

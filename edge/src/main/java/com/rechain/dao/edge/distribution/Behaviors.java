@@ -28,7 +28,7 @@ import software.constructs.Construct;
  * rules for caching and headers. The first matching path wins.
  */
 final class Behaviors {
-    /** Many calendar apps fetch an address with webcal:// by http, so these are redirected. */
+    /** Many calendar apps fetch webcal:// URLs over HTTP, so this path redirects to HTTPS. */
     private static final String CALENDARS = "/api/v1/proposals/calendar*";
 
     /** Never cached, whatever the headers of the response allow. */
@@ -45,7 +45,7 @@ final class Behaviors {
                     // Exports of ballots and results.
                     "/api/v1/proposals/*/export*",
                     CALENDARS,
-                    // Those in mails, and those of open invitations.
+                    // Links in mails, and links of open invitations.
                     "/api/v1/*links/*",
                     "/api/v1/notifications*",
                     "/api/v1/operator/*",
@@ -60,7 +60,7 @@ final class Behaviors {
     /** Cached as long as the headers of the response allow. */
     static final List<String> PUBLIC_API = List.of("/api/*", "/.well-known/*");
 
-    /** Cached in the same way, but compressed here, because the gateway does not. */
+    /** Cached in the same way, but compressed by CloudFront, because the gateway does not. */
     static final List<String> DOCUMENTS = List.of("/openapi.*", "/docs", "/docs/*");
 
     private final CachePolicies caches;
@@ -88,7 +88,7 @@ final class Behaviors {
         behaviors.replace(CALENDARS, calendars());
         PUBLIC_API.forEach(path -> behaviors.put(path, publicApi().build()));
         DOCUMENTS.forEach(path -> behaviors.put(path, publicApi().compress(true).build()));
-        // Full tiles never change, so the limit of the API's cache is too short for them.
+        // Full tiles of the public log never change, so they get the long TTL of files.
         behaviors.put("/log/*", apiBehavior(caches.files()).build());
         behaviors.put("/assets/*", assets());
         behaviors.put("/images/*", images());
@@ -108,8 +108,8 @@ final class Behaviors {
     }
 
     /**
-     * The pictures that members upload, and those that an operator has put into the bucket, which
-     * are asked for only where the platform has none.
+     * Serves uploaded pictures from the platform. On a 404, it falls back to the bucket of pictures
+     * that an operator has provided.
      */
     private static IOrigin images(ApiOrigin apiOrigin, Buckets buckets) {
         return OriginGroup.Builder.create()
@@ -153,8 +153,7 @@ final class Behaviors {
                 // and a weak ETag does not work with If-Match.
                 .compress(false)
                 .responseHeadersPolicy(headers.api())
-                // No redirect: if a client sends a token without TLS, the error reveals the
-                // mistake.
+                // No redirect: a client that sends an access token without TLS should get an error.
                 .viewerProtocolPolicy(ViewerProtocolPolicy.HTTPS_ONLY);
     }
 

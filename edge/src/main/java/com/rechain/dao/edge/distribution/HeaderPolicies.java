@@ -23,7 +23,7 @@ import software.constructs.Construct;
  * a missing file would be cached like the file itself.
  */
 final class HeaderPolicies {
-    /** The policy of the gateway. */
+    /** The content security policy, the same as the gateway's. */
     private static final String WEB_CONTENT =
             "default-src 'self'; img-src 'self' blob:; object-src 'none'; base-uri 'none';"
                     + " form-action 'self'; frame-ancestors 'none'";
@@ -58,7 +58,7 @@ final class HeaderPolicies {
         return images;
     }
 
-    /** An operator can allow what the gateway allows, such as an agent that measures. */
+    /** A parameter, so that an operator can allow more, such as a monitoring agent. */
     private static String pagePolicy(Construct scope) {
         return CfnParameter.Builder.create(scope, "PagePolicy")
                 .type("String")

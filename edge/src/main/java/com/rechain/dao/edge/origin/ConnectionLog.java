@@ -11,15 +11,15 @@ import software.amazon.awscdk.services.s3.LifecycleRule;
 import software.constructs.Construct;
 
 /**
- * The log of connections to the load balancer, kept for 90 days. It has no log of requests: that
- * would contain paths, and those of links are secrets.
+ * The log of connections to the load balancer, kept for 90 days. Requests are not logged, because
+ * the paths of mailed links contain secrets.
  */
 final class ConnectionLog {
     private final Bucket bucket;
 
     ConnectionLog(Construct scope) {
         bucket =
-                // With another id, the bucket of an existing load balancer would be replaced.
+                // Keep this id: changing it would replace the deployed bucket.
                 PrivateBucket.create(scope, "AccessLog")
                         .lifecycleRules(
                                 List.of(
@@ -49,7 +49,7 @@ final class ConnectionLog {
                 bucket.getBucketName());
     }
 
-    /** The load balancer can be created only after this permission. */
+    /** The bucket policy, which must exist before the load balancer is created. */
     Construct permission() {
         return bucket.getPolicy();
     }

@@ -21,9 +21,8 @@ final class LoadBalancer {
                     "idle_timeout.timeout_seconds", "60",
                     "routing.http.desync_mitigation_mode", "strictest",
                     "routing.http.drop_invalid_header_fields.enabled", "true",
-                    // CloudFront has already added the address of the viewer. If its own address
-                    // were added as well, the gateway would have to know all addresses of
-                    // CloudFront.
+                    // CloudFront has already added the viewer's IP address. If CloudFront's own
+                    // were appended, the gateway would have to know all of them.
                     "routing.http.xff_header_processing.mode", "preserve",
                     "routing.http2.enabled", "true",
                     "waf.fail_open.enabled", "false");

@@ -42,7 +42,7 @@ final class FirewallRules {
         return managed(priority, group, OverrideActionProperty.builder().none(Map.of()).build());
     }
 
-    /** The same, but requests that match are only counted, not blocked. */
+    /** A rule group that AWS maintains, whose matches are only counted, not blocked. */
     static RuleProperty onlyCounted(int priority, String group) {
         return managed(priority, group, OverrideActionProperty.builder().count(Map.of()).build());
     }
@@ -59,7 +59,7 @@ final class FirewallRules {
                 .build();
     }
 
-    /** Blocks an address that sends more than {@code limit} of these requests a minute. */
+    /** Blocks an IP address that sends more than {@code limit} matching requests a minute. */
     static RuleProperty perMinute(int priority, String name, int limit, StatementProperty ofThese) {
         RateBasedStatementProperty rate =
                 RateBasedStatementProperty.builder()
@@ -109,7 +109,7 @@ final class FirewallRules {
         return matches(field, pattern, UNCHANGED);
     }
 
-    /** The same for a path, however it is spelled. */
+    /** Compares a path with a regular expression, after decoding and normalizing it. */
     static StatementProperty matchesNormalized(FieldToMatchProperty path, String pattern) {
         return matches(path, pattern, NORMALIZED);
     }

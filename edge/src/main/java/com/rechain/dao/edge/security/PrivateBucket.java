@@ -12,7 +12,7 @@ import software.constructs.Construct;
 public final class PrivateBucket {
     private PrivateBucket() {}
 
-    /** Begins a bucket; {@code id} is its id in the template. */
+    /** Returns a builder for the bucket; {@code id} is its id in the template. */
     public static Bucket.Builder create(Construct scope, String id) {
         return Bucket.Builder.create(scope, id)
                 .blockPublicAccess(BlockPublicAccess.BLOCK_ALL)

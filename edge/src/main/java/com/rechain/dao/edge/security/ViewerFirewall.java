@@ -23,15 +23,15 @@ public final class ViewerFirewall {
             FirewallRules.matches(PATH, "^/(images|files)/");
 
     /**
-     * What anyone can send, and what makes the platform hash a password or send a mail: at most one
-     * request of a sign-in. The other steps need a session or a secret that cannot be guessed, or a
-     * code whose wrong tries user-service limits.
+     * Anonymous requests that make the platform hash a password or send a mail. A sign-in has at
+     * most one of them. Its other steps need a session, an unguessable secret, or a code whose
+     * attempts user-service limits.
      */
     private static final StatementProperty SIGN_INS = postsTo("login|login/mail|forgot-password");
 
     /**
-     * Requests that can create an account. They count apart from sign-ins, because user-service
-     * does not limit them for an address.
+     * Requests that can create an account. They have their own limit, because user-service does not
+     * limit them per IP address.
      */
     private static final StatementProperty REGISTRATIONS = postsTo("register|wallet");
 
@@ -65,7 +65,7 @@ public final class ViewerFirewall {
                 FirewallRules.matchesNormalized(PATH, "^/api/v1/auth/(" + authRoutes + ")/?(;|$)"));
     }
 
-    /** A hall with 500 members is one address. */
+    /** The limits are high, because a hall with 500 members shares one IP address. */
     private static List<RuleProperty> rules() {
         return List.of(
                 FirewallRules.perMinute(0, "SignInRate", 1_500, SIGN_INS),
@@ -75,9 +75,9 @@ public final class ViewerFirewall {
                 // A page can show dozens of pictures, which the browser then keeps.
                 FirewallRules.perMinute(3, "PictureRate", 30_000, PICTURES),
                 FirewallRules.managed(4, "AWSManagedRulesAmazonIpReputationList"),
-                // These check the content of requests. They only count, because proposals and
-                // searches may quote anything, such as a script. It is stored as text and never
-                // run. They also dislike large bodies, which uploads have.
+                // These rules inspect the content of requests. They only count: proposals and
+                // searches may quote anything, even a script, which is stored as text and never
+                // run. They would also block uploads for their size.
                 FirewallRules.onlyCounted(5, "AWSManagedRulesKnownBadInputsRuleSet"),
                 FirewallRules.onlyCounted(6, "AWSManagedRulesCommonRuleSet"));
     }
@@ -98,7 +98,7 @@ public final class ViewerFirewall {
         CfnLoggingConfiguration.Builder.create(scope, "FirewallLogging")
                 .resourceArn(firewall.getAttrArn())
                 .logDestinationConfigs(List.of(log.getLogGroupArn()))
-                // The paths of links are secrets.
+                // The paths of mailed links contain secrets.
                 .redactedFields(
                         List.of(
                                 header("authorization"),

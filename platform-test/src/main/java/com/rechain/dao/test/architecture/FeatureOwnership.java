@@ -6,7 +6,7 @@ import com.tngtech.archunit.lang.ArchCondition;
 import com.tngtech.archunit.lang.ConditionEvents;
 import com.tngtech.archunit.lang.SimpleConditionEvent;
 
-/** Checks that a class is used only in its own package and those below it. */
+/** Checks that a class is used only in its own package and its subpackages. */
 final class FeatureOwnership {
     private FeatureOwnership() {}
 

@@ -37,7 +37,7 @@ enum BackingKind {
             return ContainerLauncher.attach(description);
         }
     },
-    /** On a sharded database, at the vtgate that VITESS_URL names. Only for the voting schema. */
+    /** On a sharded database, through the vtgate at VITESS_URL. Only for the voting schema. */
     VITESS {
         @Override
         BackingServices start(Consumer<String> described) {
@@ -50,7 +50,7 @@ enum BackingKind {
         }
     };
 
-    /** The kind that {@code -Ddao.backing} names. The parent POM lists its values. */
+    /** The kind that {@code -Ddao.backing} selects. The parent POM lists its values. */
     static BackingKind chosen() {
         String named = System.getProperty("dao.backing", "auto");
         return switch (named) {
@@ -73,7 +73,7 @@ enum BackingKind {
         };
     }
 
-    /** Starts the services, and passes a description with which {@link #attach} finds them. */
+    /** Starts the services, and gives the callback a description for {@link #attach}. */
     abstract BackingServices start(Consumer<String> described);
 
     abstract BackingServices attach(String description);

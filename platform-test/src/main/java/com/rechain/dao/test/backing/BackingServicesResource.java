@@ -21,7 +21,7 @@ import java.util.Map;
 public final class BackingServicesResource implements QuarkusTestResourceLifecycleManager {
     private static final String INTERCEPTORS =
             "quarkus.datasource.%sjdbc.additional-jdbc-properties.queryInterceptors";
-    // The hook of the services, and one that records statements for ./dao perf queries.
+    // The services' own query interceptor, and one that records for ./dao perf queries.
     private static final String HOOKS =
             "com.rechain.dao.platform.runtime.measure.QueryTimes,"
                     + StatementRecorder.class.getName();

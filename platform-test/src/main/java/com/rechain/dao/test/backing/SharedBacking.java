@@ -18,7 +18,7 @@ public final class SharedBacking {
     /** The running services, of the kind that {@code -Ddao.backing} selects. */
     public static synchronized BackingServices get() {
         if (failure != null) {
-            // If they did not start for the first test, they will not start for the others.
+            // Fail fast instead of trying to start them again for every test.
             throw new IllegalStateException("The backing services did not start", failure);
         }
         if (held == null) {

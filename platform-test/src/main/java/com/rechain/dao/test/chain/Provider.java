@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
-/** The server behind a {@link ProviderProxy}. Like some providers, it takes no batches. */
+/** The server behind a {@link ProviderProxy}. Like some providers, it rejects batches. */
 final class Provider {
 
     static final String SET = "proxy_set";

@@ -6,12 +6,12 @@ import com.rechain.dao.test.chain.Provider.Fault;
 import com.rechain.dao.test.fake.HttpStub;
 
 /**
- * A proxy in front of a chain, with the limits and faults of public providers. Faults add up until
- * {@link #reset}. They are set over HTTP, so any class loader can do it.
+ * A proxy in front of a chain that simulates the limits and faults of public RPC providers. Faults
+ * accumulate until {@link #reset}. They are set over HTTP, so any class loader can set them.
  */
 public final class ProviderProxy implements AutoCloseable {
 
-    /** The API key in the address. Errors repeat it, and the platform must never pass it on. */
+    /** The API key in the URL. Error responses echo it, and the platform must never leak it. */
     public static final String SECRET = "SECRET-api-key";
 
     private final LocalChain control;
@@ -52,12 +52,12 @@ public final class ProviderProxy implements AutoCloseable {
         return set(Fault.CUT_LOGS, logs);
     }
 
-    /** Knows only the states of the last blocks, as a node without an archive does. */
+    /** Serves state only for the latest blocks, like a node that is not an archive node. */
     public ProviderProxy keepStates(int blocks) {
         return set(Fault.STATES, blocks);
     }
 
-    /** Answers 502 with a page that repeats the secret. */
+    /** From now on, responds with 502 and a page that contains the API key. */
     public ProviderProxy down() {
         return set(Fault.STATUS, 502);
     }
@@ -94,7 +94,7 @@ public final class ProviderProxy implements AutoCloseable {
         return failAfter(method, 0);
     }
 
-    /** Answers so many further calls of a method, and then only errors. */
+    /** Lets {@code calls} more calls of a method succeed, and fails all later ones. */
     public ProviderProxy failAfter(String method, int calls) {
         control.rpc(Provider.FAIL_AFTER, method, calls);
         return this;

@@ -7,8 +7,8 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The anvil of this JVM, which starts on first use and ends with the JVM. System properties hold
- * the addresses, because Quarkus loads test code in several class loaders.
+ * The anvil node of this JVM, which starts on first use and ends with the JVM. System properties
+ * hold the URLs, because Quarkus loads test code in several class loaders.
  */
 public final class SharedChain {
 

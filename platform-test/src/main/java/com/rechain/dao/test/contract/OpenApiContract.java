@@ -19,15 +19,14 @@ public final class OpenApiContract {
     static final String HEADER =
             "# Generated from the service's code; contracts/README.md says how. Do not edit.\n";
 
-    /** Quarkus adds the address at which it happens to run. */
+    /** Matches the servers section, which Quarkus fills with the URL of the current run. */
     private static final Pattern SERVERS = Pattern.compile("(?m)^servers:\\R(?:[ -].*\\R)*");
 
     private OpenApiContract() {}
 
     /**
      * Compares the document that the service generates with the file.
-     *
-     * @param openApi the address of its OpenAPI document in YAML, on the management port
+     * @param openApi the URL of its OpenAPI document in YAML, on the management port
      */
     public static void assertKept(String service, URI openApi) {
         assertKept(DaoRoot.path().resolve("contracts").resolve("openapi"), service, fetch(openApi));

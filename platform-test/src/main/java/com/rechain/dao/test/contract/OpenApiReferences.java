@@ -7,7 +7,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 public final class OpenApiReferences {
     private OpenApiReferences() {}
 
-    /** A copy whose operations refer only to schemas, which can contain themselves. */
+    /** Returns a copy with all references inlined, except to schemas, which can be recursive. */
     public static JsonNode inlined(JsonNode document) {
         JsonNode copy = document.deepCopy();
         inline(copy.path("paths"), document);

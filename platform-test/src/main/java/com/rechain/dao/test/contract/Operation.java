@@ -24,7 +24,7 @@ record Operation(String method, String uri, String body) {
     private static final Pattern PATH = Pattern.compile("  (/\\S+):");
     private static final Pattern METHOD = Pattern.compile("    (get|put|post|patch|delete):");
 
-    /** Reads {@code GET /api/v1/spaces/{id}}. */
+    /** Parses a text such as {@code GET /api/v1/spaces/{id}}. */
     static Operation of(String text, String body) {
         String[] parts = text.split(" ", 2);
         return new Operation(parts[0], parts[1], body);
@@ -51,12 +51,12 @@ record Operation(String method, String uri, String body) {
         return names;
     }
 
-    /** Its name in the contract. */
+    /** The method and path without the query, as the contract names the operation. */
     String name() {
         return method + " " + uri.replaceAll("\\?.*", "");
     }
 
-    /** Sends it with {@code request}. Replaces names in braces by {@code values}. */
+    /** Sends the operation, with its placeholders in braces replaced by {@code values}. */
     Response send(RequestSpecification request, Map<String, ?> values) {
         String address = filled(uri, values);
         RequestSpecification whole = body.isEmpty() ? request : request.body(filled(body, values));

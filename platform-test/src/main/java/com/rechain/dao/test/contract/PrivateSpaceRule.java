@@ -48,8 +48,8 @@ public final class PrivateSpaceRule {
     }
 
     /**
-     * Declares a {@code GET} whose response lasts as long as its caller stays. Only former members
-     * try it.
+     * Declares a streaming {@code GET}. It is called only as a former member, because a member's
+     * response would never end.
      */
     public PrivateSpaceRule hidesStream(String operation) {
         streams.add(Operation.of(operation, ""));

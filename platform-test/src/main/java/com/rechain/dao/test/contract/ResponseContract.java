@@ -100,7 +100,7 @@ public final class ResponseContract implements Filter {
         return response;
     }
 
-    /** Whether the body is still compressed, because the test asked for it itself. */
+    /** Whether the body is still compressed, because the test set Accept-Encoding itself. */
     private static boolean isCompressed(Response response) {
         return response.header("Content-Encoding") != null && !response.asString().startsWith("{");
     }

@@ -45,8 +45,8 @@ public final class ResponseContractCallback implements QuarkusTestBeforeEachCall
     }
 
     /**
-     * REST Assured would search the class path for Jackson's modules for each body, and indent each
-     * body for a log that only a failure prints.
+     * Speeds up REST Assured. By default it searches the class path for Jackson modules for each
+     * body, and pretty-prints each body for a log that only a failure shows.
      */
     private static void spareWork() {
         RestAssuredConfig config = RestAssured.config();

@@ -48,9 +48,8 @@ public final class EventStream implements AutoCloseable {
     }
 
     /**
-     * Opens a stream. Returns as soon as the head of the response is there.
-     *
-     * @param headers names and values in turn
+     * Opens a stream. Returns as soon as the response headers arrive.
+     * @param headers alternating names and values
      */
     public static EventStream open(URI address, String... headers) {
         HttpRequest.Builder request =
@@ -104,9 +103,8 @@ public final class EventStream implements AutoCloseable {
     }
 
     /**
-     * Waits until the server ends the stream. Returns the last time to come back that it named, in
-     * milliseconds; empty if it named none. Fails if another event comes, or if the connection is
-     * lost.
+     * Waits until the server ends the stream. Returns its last {@code retry} value in milliseconds,
+     * if any. Fails if another event arrives or the connection is lost.
      */
     public Optional<String> awaitEnd() {
         Optional<Event> event = nextOrEnd();
@@ -128,7 +126,7 @@ public final class EventStream implements AutoCloseable {
                 throw new AssertionError("nothing came for a minute");
             }
             if (line instanceof Line.End(boolean isClean)) {
-                // For the next call.
+                // Put it back, so that the next call sees the end too.
                 lines.add(line);
                 if (!isClean) {
                     throw new AssertionError("the connection was lost");
@@ -146,7 +144,7 @@ public final class EventStream implements AutoCloseable {
             body.forEach(text -> lines.add(new Line.Text(text)));
             isClean = true;
         } catch (UncheckedIOException _) {
-            // The end tells it.
+            // Reported below, as an end that is not clean.
         } finally {
             lines.add(new Line.End(isClean));
         }

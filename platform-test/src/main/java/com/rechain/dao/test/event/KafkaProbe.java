@@ -123,7 +123,7 @@ public final class KafkaProbe {
         return consumer;
     }
 
-    /** Asking for a topic creates it, but the first answers may come before it exists. */
+    /** Retries, because the first request creates the topic and may not see it yet. */
     private static List<TopicPartition> partitions(
             KafkaConsumer<String, String> consumer, String topic) {
         long end = System.nanoTime() + LIMIT.toNanos();

@@ -41,7 +41,7 @@ public final class FakeAudits {
                 _ -> Map.of("members", 0, "reprints", 0, "used", 0));
     }
 
-    /** Names an account or an invitation. */
+    /** Sets the name of an account or an invitation. */
     public void name(UUID id, String name) {
         names.put(id.toString(), name);
     }

@@ -4,7 +4,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
-/** The route of a fake service that tells which uploaded files are in use. */
+/** The route of a fake service that reports which uploaded files are in use. */
 public final class FakeFileUses {
 
     private final Set<String> used = ConcurrentHashMap.newKeySet();
@@ -15,7 +15,7 @@ public final class FakeFileUses {
         service.on("POST /internal/file-references", this::answer);
     }
 
-    /** Refers to the file with this hash from now on. */
+    /** Marks the file with this hash as in use. */
     public void add(String hash) {
         used.add(hash);
     }
@@ -24,12 +24,12 @@ public final class FakeFileUses {
         used.remove(hash);
     }
 
-    /** Answers 503, or answers again. */
+    /** While set, the route responds with 503. */
     public void areAway(boolean away) {
         this.away = away;
     }
 
-    /** Answers 404, as a release without this route does, or answers again. */
+    /** While set, the route responds with 404, like an old release that lacks it. */
     public void areOld(boolean old) {
         this.old = old;
     }

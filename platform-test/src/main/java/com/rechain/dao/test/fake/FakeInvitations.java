@@ -31,7 +31,7 @@ public final class FakeInvitations {
         return invite(weight, 1).getFirst();
     }
 
-    /** Invites one person several times, as by handle and by address. */
+    /** Invites one person several times, for example by handle and by mail address. */
     public List<UUID> invite(long weight, int times) {
         List<UUID> ids = Stream.generate(UUID::randomUUID).limit(times).toList();
         ids.forEach(id -> weights.put(id, weight));
@@ -45,17 +45,17 @@ public final class FakeInvitations {
         return ids;
     }
 
-    /** Corrects the address of an invitation. */
+    /** Marks an invitation as having a corrected mail address. */
     public void readdress(UUID invitationId) {
         readdressed.add(invitationId);
     }
 
-    /** Lets an account accept an invitation now. A member keeps role and weight. */
+    /** Makes an account accept an invitation now. An existing member keeps role and weight. */
     public void accept(UUID invitationId, UUID userId) {
         accept(invitationId, userId, Instant.now());
     }
 
-    /** The same, with the time that the list of acceptances names. */
+    /** Accepts an invitation, and reports {@code at} as the time of acceptance. */
     public void accept(UUID invitationId, UUID userId, Instant at) {
         acceptedAt.put(invitationId, at);
         acceptedBy.put(invitationId, userId);
@@ -70,7 +70,7 @@ public final class FakeInvitations {
         }
     }
 
-    /** Gives an invitee a name, the link of the invitation, and an address, which is returned. */
+    /** Gives an invitee a name, a link and a mail address. Returns the address. */
     public String reach(UUID invitationId, String name, UUID linkId) {
         String address = invitationId + "@invited.example";
         contacts.put(
@@ -83,7 +83,7 @@ public final class FakeInvitations {
         return address;
     }
 
-    /** The answer of the route that ends with this word. */
+    /** The JSON response of the route whose last path segment is {@code route}. */
     String answer(String route) {
         return switch (route) {
             case "contacts" -> "[" + String.join(",", contacts.values()) + "]";

@@ -65,12 +65,12 @@ public final class FakeLinks {
         linkStatuses.put(proposalId.toString(), status);
     }
 
-    /** This person gets no ballot links. */
+    /** Leaves this account out when ballot or meeting links are requested. */
     public void withoutBallotLink(UUID accountId) {
         withoutLink.add(accountId.toString());
     }
 
-    /** How many accounts each request for the ballot links of a proposal has named. */
+    /** The number of accounts in each request for the ballot links of a proposal. */
     public List<Integer> ballotLinkCalls(UUID proposalId) {
         return linkCalls.getOrDefault(proposalId.toString(), List.of());
     }

@@ -76,7 +76,7 @@ public final class FakeMeeting {
         return json;
     }
 
-    /** Gives the meeting its next version. */
+    /** Increments the meeting's version. */
     public synchronized void changed() {
         long version = json.path("version").asLong() + 1;
         json.put("version", version).put("textVersion", version);
@@ -95,7 +95,7 @@ public final class FakeMeeting {
                 rulesHash);
     }
 
-    /** Adds an admitted amendment. */
+    /** Adds an admitted amendment, and returns its id. */
     public synchronized UUID amendment(UUID itemId, String body, String rules, String rulesHash) {
         ObjectNode item = Objects.requireNonNull(subjects.get(itemId.toString())).item();
         ObjectNode amendment =

@@ -64,7 +64,7 @@ public final class FakeMeetings {
                 .forEach(id -> service.unpublish(UUID.fromString(id)));
     }
 
-    /** A meeting without items that began a minute ago, a day after its notice. It allows paper. */
+    /** Adds a meeting without items, noticed a day ago, begun a minute ago. It allows paper. */
     public FakeMeeting notice(
             UUID spaceId, String form, UUID chair, UUID secretary, UUID... tellers) {
         FakeMeeting meeting =

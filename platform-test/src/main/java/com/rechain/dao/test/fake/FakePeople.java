@@ -36,12 +36,12 @@ public final class FakePeople {
         service.on("GET /internal/v1/spaces/*/roster", this::roster);
     }
 
-    /** The handle of a person who can be reached. */
+    /** The handle that a person with a mail address gets in this fake. */
     public static String handleOf(UUID userId) {
         return "p-" + userId.toString().substring(24);
     }
 
-    /** Makes a person reachable at an address of their own, which is returned. */
+    /** Adds a person with a mail address, and returns the address. */
     public String reach(UUID userId, String locale, String name) {
         String address = userId.toString().substring(24) + "@people.example";
         contacts.put(
@@ -53,7 +53,7 @@ public final class FakePeople {
         return address;
     }
 
-    /** Adds a person who has not confirmed an address. */
+    /** Adds a person without a confirmed mail address. */
     public void withoutAddress(UUID userId) {
         contacts.put(
                 userId.toString(),
@@ -67,7 +67,7 @@ public final class FakePeople {
         handles.put(handle, userId.toString());
     }
 
-    /** Takes the time zone out of the profile of a person who can be reached. */
+    /** Removes the time zone from a person's contact. */
     public void withoutTimeZone(UUID userId) {
         contacts.computeIfPresent(
                 userId.toString(), (_, contact) -> contact.replace("\"Europe/Vienna\"", "null"));
@@ -79,12 +79,12 @@ public final class FakePeople {
                 .add(Map.of("userId", userId, "role", role, "active", active));
     }
 
-    /** Sets what a person is to every space. Without fields, they are outside a private one. */
+    /** Sets a person's standing in all spaces. Missing fields default to an outsider's. */
     public void standing(UUID accountId, Map<String, Object> fields) {
         standings.put(accountId.toString(), fields);
     }
 
-    /** Lets requests for the standings in a space fail, or ends that. */
+    /** Sets whether requests for the standings in a space fail. */
     public void standingsFail(UUID spaceId, boolean failing) {
         if (failing) {
             unanswered.add(spaceId.toString());

@@ -12,7 +12,7 @@ import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** A stand-in for proposal-service that tells of proposals, comments and used files from memory. */
+/** A fake of proposal-service that serves proposals, comments and used files from memory. */
 public final class FakeProposalService extends FakeService {
     /** The author of every proposal in a list of titles. A title is "Title of" and the id. */
     public static final String AUTHOR = "0198f6a2-7c00-7000-8000-00000000a001";
@@ -74,9 +74,7 @@ public final class FakeProposalService extends FakeService {
         wordings.put(proposalId, wording);
     }
 
-    /**
-     * Adds a vote, and returns its JSON for changes; {@code startedAt} is null before the start.
-     */
+    /** Adds a vote, and returns its mutable JSON; {@code startedAt} is null before the start. */
     public ObjectNode vote(
             UUID id,
             UUID spaceId,

@@ -34,7 +34,7 @@ public class FakeService implements AutoCloseable {
 
     record Reply(int status, String body) {}
 
-    /** Starts it. Its document of personal data names {@code part} and the path. */
+    /** Starts the server. Its export of personal data contains {@code part} and the path. */
     FakeService(String part, String secret) {
         this.secret = secret;
         on(
@@ -57,7 +57,7 @@ public class FakeService implements AutoCloseable {
         hangUps.set(times);
     }
 
-    /** Ends each response before its body is complete. */
+    /** From now on, cuts each response off before its body is complete. */
     public void breakOff() {
         breakingOff = true;
     }

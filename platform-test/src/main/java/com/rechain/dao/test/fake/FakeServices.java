@@ -33,7 +33,7 @@ public final class FakeServices implements QuarkusTestResourceLifecycleManager {
     public Map<String, String> start() {
         String secret = SharedBacking.get().secrets().value("internal");
         if (fakesUsers) {
-            // Made now, because a service gives up if its first request for the keys is slow.
+            // Generate the key now, because a service times out if the key set is slow.
             SigningKey.trusted();
             RUNNING.put("DAO_USER_SERVICE_URL", new FakeUserService(secret));
         }

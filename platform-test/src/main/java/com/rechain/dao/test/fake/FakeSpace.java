@@ -66,12 +66,12 @@ public final class FakeSpace {
         return invitations;
     }
 
-    /** Its name and slug. */
+    /** The space's name, which is also its slug. */
     public String name() {
         return "space-" + id.toString().substring(24);
     }
 
-    /** Adds a member with the role MEMBER and a weight that applies from the beginning of time. */
+    /** Adds a MEMBER whose weight applies since the epoch, and returns the user id. */
     public UUID aMember(long weight) {
         return aMember("MEMBER", weight);
     }
@@ -117,7 +117,7 @@ public final class FakeSpace {
         joinedAt.put(userId, at);
     }
 
-    /** Makes a member one without an address, who cannot sign in. */
+    /** Marks a member as having no mail address, and so as unable to sign in. */
     public void withoutAddress(UUID userId) {
         addressless.add(userId.toString());
     }
@@ -127,7 +127,7 @@ public final class FakeSpace {
         registerPage = size;
     }
 
-    /** A page of the register, or the members that the body names. */
+    /** A page of the register, or only the members whose ids are in the request body. */
     Object register(FakeRequest request) throws IOException {
         if (!request.body().isEmpty()) {
             return request.texts("ids")
@@ -180,12 +180,12 @@ public final class FakeSpace {
         settingsVersion++;
     }
 
-    /** The orders that were carried out, as JSON by execution id. */
+    /** The execution orders that were carried out, as JSON by execution id. */
     public Map<String, String> orders() {
         return orders;
     }
 
-    /** Sets the status with which orders are answered. With 200 they are carried out. */
+    /** Sets the response status for execution orders. Only with 200 are they carried out. */
     public void answerOrdersWith(int status) {
         orderStatus = status;
     }
@@ -231,7 +231,7 @@ public final class FakeSpace {
         return orderStatus;
     }
 
-    /** Answers the question of {@code body}: may this user publish a proposal here? */
+    /** The facts that decide whether the user in {@code body} may publish a proposal here. */
     String publishing(String body) throws IOException {
         JsonNode question = JSON.readTree(body);
         String userId = question.path("userId").asText();

@@ -20,8 +20,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The token of a {@link FakeSpace}, with the reading that all its votes get. It has 18 decimals,
- * and a weight is a whole token. Addresses are in lower case.
+ * The ERC-20 token of a {@link FakeSpace}. All votes get the same reading of its balances. It has
+ * 18 decimals, and one whole token has weight 1. Wallet addresses are in lower case.
  */
 public final class FakeToken {
     public static final long CHAIN_ID = 31_337;
@@ -88,7 +88,7 @@ public final class FakeToken {
         minimum = tokens;
     }
 
-    /** Changes only the rule, for tests of publishing. */
+    /** Sets the decimals in {@link #rule} only, for tests of publishing. Weights ignore it. */
     public void weightDecimals(int decimals) {
         weightDecimals = decimals;
     }
@@ -121,7 +121,7 @@ public final class FakeToken {
         return "{\"token\":" + rule() + "}";
     }
 
-    /** Keeps the reading incomplete, for FINALITY, HOLDERS or NODES. */
+    /** Reports the reading as incomplete; {@code reason} is FINALITY, HOLDERS or NODES. */
     public void waitFor(String reason) {
         refusal = new FakeService.Reply(503, "{\"waitingFor\":\"%s\"}".formatted(reason));
     }
@@ -134,7 +134,7 @@ public final class FakeToken {
         refusal = FakeService.problem(422, "too-many-holders");
     }
 
-    /** Answers with empty pages that have a next one, until {@link #completeReading}. */
+    /** Serves empty pages that always have a next page, until {@link #completeReading}. */
     public void serveEndlessPages() {
         endless = true;
     }
@@ -144,12 +144,12 @@ public final class FakeToken {
         refusal = null;
     }
 
-    /** The starts of the votes for which the reading was asked. */
+    /** The start times of the votes for which the reading was requested. */
     public Set<Instant> askedAt() {
         return askedAt;
     }
 
-    /** Sets why no proposal can be published; null if one can. */
+    /** Sets the reason why publishing is refused; null allows it. */
     public void refusePublishing(@Nullable String reason) {
         problem = reason;
     }

@@ -12,7 +12,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Collectors;
 
-/** A stand-in for user-service with the routes that other services call. The data is in memory. */
+/** A fake of user-service with the routes that other services call. The data is in memory. */
 public final class FakeUserService extends FakeService {
     private static final int MAX_PAGE = 5_000;
 
@@ -71,7 +71,7 @@ public final class FakeUserService extends FakeService {
         return space;
     }
 
-    /** Makes a space the community of a new token without holders. */
+    /** Gives a space a new ERC-20 token without holders. */
     public FakeToken aToken(FakeSpace space) {
         FakeToken token = tokens.add();
         space.use(token);

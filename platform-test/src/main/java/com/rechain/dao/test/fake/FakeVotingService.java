@@ -7,7 +7,7 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 
-/** A stand-in for voting-service that tells of voters, turnouts and results from memory. */
+/** A fake of voting-service that serves voters, turnouts and results from memory. */
 public final class FakeVotingService extends FakeService {
     private final Map<String, Object> answers = new ConcurrentHashMap<>();
     private final Map<UUID, List<String>> voters = new ConcurrentHashMap<>();
@@ -38,7 +38,7 @@ public final class FakeVotingService extends FakeService {
         voters.put(proposalId, ids.stream().map(UUID::toString).sorted().toList());
     }
 
-    /** A delegate has voted for this person. */
+    /** Records that a delegate has voted for this person. */
     public void represented(UUID userId) {
         represented.add(userId.toString());
     }

@@ -32,7 +32,7 @@ public final class HttpStub implements AutoCloseable {
         }
     }
 
-    /** Answers and ends the exchange. */
+    /** Sends a response and closes the exchange. */
     public static void answer(HttpExchange exchange, int status, String contentType, String body)
             throws IOException {
         byte[] bytes = body.getBytes(StandardCharsets.UTF_8);

@@ -5,7 +5,7 @@ import com.rechain.dao.platform.file.FileKey.Picture;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.stream.Collectors;
 
-/** Makes keys of files that no other test uses. There are no files behind them. */
+/** Creates unique file keys for tests. No files exist for them. */
 public final class SampleKeys {
     private static final String BASE_32 = "abcdefghijklmnopqrstuvwxyz234567";
 

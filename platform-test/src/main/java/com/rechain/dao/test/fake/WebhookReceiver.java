@@ -35,12 +35,12 @@ public final class WebhookReceiver implements AutoCloseable {
         return stub.url().replace("127.0.0.1", "localhost");
     }
 
-    /** The URL with the address, which webhooks may not reach. */
+    /** The URL with the loopback IP address, which webhooks must not reach. */
     public String privateUrl() {
         return stub.url().replace("localhost", "127.0.0.1");
     }
 
-    /** An action of a proposal that calls it. */
+    /** The JSON of a proposal action that calls this receiver. */
     public Map<String, Object> webhook(String path) {
         return Map.of("kind", "WEBHOOK", "url", url() + path, "headers", Map.of("X-Team", "roof"));
     }

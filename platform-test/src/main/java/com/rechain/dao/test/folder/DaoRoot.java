@@ -10,8 +10,8 @@ public final class DaoRoot {
     private DaoRoot() {}
 
     /**
-     * The build sets it as a system property. An IDE does not, so then it is searched upwards from
-     * the working directory.
+     * The system property {@code dao.root}, which the build sets. In an IDE, the root is searched
+     * upwards from the working directory.
      */
     public static Path path() {
         String named = System.getProperty("dao.root");

@@ -11,7 +11,7 @@ import java.security.spec.PKCS8EncodedKeySpec;
 import java.util.Arrays;
 import java.util.Base64;
 
-/** An RSA key that signs test tokens. */
+/** An RSA key that signs access tokens for tests. */
 public final class SigningKey {
     private static final String TRUSTED = "dao.test.signing-key";
     private static final String UNTRUSTED = "dao.test.untrusted-key";
@@ -35,7 +35,7 @@ public final class SigningKey {
         return new SigningKey(id, shared(UNTRUSTED));
     }
 
-    /** Making a key takes seconds. Class loaders share it through a system property. */
+    /** Generating a key takes seconds, so class loaders share it through a system property. */
     private static synchronized RSAPrivateCrtKey shared(String property) {
         String encoded = System.getProperty(property);
         if (encoded == null) {

@@ -8,7 +8,7 @@ import java.util.concurrent.ConcurrentHashMap;
 
 /** Creates access tokens like those of user-service. The users need not exist. */
 public final class TestTokens {
-    /** Far less than the lifetime of a token, so that a test can use what it gets for minutes. */
+    /** How long a token is reused. Far below its lifetime, so it stays valid for minutes. */
     private static final Duration REUSE = Duration.ofMinutes(1);
 
     private static final Map<UUID, Signed> SIGNED = new ConcurrentHashMap<>();
@@ -23,8 +23,8 @@ public final class TestTokens {
     }
 
     /**
-     * A valid token with a handle that is derived from the id. It is the same for a minute, because
-     * a signature costs more than most requests of a test.
+     * A valid token with a handle that is derived from the id. It is cached for a minute, because
+     * signing costs more than most requests of a test.
      */
     public static String of(UUID userId) {
         Instant now = Instant.now();
@@ -36,7 +36,7 @@ public final class TestTokens {
         return known.token();
     }
 
-    /** A valid token as the link in a mail about a vote gives it. */
+    /** A valid token like the one that the link in a mail about a vote yields. */
     public static String ofBallotLink(UUID userId, UUID proposalId) {
         return draft(userId, "user-" + userId.toString().substring(24))
                 .claim("aud", "rechain-dao-api-programs")
@@ -45,7 +45,7 @@ public final class TestTokens {
                 .signed();
     }
 
-    /** A valid token as the link in the notice of a meeting gives it. */
+    /** A valid token like the one that the link in the notice of a meeting yields. */
     public static String ofMeetingLink(UUID userId, UUID spaceId, UUID meetingId) {
         return draft(userId, "user-" + userId.toString().substring(24))
                 .claim("aud", "rechain-dao-api-programs")

@@ -18,9 +18,8 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Records the statements of this JVM in {@code target/statements.jsonl}, one line for each shape.
- * Statements that a test itself issues are left out: the innermost of our classes on the stack
- * decides.
+ * Records the statements of this JVM in {@code target/statements.jsonl}, one line for each shape. A
+ * statement is left out if the innermost of our classes on the stack is test code.
  */
 final class RecordedStatements {
     private static final Path FILE = Path.of("target", "statements.jsonl");
@@ -28,14 +27,14 @@ final class RecordedStatements {
             Pattern.compile(
                     "(?i)^[\\s(]*(?:select|insert|update|delete|replace)\\b.*", Pattern.DOTALL);
     private static final Set<String> SEEN = ConcurrentHashMap.newKeySet();
-    // Texts that need no second look. Finding the shape costs more than running most statements.
+    // SQL texts already handled. Computing a shape costs more than running most statements.
     private static final Set<String> SETTLED = ConcurrentHashMap.newKeySet();
     private static final int MAX_SETTLED = 5_000;
-    // A batch of a thousand rows has the same shape as one row, and is too long for regular
-    // expressions.
+    // Longer statements are skipped. They are batches with the same shape as one row, and too long
+    // for regular expressions.
     private static final int LONGEST = 20_000;
     private static final String OURS = "com.rechain.dao.";
-    // Classes that every statement passes through do not tell where it comes from.
+    // Shared SQL code is skipped on the stack, because every statement passes through it.
     private static final Pattern SHARED_SQL_CODE =
             Pattern.compile(
                     "com\\.rechain\\.dao\\.(\\w+|platform\\.storage)\\.(database|sql)\\..*");
@@ -135,7 +134,7 @@ final class RecordedStatements {
         try {
             Files.createDirectories(FILE.getParent());
             if (!begun) {
-                // Statements of an earlier build do not count any more.
+                // Discard the statements of an earlier build.
                 Files.deleteIfExists(FILE);
                 begun = true;
             }

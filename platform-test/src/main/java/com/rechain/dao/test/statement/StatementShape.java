@@ -14,7 +14,6 @@ public final class StatementShape {
 
     private StatementShape() {}
 
-    /** The shape of a statement. */
     public static String of(String sql) {
         String text = sql.replaceAll("\\s+", " ").strip();
         text = LIST.matcher(text).replaceAll("(?+)");

@@ -12,12 +12,12 @@ import java.util.List;
 import java.util.UUID;
 
 /**
- * Collects the statements that a service issues with a certain id among their parameters, such as
- * that of a person.
+ * Collects the statements that a service issues with a given id, such as a person's, among their
+ * parameters.
  */
 public final class StatementsAbout {
-    // A property and a file, because the driver may be loaded by another class loader than the
-    // test.
+    // A system property and a file, because the driver and the test may have different class
+    // loaders.
     private static final String WANTED = "dao.statements.about";
     private static final Path FILE = Path.of("target", "statements-about.sql");
 

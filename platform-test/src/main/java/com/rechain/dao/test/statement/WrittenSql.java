@@ -43,7 +43,7 @@ public record WrittenSql(String site, String text) {
 
     private static final Pattern SPACES = Pattern.compile("\\s+");
 
-    // Every text is compared with every statement.
+    // Caches, because every text is compared with every statement.
     private static final Map<String, Pattern> PATTERNS = new ConcurrentHashMap<>();
     private static final Map<String, String> LINES = new ConcurrentHashMap<>();
 

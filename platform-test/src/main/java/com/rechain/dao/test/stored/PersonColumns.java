@@ -21,8 +21,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The columns of a schema that have ids of people, such as {@code passkey.account_id}. So a test of
- * what happens to the data of a person also covers tables that are added later.
+ * The columns of a schema that hold ids of people, such as {@code passkey.account_id}. They are
+ * found in the database, so tests of personal data also cover tables that are added later.
  */
 public final class PersonColumns {
     private static final String IDS =
@@ -31,7 +31,7 @@ public final class PersonColumns {
             WHERE table_schema = DATABASE() AND column_type = 'binary(16)'\
             """;
 
-    // All other names of ids count as those of people, so that a new name is not overlooked.
+    // Any id column not listed here counts as a person's id, so no new one is overlooked.
     private static final Set<String> NAMES_OF_OTHER_IDS =
             Set.of(
                     "id",
@@ -62,7 +62,7 @@ public final class PersonColumns {
                     "votes_read_until",
                     "webhook_id");
 
-    // Their rows are deleted after a day or less.
+    // Ignored, because their rows are deleted within a day.
     private static final Set<String> TABLES_OF_THE_PLATFORM =
             Set.of("idempotency_key", "inbox", "outbox");
 
@@ -90,7 +90,7 @@ public final class PersonColumns {
         return new PersonColumns(found);
     }
 
-    /** Asserts that the archive of a person reads all columns but the exceptions. */
+    /** Asserts that the export of a person's data reads all columns but the exceptions. */
     public void assertArchived(BackingServices backing, UUID person, Set<?>... exceptions) {
         List<String> reads =
                 StatementsAbout.during(
@@ -108,7 +108,10 @@ public final class PersonColumns {
                 .isSubsetOf(existing(exceptions));
     }
 
-    /** Asserts that closing an account deletes or updates by all columns but the exceptions. */
+    /**
+     * Asserts that closing an account deletes or updates the rows that refer to the person, in all
+     * columns but the exceptions.
+     */
     public void assertRemoved(UUID person, Runnable closing, Set<?>... exceptions) {
         List<String> changes = StatementsAbout.during(person, closing);
 
@@ -118,7 +121,6 @@ public final class PersonColumns {
                 .isSubsetOf(existing(exceptions));
     }
 
-    /** All columns. */
     public SortedSet<String> all() {
         return all;
     }
@@ -130,7 +132,7 @@ public final class PersonColumns {
                 .collect(Collectors.toCollection(TreeSet::new));
     }
 
-    /** The columns by which none of {@code statements} deletes or updates rows. */
+    /** The columns that no DELETE or UPDATE among {@code statements} uses. */
     public SortedSet<String> unchangedBy(Collection<String> statements) {
         return unusedBy(statements.stream().filter(CHANGE.asMatchPredicate()).toList());
     }

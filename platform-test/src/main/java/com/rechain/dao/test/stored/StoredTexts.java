@@ -9,8 +9,8 @@ import java.util.List;
 import java.util.Locale;
 
 /**
- * Searches all columns of a schema for texts. So a test of what must not be stored also covers
- * tables that are added later.
+ * Searches all text and binary columns of a schema, so that tests for data that must not be stored
+ * also cover tables that are added later.
  */
 public final class StoredTexts {
     private static final String COLUMNS =

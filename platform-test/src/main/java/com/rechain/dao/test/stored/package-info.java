@@ -1,4 +1,4 @@
-/** Finds out what a service has stored, in whatever tables it has. */
+/** Inspects what a service has stored, across all its tables. */
 @NullMarked
 package com.rechain.dao.test.stored;
 

@@ -5,8 +5,9 @@ import java.util.Locale;
 import java.util.Optional;
 
 /**
- * The schemas and topics of the services, in the order in which the snapshots of a backup begin. A
- * service comes before those that it calls, so that the backup has all data that its rows refer to.
+ * The schemas and topics of the services, in the order in which a backup begins its snapshots. A
+ * service comes before the services that it calls, so that the backup has all data that its rows
+ * refer to.
  */
 public enum Schema {
     NOTIFICATIONS("", "user-events", "proposal-events"),

@@ -16,7 +16,7 @@ import java.util.function.Consumer;
 
 /** Starts the backing services in containers, or attaches to those that are running already. */
 public final class ContainerLauncher {
-    /** A system property: the state folder of servers that successive JVMs share. */
+    /** A system property that names the state folder of servers shared by successive JVMs. */
     private static final String SHARED = "dao.backing.shared";
 
     private ContainerLauncher() {}

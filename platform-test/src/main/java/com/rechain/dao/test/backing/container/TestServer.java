@@ -14,8 +14,8 @@ import org.testcontainers.containers.GenericContainer;
 import org.testcontainers.containers.wait.strategy.WaitAllStrategy;
 
 /**
- * A backing server that Testcontainers starts. Faults address its container by name, because other
- * class loaders and later JVMs control it too.
+ * A backing server that Testcontainers starts. Kill, pause and the like find the container by name,
+ * because other class loaders and later JVMs control it too.
  */
 final class TestServer implements BackingServer {
     private static final Duration LIVENESS_INTERVAL = Duration.ofSeconds(5);
@@ -88,7 +88,7 @@ final class TestServer implements BackingServer {
 
     @Override
     public void resume() {
-        // Like a process, a server may be resumed although it is not paused.
+        // Ignores a failure: resuming a server that is not paused is allowed.
         Docker.succeeds("unpause", container);
     }
 
@@ -109,7 +109,7 @@ final class TestServer implements BackingServer {
                                 .withUser("root"))
                 // The Lifetime of the backing decides when the container is removed.
                 .withReuse(true)
-                // Waits for nothing: awaitReady does, also after a restart.
+                // Does not wait here: awaitReady does, also after a restart.
                 .waitingFor(new WaitAllStrategy());
     }
 }

@@ -46,8 +46,8 @@ public final class EmbeddedLauncher {
     }
 
     /**
-     * Delays the replica on request. Then a test that reads what was just written, and sends no
-     * token, fails every time.
+     * Delays replication by {@code -Ddao.backing.replica-delay} seconds. A test that reads its own
+     * write without a freshness token then fails every time.
      */
     public static void delayReplica(BackingServices backing) {
         int seconds = Integer.getInteger("dao.backing.replica-delay", 0);

@@ -23,7 +23,7 @@ public final class RedisClusterResource implements QuarkusTestResourceLifecycleM
                 "cluster",
                 "quarkus.redis.hosts",
                 cluster.hosts(),
-                // A slow response counts as none, and the tests are about those that arrive.
+                // A long timeout, so that a slow response is not treated as a Redis outage.
                 "dao.cache.redis-timeout",
                 "PT10S");
     }

@@ -12,8 +12,8 @@ import java.nio.file.Path;
 import java.util.function.Consumer;
 
 /**
- * Starts what a test needs next to a vtgate, or attaches to what another class loader of this JVM
- * has started.
+ * Starts Redis, Kafka and the proxies for a vtgate, or attaches to those that another class loader
+ * of this JVM has started.
  */
 public final class VitessLauncher {
     private VitessLauncher() {}

@@ -6,12 +6,12 @@ package com.rechain.dao.platform.brand;
  * @param text one line
  */
 public record BrandName(String text) {
-    /** The name of a platform that has no other. */
+    /** The name if the operator sets none. */
     public static final BrandName DEFAULT = new BrandName("REChain DAO");
 
     private static final int LONGEST = 60;
 
-    /** Reads the setting. Blanks and line breaks around it do not count. */
+    /** Parses the setting, ignoring white space around it. */
     public static BrandName of(String value) {
         String text = value.strip();
         boolean isOneLine = text.codePoints().noneMatch(Character::isISOControl);

@@ -34,13 +34,14 @@ public record Oklch(double lightness, double chroma, double hue) {
         return new Oklch(Math.clamp(other, 0, 1), chroma, hue);
     }
 
-    /** The same colour, but not more colourful than {@code most}. */
+    /** The same colour, with its chroma capped at the given value. */
     public Oklch withChromaUpTo(double most) {
         return new Oklch(lightness, Math.min(chroma, most), hue);
     }
 
     /**
-     * The first colour that {@code fits} on the way to black or to white, beginning with this one.
+     * Lightens or darkens this colour in steps, and returns the first one that {@code fits}. Falls
+     * back to white or black.
      */
     public Rgb search(boolean towardsWhite, Predicate<Rgb> fits) {
         double step = towardsWhite ? STEP : -STEP;
@@ -53,7 +54,7 @@ public record Oklch(double lightness, double chroma, double hue) {
         return towardsWhite ? Rgb.WHITE : Rgb.BLACK;
     }
 
-    /** The colour on a screen. Where screens cannot show it, a paler one of the same lightness. */
+    /** Converts to sRGB. A colour outside of its gamut loses chroma until it fits. */
     public Rgb rgb() {
         Oklch shown = this;
         while (shown.chroma > GREY && !shown.isOnScreen()) {

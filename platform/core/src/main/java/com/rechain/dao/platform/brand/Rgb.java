@@ -10,7 +10,7 @@ public record Rgb(int red, int green, int blue) {
     public static final Rgb BLACK = new Rgb(0, 0, 0);
     public static final Rgb WHITE = new Rgb(255, 255, 255);
 
-    /** The least contrast of text that everyone can read (WCAG 2.2, 1.4.3). */
+    /** The minimum contrast ratio for text (WCAG 2.2, 1.4.3). */
     public static final double READABLE = 4.5;
 
     private static final int LARGEST = 255;
@@ -47,7 +47,7 @@ public record Rgb(int red, int green, int blue) {
         return new Rgb(number >> 16, number >> 8 & LARGEST, number & LARGEST);
     }
 
-    /** How well one colour can be read on the other: from 1, the same, to 21, black on white. */
+    /** The WCAG contrast ratio: from 1 for equal colours to 21 for black on white. */
     public double contrast(Rgb other) {
         double one = luminance() + 0.05;
         double two = other.luminance() + 0.05;
@@ -59,7 +59,7 @@ public record Rgb(int red, int green, int blue) {
         return contrast(other) >= READABLE;
     }
 
-    /** The parts as amounts of light, between 0 and 1. */
+    /** The channels in linear RGB, between 0 and 1. */
     double[] light() {
         return IntStream.of(red, green, blue)
                 .mapToDouble(part -> (double) part / LARGEST)

@@ -6,16 +6,15 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The name of an uploaded file in addresses and texts, for example {@code
- * mfrggzdfmztwq2lknnwg23tpobyxe43u-1600x1200-a3b18c} for a picture. A key belongs to the same bytes
- * for ever. The key of a picture also tells its size and its average colour, so that a page can
- * reserve the right space before the picture comes.
- *
- * @param hash what the file is found by: 160 bits in base 32
+ * The name of an uploaded file in URLs and texts, for example {@code
+ * mfrggzdfmztwq2lknnwg23tpobyxe43u-1600x1200-a3b18c} for a picture. A key always refers to the same
+ * bytes. A picture's key also contains its size and average colour, so that a page can reserve the
+ * right space before the picture loads.
+ * @param hash identifies the file: 160 bits in base 32
  * @param picture the size and colour, null for a document
  */
 public record FileKey(String hash, @Nullable Picture picture) {
-    /** What keys look like, for schemas and other patterns. */
+    /** The regular expression of a key, for use in schemas and other patterns. */
     public static final String PATTERN =
             "[a-z2-7]{32}(-[1-9][0-9]{0,4}x[1-9][0-9]{0,4}-[0-9a-f]{6})?";
 
@@ -24,13 +23,12 @@ public record FileKey(String hash, @Nullable Picture picture) {
                     "([a-z2-7]{32})(?:-([1-9][0-9]{0,4})x([1-9][0-9]{0,4})-([0-9a-f]{6}))?");
 
     /**
-     * The shape of a picture, after it was turned upright.
-     *
+     * The size of a picture, after it was rotated upright.
      * @param colour the average colour, as six hexadecimal digits
      */
     public record Picture(int width, int height, String colour) {}
 
-    /** Reads a key; empty if {@code text} is none. */
+    /** Parses a key; empty if {@code text} is not one. */
     public static Optional<FileKey> parse(String text) {
         Matcher parts = PARTS.matcher(text);
         if (!parts.matches()) {

@@ -7,7 +7,7 @@ import java.util.regex.Pattern;
 
 /** Finds the uploaded files that a Markdown text shows or links to. */
 public final class FileReferences {
-    // A key that goes on is not one of ours: a longer name, or another kind of address.
+    // The lookahead rejects longer names that only begin like a key.
     private static final Pattern ADDRESS =
             Pattern.compile("/(?:images|files)/(" + FileKey.PATTERN + ")(?![a-z0-9])");
 
@@ -23,7 +23,7 @@ public final class FileReferences {
         return keys;
     }
 
-    /** {@code markdown} without the addresses of uploaded files; their descriptions stay. */
+    /** {@code markdown} without the URLs of uploaded files; their descriptions stay. */
     public static String removedFrom(String markdown) {
         return ADDRESS.matcher(markdown).replaceAll("");
     }

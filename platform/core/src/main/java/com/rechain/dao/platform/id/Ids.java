@@ -10,10 +10,10 @@ import java.util.UUID;
  * last.
  */
 public final class Ids {
-    /** Is lower than every id that was made: for the first page of a list that goes up. */
+    /** Sorts before every id: the cursor for the first page of an ascending list. */
     public static final UUID BEFORE_ALL = new UUID(0, 0);
 
-    /** Is higher than every id that was made: for the first page of a list that goes down. */
+    /** Sorts after every id: the cursor for the first page of a descending list. */
     public static final UUID AFTER_ALL = new UUID(-1, -1);
 
     private static final TimeBasedEpochGenerator GENERATOR = Generators.timeBasedEpochGenerator();
@@ -34,9 +34,8 @@ public final class Ids {
     }
 
     /**
-     * The id whose 16 bytes these are.
-     *
-     * @throws IllegalArgumentException if {@code bytes} are not exactly 16
+     * The inverse of {@link #toBytes}.
+     * @throws IllegalArgumentException if there are not exactly 16 bytes
      */
     public static UUID fromBytes(byte[] bytes) {
         if (bytes.length != 16) {

@@ -9,14 +9,15 @@ import java.util.Map;
 import java.util.function.LongSupplier;
 
 /**
- * Tells whether this instance has heard all announcements, and which other instances believe that
- * of themselves. Safe for use by many threads.
+ * Tracks whether this instance has received all announcements, and so may trust its in-memory
+ * caches. Each instance publishes heartbeats through Redis. Receiving its own renews its lease; the
+ * heartbeats of others show which of them may hold one. Thread-safe.
  */
 public final class AnnouncementLease {
-    /** How long an instance trusts its memory after it has sent a beat that came back. */
+    /** How long the lease lasts, from the sending of the heartbeat that renewed it. */
     public static final Duration LENGTH = Duration.ofSeconds(2);
 
-    /** The longest time for which anything is kept in memory under the lease. */
+    /** The maximum time for which a value is cached in memory under the lease. */
     public static final Duration LONGEST_KEPT = Duration.ofMinutes(10);
 
     private static final long LENGTH_NANOS = LENGTH.toNanos();
@@ -47,16 +48,17 @@ public final class AnnouncementLease {
     }
 
     /**
-     * Whether it has the lease, and has had time to learn of all other instances, as they have of
-     * it.
+     * Whether the lease has been held long enough for this instance and all others to have
+     * discovered each other.
      */
     public boolean isSettled() {
         return holds() && until - settledAt >= LENGTH_NANOS;
     }
 
     /**
-     * Since when, in microseconds, this instance has heard of every change in its service. {@link
-     * Long#MAX_VALUE} without the lease, or while another instance may make changes in silence.
+     * The time, in microseconds, since which this instance has missed no change in its service.
+     * {@link Long#MAX_VALUE} without the lease, or while another instance may be making unannounced
+     * changes.
      */
     public long completeSince() {
         return holds() ? completeSince : Long.MAX_VALUE;
@@ -69,14 +71,14 @@ public final class AnnouncementLease {
         isNew = true;
     }
 
-    /** Notes a new subscription. Instances may have left unheard before it. */
+    /** Restarts after a new subscription, and drops peers that may have left meanwhile. */
     public synchronized void begin() {
         end();
         long now = nanos.getAsLong();
         peers.values().removeIf(peer -> now - peer.lastHeard() > LENGTH_NANOS);
     }
 
-    /** Renews the lease by an own beat that has come back. */
+    /** Renews the lease, because this instance's own heartbeat has come back. */
     public synchronized void renew(long sentAt) {
         if (isNew) {
             settledAt = nanos.getAsLong() + LENGTH_NANOS;
@@ -90,20 +92,20 @@ public final class AnnouncementLease {
         until = sentAt + LENGTH_NANOS;
     }
 
-    /** Notes a beat of another instance. */
+    /** Records a heartbeat of another instance. */
     public synchronized void heard(String instance, String itsService) {
         long now = nanos.getAsLong();
         Peer known = peers.get(instance);
         peers.put(instance, new Peer(itsService, known == null ? now : known.firstHeard(), now));
     }
 
-    /** Notes an instance of a release that does not announce the writes of callers. */
+    /** Records a message from an older release, which does not announce callers' writes. */
     public synchronized void heardOlderVersion() {
         olderVersionUntil = nanos.getAsLong() + LENGTH_NANOS;
         completeSince = Long.MAX_VALUE;
     }
 
-    /** Notes that another instance has stopped in order. */
+    /** Records that another instance has shut down cleanly. */
     public synchronized void left(String instance) {
         peers.remove(instance);
     }
@@ -113,7 +115,7 @@ public final class AnnouncementLease {
         return peers.values().stream().noneMatch(peer -> peer.service().equals(service));
     }
 
-    /** The other instances that may have a lease, each with the nanoseconds that it has left. */
+    /** The other instances that may hold a lease, with its remaining nanoseconds. */
     public synchronized Map<String, Long> holders(Audience audience) {
         long now = nanos.getAsLong();
         Map<String, Long> holders = new HashMap<>();
@@ -127,8 +129,9 @@ public final class AnnouncementLease {
     }
 
     /**
-     * A silent instance has crashed, or works without Redis. It counts until it is heard again or
-     * replaced. One that has crashed may have committed a change without announcing it.
+     * Whether an instance of this service may be making unannounced changes: it is an older
+     * release, or is silent because it crashed or lost Redis. Also drops silent peers that were
+     * replaced, have expired, or belong to other services.
      */
     private boolean hasSilentPeer(long now) {
         List<Peer> own =

@@ -1,8 +1,8 @@
 package com.rechain.dao.platform.lease;
 
-/** The names of the channels in Redis on which instances tell each other what has changed. */
+/** The names of the Redis pub/sub channels on which instances announce changes. */
 public final class Channels {
-    /** Beats, goodbyes, and announcements to all services. */
+    /** Heartbeats, shutdown notices, and announcements to all services. */
     public static final String PLATFORM = "dao:instances";
 
     private Channels() {}

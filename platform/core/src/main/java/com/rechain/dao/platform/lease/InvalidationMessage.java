@@ -4,9 +4,8 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 
 /**
- * Tells other processes through Redis that a change has made the cached entries with a tag invalid.
- * It is written as version and tag, separated by a space.
- *
+ * Notifies other processes through Redis that the cached entries with a tag are invalid. Its text
+ * is the version and the tag, separated by a space.
  * @param version when the change was made, in microseconds on the primary's clock
  */
 public record InvalidationMessage(long version, String tag) {

@@ -10,9 +10,9 @@ import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 
 /**
- * Learns whose memberships have changed. A change is announced, and is also in the list that comes
- * with the ended sessions every second. The list is read from the database, so it has the changes
- * whose announcement was lost.
+ * Invalidates cached memberships when they change. It has two sources: announcements, and the list
+ * of recent changes that is polled every second with the ended sessions. That list comes from the
+ * database, so it covers lost announcements.
  */
 public final class MemberWatch {
     private static final String CHANGED = "member ";
@@ -26,7 +26,7 @@ public final class MemberWatch {
 
     /**
      * @param nanos a clock like {@link System#nanoTime}
-     * @param invalidate is given the tag of each change
+     * @param invalidate is called with the cache tag of each change
      */
     public MemberWatch(LongSupplier nanos, Consumer<String> invalidate) {
         this.nanos = nanos;
@@ -46,12 +46,12 @@ public final class MemberWatch {
                 : accountIds.stream().map(id -> CHANGED + id).toList();
     }
 
-    /** Whether the last list is recent enough to be the second lease. */
+    /** Whether the last polled list is younger than a lease, so that the cache may be used. */
     public boolean isCurrent() {
         return nanos.getAsLong() - listedAt < AnnouncementLease.LENGTH.toNanos();
     }
 
-    /** Takes an announcement, which may be about something else. */
+    /** Applies an announcement about memberships, and ignores all others. */
     public void heard(String announcement) {
         if (announcement.startsWith(CHANGED)) {
             invalidate.accept(tag(announcement.substring(CHANGED.length())));
@@ -60,7 +60,7 @@ public final class MemberWatch {
         }
     }
 
-    /** Takes a list that was requested at {@code askedAt}. */
+    /** Applies a polled list. If there was a gap since the last one, invalidates everything. */
     public synchronized void listed(ChangedMembers members, long askedAt) {
         if (nanos.getAsLong() - listedAt > ChangedMembers.COVERED.toNanos()) {
             invalidate.accept(ALL);

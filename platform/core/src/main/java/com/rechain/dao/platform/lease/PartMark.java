@@ -5,14 +5,13 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A service's permission for the gateway to keep an answer as a part of pages.
- *
+ * A service's permission for the gateway to cache a response as a part of pages.
  * @param readers {@link #ANYONE}, {@link #CALLER}, or the id of the space whose members may read it
- * @param millis how long it stays right, unless one of its tags is invalidated
- * @param mayLag whether it may be used for a second, whatever happens
+ * @param millis how long it is valid, unless one of its tags is invalidated
+ * @param mayLag whether it may be served for one second even after an invalidation
  */
 public record PartMark(String readers, long millis, boolean mayLag, List<String> tags) {
-    /** The header of a request for a part, and of a response that may be kept. */
+    /** The header that marks a request for a part, and a response that may be cached. */
     public static final String HEADER = "Dao-Internal-Part";
 
     public static final String ANYONE = "anyone";

@@ -1,4 +1,4 @@
-/** What services and gateways need to answer from memory: the lease, and the messages under it. */
+/** The lease and the Redis messages that let services and gateways respond from memory. */
 @NullMarked
 package com.rechain.dao.platform.lease;
 

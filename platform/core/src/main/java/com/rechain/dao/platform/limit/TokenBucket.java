@@ -3,8 +3,8 @@ package com.rechain.dao.platform.limit;
 import java.time.Duration;
 
 /**
- * A token bucket: all tokens can be taken at once, and they come back evenly. Callers pass the
- * time, as {@link System#nanoTime} counts it. Thread-safe.
+ * A token bucket for rate limiting. It allows a burst of its whole capacity and refills evenly.
+ * Callers pass the time from {@link System#nanoTime}. Thread-safe.
  */
 public final class TokenBucket {
     private final long capacity;

@@ -9,10 +9,9 @@ import java.util.Map;
 import java.util.stream.DoubleStream;
 
 /**
- * Adds the label {@code application} to every meter, and histogram buckets to those of which alerts
- * and dashboards show percentiles. The bounds of the buckets are the promised response times, so
- * the share of requests that keep a promise is exact, not estimated. Paths lose what could be a
- * secret.
+ * Adds the label {@code application} to every meter, masks possible secrets in path labels, and
+ * adds histogram buckets where alerts and dashboards need percentiles. The bucket bounds are the
+ * target response times, so the share of requests within a target is exact, not estimated.
  */
 public final class MeterRules implements MeterFilter {
     // Contains every target, warning and critical value for response times.
@@ -26,9 +25,8 @@ public final class MeterRules implements MeterFilter {
     private static final double[] STALENESS = millis(1, 5, 10, 50, 100, 250, 500, 1000, 2000, 5000);
     private static final double[] AGES = millis(100, 250, 500, 1000, 2000, 5000);
 
-    // What browsers measure. Pages count as good up to 2.5 s, 200 ms and 0.1, and as poor above 4
-    // s,
-    // 500 ms and 0.25.
+    // Core Web Vitals (LCP, INP, CLS): good up to 2.5 s, 200 ms and 0.1, and poor above 4 s, 500 ms
+    // and 0.25.
     private static final double[] PAINTS =
             millis(500, 800, 1000, 1200, 1500, 2000, 2500, 3000, 4000, 6000, 10_000, 30_000);
     private static final double[] REACTIONS =

@@ -5,14 +5,14 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * The path of a request as a metric may show it. Usually it is the template of a route already. A
- * request that was refused before its route was found has its own path, which can contain the
- * secret of a link, and would make a series of its own.
+ * Masks a request path for use as a metric label. Usually it is a route template already. But a
+ * request that was refused before routing has its raw path, which can contain the secret of a link
+ * and would create a new time series.
  */
 final class PathLabel {
     private static final Pattern SEPARATOR = Pattern.compile("/");
 
-    /** The names in our routes and their versions, and the places in templates. */
+    /** The segments that are kept: route names, API versions and template placeholders. */
     private static final Pattern NAME = Pattern.compile("|\\{.*|\\*{1,2}|v\\d|[.a-z][a-z.-]{0,30}");
 
     private PathLabel() {}

@@ -2,7 +2,7 @@ package com.rechain.dao.platform.problem;
 
 import java.util.List;
 
-/** The errors that any service can answer with. */
+/** The errors that any service can respond with. */
 public enum PlatformProblem implements ProblemType {
     MALFORMED_REQUEST(400, "The request is not well formed"),
     UNAUTHENTICATED(401, "A valid access token is needed"),

@@ -3,14 +3,14 @@ package com.rechain.dao.platform.problem;
 import java.util.Locale;
 
 /**
- * A kind of error that an API can answer with. Each service lists its own in one enum; the common
+ * A kind of error that an API can respond with. Each service lists its own in one enum; the common
  * ones are in {@link PlatformProblem}. The code is a contract, the title may be reworded.
  */
 public interface ProblemType {
     /** The name of the enum constant. */
     String name();
 
-    /** The HTTP status of the answer. */
+    /** The HTTP status of the response. */
     int status();
 
     /** One short sentence for people, the same for every occurrence. */

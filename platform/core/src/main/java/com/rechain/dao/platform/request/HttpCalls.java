@@ -26,8 +26,8 @@ public final class HttpCalls {
     private HttpCalls() {}
 
     /**
-     * @param limit for all attempts together; unlike the timeout of a request, it covers the body
-     *     too, unless that is a stream
+     * @param limit the timeout for all attempts together; unlike a request's own timeout, it covers
+     * the body too, unless that is a stream
      * @throws IOException if there is no response in time
      */
     public static <T> HttpResponse<T> send(

@@ -6,9 +6,7 @@ import org.jspecify.annotations.Nullable;
 public final class IfNoneMatch {
     private IfNoneMatch() {}
 
-    /**
-     * Whether {@code header} names {@code etag}, by the weak comparison: the caller's copy is good.
-     */
+    /** Whether {@code header} matches {@code etag} weakly, so the caller's copy is current. */
     public static boolean names(@Nullable String header, String etag) {
         if (header == null) {
             return false;

@@ -7,7 +7,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** Finds the network of a caller. Every limit "for an address" counts by it. */
+/** Maps a caller's IP address to its network, the key of all per-address rate limits. */
 public final class Networks {
     private static final int PREFIX_BYTES = 8;
     private static final String UNKNOWN = "unknown";
@@ -17,8 +17,8 @@ public final class Networks {
     private Networks() {}
 
     /**
-     * An IPv4 address itself. With IPv6 its /64: a household can choose any address in that. A port
-     * is ignored, and all texts that are no address count as one network.
+     * Returns an IPv4 address as it is, and the /64 prefix of an IPv6 address, because a household
+     * can use any address in it. Ports are ignored, and all invalid addresses count as one network.
      */
     public static String of(String address) {
         return switch (parse(withoutPort(address))) {
@@ -46,7 +46,7 @@ public final class Networks {
     }
 
     private static @Nullable InetAddress parse(String address) {
-        // A zone names an interface of another machine.
+        // Drop the IPv6 zone id, because it names an interface of another machine.
         int zone = address.indexOf('%');
         try {
             return InetAddress.ofLiteral(zone < 0 ? address : address.substring(0, zone));

@@ -8,9 +8,8 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The position of a step in a distributed trace, in the format of the W3C recommendation "Trace
+ * The position of a span in a distributed trace, in the format of the W3C recommendation "Trace
  * Context" (level 1).
- *
  * @param traceId 32 lower-case hex digits, not all zero
  * @param spanId 16 lower-case hex digits, not all zero
  * @param flags {@code 01} if the trace is sampled, otherwise {@code 00}
@@ -39,17 +38,17 @@ public record TraceContext(String traceId, String spanId, String flags) {
                 new TraceContext(matcher.group(2), matcher.group(3), knownFlags(matcher.group(4))));
     }
 
-    /** The next step of the trace in {@code traceparent}, or the first step of a new trace. */
+    /** A child of the span in {@code traceparent}, or the first span of a new trace. */
     public static TraceContext continueOrStart(@Nullable String traceparent) {
         return parse(traceparent).map(TraceContext::child).orElseGet(TraceContext::start);
     }
 
-    /** The first step of a new, unsampled trace. */
+    /** The first span of a new, unsampled trace. */
     public static TraceContext start() {
         return new TraceContext(randomHex(16), randomHex(8), UNSAMPLED);
     }
 
-    /** A child of this step. */
+    /** A child of this span. */
     public TraceContext child() {
         return new TraceContext(traceId, randomHex(8), flags);
     }

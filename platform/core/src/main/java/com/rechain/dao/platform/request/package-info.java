@@ -1,6 +1,6 @@
 /**
- * What the services and the gateway share about HTTP requests: the request id, the W3C trace
- * context, {@code If-None-Match}, and sending with the client of the JDK.
+ * HTTP code that the services and the gateway share: the request id, the W3C trace context, {@code
+ * If-None-Match}, and sending with the JDK's client.
  */
 @NullMarked
 package com.rechain.dao.platform.request;

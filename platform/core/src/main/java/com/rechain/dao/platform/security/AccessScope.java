@@ -9,32 +9,33 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** What the holder of an access token may do. Programs may do less than people. */
+/** The permissions of an access token. Tokens of programs have fewer than those of people. */
 public enum AccessScope {
     /** A program that reads what its owner can read. */
     READ,
-    /** A program that also votes, and takes votes back. */
+    /** A program that may also cast and withdraw ballots. */
     VOTE,
     /**
-     * A program that does everything but change the account itself, or what only operators of the
-     * platform may do.
+     * A program that may do everything, except change the account itself or act as an operator of
+     * the platform.
      */
     MANAGE,
     /** The holder of a personal link, who takes part in one vote or one meeting. */
     BALLOT,
-    /** The person. */
+    /** A signed-in person, without restrictions. */
     ALL;
 
     private static final Set<String> READS = Set.of("GET", "HEAD", "OPTIONS");
     private static final Pattern ANY_BALLOT =
             Pattern.compile("/api/v1/proposals/[^/]+/ballot(/.*)?");
-    // Sessions, the password, the address, the tokens of programs, all data as one archive; and the
-    // whole platform: a token that was made for one space must not get power over all when its
-    // owner is appointed. The codes of letters would let a program vote for members.
+    // Paths that programs may not use. They manage sessions, the password, the mail address and
+    // program tokens, or export all personal data. Operator routes are included so that a token
+    // gains no power when its owner becomes an operator, and letter codes because they would let a
+    // program vote for members.
     private static final Pattern FOR_PEOPLE =
             Pattern.compile(
                     "/api/v1/(auth|users/me/(data|email|identities|tokens)|operator|spaces/[^/]+/meetings/[^/]+/letter-codes)(/.*)?");
-    // What these tell is enough to sign webhooks, or to let people into a space.
+    // Responses with secrets, which allow signing webhooks or letting people into a space.
     private static final Pattern SECRETS =
             Pattern.compile("/api/v1/(proposals/webhook-key|spaces/[^/]+/invitations)(/.*)?");
     private static final Pattern IGNORED = Pattern.compile(";[^/]*|/+(?=/)|/+$");
@@ -66,7 +67,7 @@ public enum AccessScope {
         };
     }
 
-    /** The path without what routing ignores: parameters, repeated slashes and the last one. */
+    /** Decodes a path, and strips matrix parameters and extra slashes, as routing does. */
     static String asRouted(String path) {
         String decoded = URLDecoder.decode(path.replace("+", "%2B"), StandardCharsets.UTF_8);
         return IGNORED.matcher(decoded).replaceAll("");

@@ -67,7 +67,7 @@ public final class AccessTokenVerifier {
 
     /**
      * @param remembered how many accepted tokens are cached, so that each signature is checked once
-     * @param ended whether a session has ended
+     * @param ended tests whether the session with an id has ended
      */
     public AccessTokenVerifier(
             VerificationKeys keys, Clock clock, int remembered, Predicate<UUID> ended) {

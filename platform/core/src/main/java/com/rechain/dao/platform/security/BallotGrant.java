@@ -5,26 +5,22 @@ import java.util.Set;
 import java.util.UUID;
 
 /**
- * What the link in a mail about a vote allows: to read one proposal and to cast one's ballot on it.
- * The routes are named one by one, so that the link of an admin reads no more than that of a
- * member.
- *
+ * The permissions of the link in a mail about a vote: read one proposal, and cast one's ballot on
+ * it. The routes are listed one by one, so that an admin's link reads no more than a member's.
  * @param resultOnly whether the vote is over. Mails with results get forwarded, so their link shows
- *     no ballot
+ * no ballot
  */
 public record BallotGrant(UUID proposalId, boolean resultOnly) implements LinkGrant {
     /** The value of the claim {@code scope}. */
     public static final String SCOPE = "ballot";
 
-    /** Its value once the vote is over. */
+    /** The value of {@code scope} once the vote is over. */
     public static final String RESULT_SCOPE = "result";
 
     /** The claim that names the proposal. */
     public static final String PROPOSAL_CLAIM = "proposal";
 
-    /**
-     * Signs the addresses of the files in the text. It needs their keys, which no one can guess.
-     */
+    /** Signs the URLs of files in the text. Safe, because it needs their unguessable keys. */
     static final String FILES = "POST /api/v1/uploads/addresses";
 
     private static final Set<String> ROUTES =

@@ -5,8 +5,7 @@ import java.util.Base64;
 /**
  * Checks strictly that a token is a JWS in compact serialization (RFC 7515, 7.1): three parts in
  * base64url, with the signature in its canonical form. Decoders skip invalid characters, so without
- * this check one signature could be written in any number of ways, and each would take a new place
- * in the cache.
+ * this check one signature could be written in any number of ways, each with its own cache entry.
  */
 final class CompactJwsCheck {
     private static final int PARTS = 3;

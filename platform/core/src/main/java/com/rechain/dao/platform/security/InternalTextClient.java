@@ -8,9 +8,9 @@ import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.time.Duration;
 
-/** Fetches texts from our other services, each within a time limit. */
+/** Fetches response bodies from our other services, with a timeout and a size limit. */
 public final class InternalTextClient implements AutoCloseable {
-    /** The time limit for texts that are fetched in the background. */
+    /** The timeout of requests that run in the background. */
     public static final Duration SLOWEST = Duration.ofSeconds(2);
 
     private final HttpClient http =
@@ -25,10 +25,9 @@ public final class InternalTextClient implements AutoCloseable {
     }
 
     /**
-     * The body of the answer to {@code request}.
-     *
+     * Sends {@code request} and returns the response body.
      * @throws IOException if the status is not 200, or the body is too large or takes longer than
-     *     {@code limit}
+     * {@code limit}
      */
     public String fetch(HttpRequest.Builder request, Duration limit)
             throws IOException, InterruptedException {

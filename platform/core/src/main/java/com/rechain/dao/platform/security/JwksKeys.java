@@ -24,8 +24,8 @@ import org.slf4j.LoggerFactory;
  */
 public final class JwksKeys implements VerificationKeys, AutoCloseable {
     /**
-     * How long a retired key may still be accepted here. New keys are published long before they
-     * sign.
+     * The refresh interval, and so how long a retired key may still be accepted. New keys are
+     * published long before they sign.
      */
     public static final Duration REFRESH = Duration.ofSeconds(30);
 

@@ -8,13 +8,11 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * What the link to a meeting allows: to take part in it as a member. The routes are named one by
- * one, so that the link of an officer does no more than that of a member.
- *
- * <p>Votes are added while the token is in use, so it does not list them. A service must also check
- * that {@link #proposalIn} belongs to the meeting.
- *
- * @param byLetter whether the holder has typed or scanned the code of a letter
+ * The permissions of the link to a meeting: take part in it as a member. The routes are listed one
+ * by one, so that an officer's link does no more than a member's.
+ * <p>The token does not list the votes, because they are added while it is in use. So a service
+ * must also check that {@link #proposalIn} belongs to the meeting.
+ * @param byLetter whether the user has typed or scanned the code from a letter
  * @param readOnly whether the meeting is over. The link then shows no ballot
  */
 public record MeetingGrant(UUID spaceId, UUID meetingId, boolean byLetter, boolean readOnly)
@@ -34,7 +32,7 @@ public record MeetingGrant(UUID spaceId, UUID meetingId, boolean byLetter, boole
     private static final Set<String> RESULT_ROUTES =
             Set.of("GET ", "GET /calendar", "GET /floor", "GET /floor/me", "GET /floor/stream");
 
-    /** The minutes are worded from these. The archive is not among them, since it has ballots. */
+    /** The sources of the minutes. The archive is excluded, because it contains ballots. */
     private static final Set<String> MINUTES_ROUTES =
             Set.of("GET /floor/minutes", "GET /floor/journal", "GET /notice-delivery");
 
@@ -85,7 +83,7 @@ public record MeetingGrant(UUID spaceId, UUID meetingId, boolean byLetter, boole
                     || MINUTES_ROUTES.contains(route)
                     || (!readOnly && ROUTES.contains(route));
         }
-        // A member looks for the holder of their proxy among the members.
+        // The member list is allowed, so that a member can choose a proxy holder.
         String request = method + " " + path;
         return request.equals(BallotGrant.FILES)
                 || request.equals(TYPESETTING)

@@ -5,8 +5,7 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a verified access token says: its user, session, expiry and scope.
- *
+ * The claims of a verified access token: its user, session, expiry and scope.
  * @param sessionId for a program, the id of its token; for a link from a mail, the id of the link
  * @param grant null unless the scope is {@link AccessScope#BALLOT}
  */

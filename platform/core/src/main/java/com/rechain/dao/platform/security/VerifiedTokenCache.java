@@ -37,7 +37,7 @@ final class VerifiedTokenCache {
                         .build();
     }
 
-    /** What {@code token} says, if it was verified before and is still valid; otherwise null. */
+    /** The claims of {@code token}, if it is cached and still valid; otherwise null. */
     @Nullable VerifiedToken find(String token) {
         Remembered known = verified.getIfPresent(Digest.of(token));
         return known != null
@@ -47,7 +47,7 @@ final class VerifiedTokenCache {
                 : null;
     }
 
-    /** Stores what {@code token} says. Its {@code signature} must have been checked just now. */
+    /** Caches the claims of {@code token}, whose {@code signature} was just verified. */
     void remember(String token, VerifiedToken proved, JsonWebSignature signature) {
         if (clock.instant().isBefore(proved.expiresAt())) {
             verified.put(

@@ -75,7 +75,6 @@ public final class Tracing implements AutoCloseable {
                 : given.toString();
     }
 
-    /** Whether tracing is off. */
     public boolean isOff() {
         return tracer == null;
     }

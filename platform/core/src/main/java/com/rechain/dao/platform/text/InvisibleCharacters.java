@@ -19,10 +19,9 @@ final class InvisibleCharacters {
     private static final int BLACK_FLAG = 0x1F3F4;
     private static final int FIRST_TAG = 0xE0020;
     private static final int LAST_TAG = 0xE007F;
-    // The flags of England, Scotland and Wales have six.
+    // The flags of England, Scotland and Wales have six tag characters.
     private static final int MAX_TAGS = 7;
-    // How far away from a direction mark we look for a letter. Limits the work on a text full of
-    // marks.
+    // How far from a direction mark a letter is searched. Limits the work on a text full of marks.
     private static final int REACH = 16;
 
     private final int[] text;
@@ -93,7 +92,7 @@ final class InvisibleCharacters {
         return value(i, UProperty.LINE_BREAK) == UCharacter.LineBreak.COMPLEX_CONTEXT;
     }
 
-    /** A variation selector, after a character that has variants. */
+    /** Whether this is a variation selector after a character that has variants. */
     private boolean selects(int i) {
         boolean ofEmoji = text[i] == TEXT_STYLE || text[i] == EMOJI_STYLE;
         return has(i, UProperty.VARIATION_SELECTOR)
@@ -137,7 +136,7 @@ final class InvisibleCharacters {
         return false;
     }
 
-    /** A filler takes the place of a missing part in an old Korean syllable. */
+    /** Whether this is a filler for a missing part of an old Korean syllable. */
     private boolean fillsASyllable(int i) {
         return isJamo(at(i)) && (isJamo(at(i - 1)) || isJamo(at(i + 1)));
     }

@@ -26,7 +26,7 @@ public final class WrittenText {
                 InvisibleCharacters.drop(Normalizer.normalize(lines, Form.NFC)), Form.NFC);
     }
 
-    /** The same without blanks at the start and the end, for texts of one line. */
+    /** Like {@link #clean}, and also trims white space. For texts of one line. */
     public static String cleanLine(String text) {
         String cleaned = clean(text);
         int start = 0;

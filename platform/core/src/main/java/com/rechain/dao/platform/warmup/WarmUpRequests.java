@@ -24,15 +24,15 @@ public final class WarmUpRequests {
     private final IntFunction<String> paths;
 
     /**
-     * @param server the address of the server; may throw until the server listens
-     * @param paths the path to request next, by the number of answers so far
+     * @param server the URL of the server; may throw until the server listens
+     * @param paths maps the number of responses so far to the next path
      */
     public WarmUpRequests(Supplier<URI> server, IntFunction<String> paths) {
         this.server = server;
         this.paths = paths;
     }
 
-    /** Sends requests for {@code time}, even if none is answered. Returns the number of answers. */
+    /** Sends requests for {@code time}, despite failures. Returns the number of responses. */
     public int send(Duration time) throws InterruptedException {
         long end = System.nanoTime() + time.toNanos();
         int answers = 0;
@@ -62,7 +62,7 @@ public final class WarmUpRequests {
         }
     }
 
-    /** The status. Reads the whole body, so that the connection can be reused. */
+    /** Returns the status. Reads the whole body, so that the connection can be reused. */
     private static int answer(HttpURLConnection request) throws IOException {
         int status = request.getResponseCode();
         try (InputStream body =

@@ -37,7 +37,7 @@ import org.eclipse.microprofile.config.inject.ConfigProperty;
 @ApplicationScoped
 public class CacheRegistry implements AnnouncementListener {
     /**
-     * The pub/sub channel that tells the edge which tags have changed; a message is a list of tags,
+     * The pub/sub channel that notifies the edge of changed tags; a message is a list of tags,
      * separated by commas.
      */
     public static final String EDGE_CHANNEL = "dao:edge:purge";
@@ -91,21 +91,20 @@ public class CacheRegistry implements AnnouncementListener {
     /**
      * Invalidates all entries with one of {@code tags}, in all instances, as of {@code version}:
      * the primary's time after the commit that changed them. Call it after the commit, never
-     * before. If Redis is down, the other instances and the edge are told when it is back.
+     * before. If Redis is down, the other instances and the edge are notified when it is back.
      */
     public void invalidate(long version, Collection<String> tags) {
         List<InvalidationMessage> invalidations =
                 tags.stream().map(tag -> new InvalidationMessage(version, tag)).toList();
-        // All tags in this process first: a reader who no longer sees a space must not find it in a
+        // Apply all tags locally first, so that a space that was just hidden does not linger in a
         // list.
         invalidations.forEach(this::apply);
         invalidations.forEach(this::publish);
     }
 
     /**
-     * Tells the observers in all instances of changes that make no entry wrong at once, with one
-     * command. If Redis is down, the other instances are told when it is back.
-     *
+     * Notifies the observers in all instances, with one Redis command, of changes that need no
+     * immediate invalidation. If Redis is down, the other instances are notified when it is back.
      * @param versions the time of the change, by tag
      */
     public void announce(Map<String, Long> versions) {
@@ -157,7 +156,7 @@ public class CacheRegistry implements AnnouncementListener {
         return Optional.ofNullable(caches.get(name));
     }
 
-    /** Invalidates entries in this process only, for a change that every instance is told of. */
+    /** Invalidates entries in this process only, for a change that all instances receive. */
     public void invalidateLocally(long version, String tag) {
         apply(new InvalidationMessage(version, tag));
     }

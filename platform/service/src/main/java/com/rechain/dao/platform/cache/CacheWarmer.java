@@ -73,7 +73,7 @@ public class CacheWarmer {
         return limit == 0 ? List.of() : hotKeys.most(caches.slots(), cache.spec().name(), limit);
     }
 
-    /** Starts warming {@code cache} in the background. Its figures show what was loaded. */
+    /** Starts warming {@code cache} in the background. */
     void warmLater(TieredCache<?, ?> cache) {
         if (cache.spec().warmed() > 0 && !timer.isShutdown()) {
             timer.execute(() -> warm(cache));

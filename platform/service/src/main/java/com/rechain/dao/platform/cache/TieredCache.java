@@ -63,7 +63,7 @@ public final class TieredCache<K, V> {
         meters = new CacheMeters(metrics, spec.name(), local, spec.maximumBytes());
     }
 
-    /** The value for {@code key}, of any age, unless it was invalidated. */
+    /** The value for {@code key}, from the cache at any age, or loaded on a miss. */
     public Optional<V> get(K key) {
         return get(key, 0).find();
     }
@@ -108,10 +108,9 @@ public final class TieredCache<K, V> {
     }
 
     /**
-     * The values of several keys, in their order. Values that this process lacks are loaded
-     * together, once for all callers that lack the same, and not shared through Redis.
-     *
-     * @param isUsable whether an entry is good enough for this reader
+     * The values of several keys, in their order. Local misses are loaded in one batch, which
+     * concurrent callers with the same misses share. Redis is not used.
+     * @param isUsable whether a cached entry is good enough for this reader
      */
     public Map<K, V> getAll(
             Collection<K> keys,
@@ -172,7 +171,7 @@ public final class TieredCache<K, V> {
         return loaded.value();
     }
 
-    /** Keeps a value in this process that the caller has without a load. */
+    /** Stores a value that the caller already has in the local tier. */
     public void keep(K key, Versioned<V> known) {
         local.keep(
                 key,
@@ -266,8 +265,8 @@ public final class TieredCache<K, V> {
             if (!spec.oldWithoutPrimary() || !isUnavailable(e)) {
                 throw e;
             }
-            // The latest value is not available now. One that includes all that this reader has
-            // seen will do, but it is not cached.
+            // The primary is down. Return a value that is fresh enough for this reader, without
+            // caching it.
             stamps.disregarded();
             return old.get();
         }

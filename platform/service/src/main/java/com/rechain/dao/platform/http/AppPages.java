@@ -9,11 +9,11 @@ import java.nio.charset.StandardCharsets;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
-/** Redirects browsers from an address of a service to a page of the web app. */
+/** Redirects browsers from a URL of a service to a page of the web app. */
 public final class AppPages {
     private AppPages() {}
 
-    /** Whether the request comes from a browser that wants to show the response. */
+    /** Whether the request accepts HTML, and so comes from a browser. */
     public static boolean isWantedBy(HttpServerRequest request) {
         String accept = request.getHeader(HttpHeaders.ACCEPT);
         return accept != null && accept.contains(MediaType.TEXT_HTML);
@@ -30,7 +30,7 @@ public final class AppPages {
                 .build();
     }
 
-    /** {@code response} for a program, whatever type it has asked for. */
+    /** Gives {@code response} the JSON media type if it has none, whatever the client accepts. */
     public static Response asJson(Response response) {
         return response.getMediaType() == null
                 ? Response.fromResponse(response).type(MediaType.APPLICATION_JSON).build()

@@ -4,9 +4,8 @@ import jakarta.ws.rs.core.HttpHeaders;
 import jakarta.ws.rs.core.Response;
 
 /**
- * Answers 201 with the path of what was created, which is valid at any address of the API (RFC
- * 9110, 10.2.2). JAX-RS would add the address of this service, which clients outside the cluster
- * cannot reach.
+ * Builds a 201 response whose Location is only a path, so it is valid on any host (RFC 9110,
+ * 10.2.2). JAX-RS would add this service's host, which clients outside the cluster cannot reach.
  */
 public final class Created {
     private Created() {}

@@ -16,9 +16,9 @@ import java.util.concurrent.TimeoutException;
 import org.jboss.logging.Logger;
 
 /**
- * Stops a service without an error for anyone: first it is unready, so that no new requests are
- * sent to it. After a delay it waits until running requests have ended. Quarkus would close their
- * connections at once, or, with {@code quarkus.shutdown.timeout}, always wait for the full time.
+ * Stops a service without failing any request. It first becomes unready, so that it gets no new
+ * requests, and after a delay waits for the running ones. Quarkus would close their connections at
+ * once, or, with {@code quarkus.shutdown.timeout}, always wait for the full time.
  */
 @Singleton
 public class GracefulShutdown implements MeterBinder {

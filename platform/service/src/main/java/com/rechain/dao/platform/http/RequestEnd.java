@@ -7,8 +7,9 @@ import io.vertx.ext.web.RoutingContext;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
- * Tells once that a request to a service has ended, however it did. The end handlers of Vert.x do
- * not run if the service itself closes or resets the response, or if the caller has gone already.
+ * Runs an action exactly once when a request ends, for whatever reason. The end handlers of Vert.x
+ * do not run if the service itself closes or resets the response, or if the client has already
+ * disconnected.
  */
 public final class RequestEnd {
     private RequestEnd() {}

@@ -7,9 +7,9 @@ import java.util.logging.LogRecord;
 import java.util.regex.Pattern;
 
 /**
- * Masks the secrets in paths that the log mentions. Our own messages have no paths, but Quarkus
- * names the path of a request that has failed unexpectedly. Everyone who knows such a path can use
- * it.
+ * Masks secrets in the paths that log messages contain, because anyone who knows such a path can
+ * use it. Our own messages have no paths, but Quarkus logs the path of a request that has failed
+ * unexpectedly.
  */
 @LoggingFilter(name = "secret-paths")
 public final class SecretPathFilter implements Filter {

@@ -30,7 +30,7 @@ final class ErrorResponses {
     private static final String PROBLEM = "Problem";
     private static final String TRACE = "0af7651916cd43dd8448eb211c80319c";
 
-    /** The errors that Quarkus adds to operations, by its descriptions. */
+    /** The errors that Quarkus adds to operations, keyed by the description it gives them. */
     private static final Map<String, ProblemType> QUARKUS_DEFAULTS =
             Map.of(
                     "Bad Request", PlatformProblem.MALFORMED_REQUEST,
@@ -99,7 +99,7 @@ final class ErrorResponses {
         return added;
     }
 
-    /** A response with one code is shared, and its explanation stands beside the reference. */
+    /** A response with one code is a shared component; the explanation is on the reference. */
     private APIResponse response(List<Declared> named) {
         String description = named.stream().map(Declared::text).collect(Collectors.joining("; "));
         if (named.size() > 1) {

@@ -34,7 +34,7 @@ final class FieldPresence {
     private static final DotName INCLUDE =
             DotName.createSimple("com.fasterxml.jackson.annotation.JsonInclude");
 
-    // Their records mirror responses of other services, and must not be taken for the originals.
+    // Skipped, because their records mirror other services' responses under the same names.
     private static final Set<String> CLIENT_PACKAGES =
             Set.of(
                     SpaceRole.class.getPackageName(),
@@ -59,8 +59,9 @@ final class FieldPresence {
     }
 
     /**
-     * The record of a schema: the one with its name that has all its fields, else one with exactly
-     * these fields, else the one with its name, which then has additional getters.
+     * Finds the record behind a schema. In order of preference: one with its name and all its
+     * fields, one with exactly its fields, or one with its name whose other fields come from
+     * getters.
      */
     private Optional<ClassInfo> record(String name, Schema schema) {
         if (schema.getProperties() == null) {
@@ -91,7 +92,7 @@ final class FieldPresence {
     }
 
     private static void describe(Schema schema, ClassInfo record) {
-        // What is no component, such as an additional getter, stays as it is.
+        // Properties that are not record components, such as extra getters, stay as they are.
         Set<String> required =
                 new HashSet<>(Objects.requireNonNullElse(schema.getRequired(), List.of()));
         required.removeAll(names(record));

@@ -104,7 +104,7 @@ final class OpenEnums {
             fields.replaceAll((name, field) -> opened(place + "." + name, field));
             copy.setProperties(fields);
         }
-        // Schema.equals would also compare the scanner's private notes, which the copy lacks.
+        // Schema.equals would also compare the scanner's internal data, which the copy lacks.
         return copy.getAll().equals(schema.getAll()) ? schema : copy;
     }
 

@@ -67,7 +67,7 @@ final class SharedComponents {
                 : parameter;
     }
 
-    /** The published fields. The scanner also notes in a parameter which method declares it. */
+    /** The published fields, without the declaring method that the scanner also records. */
     private static List<?> fields(Parameter parameter) {
         return Arrays.asList(
                 parameter.getName(),

@@ -3,8 +3,8 @@ package com.rechain.dao.platform.runtime;
 import jakarta.inject.Singleton;
 
 /**
- * Tells whether this instance is in use. One that has had no request and no event for a while is
- * quiet: it looks for work less often, until the next one comes.
+ * Tracks whether this instance is in use. After a while without requests or events it is quiet, and
+ * polls for work less often until the next one arrives.
  */
 @Singleton
 public class Activity {
@@ -18,12 +18,12 @@ public class Activity {
         quietAfter = config.quietAfter().toNanos();
     }
 
-    /** Notes a request or an event. */
+    /** Records a request or an event. */
     public void note() {
         noteAt(System.nanoTime());
     }
 
-    /** Notes a use at an instant of {@link System#nanoTime}. */
+    /** Records activity at a time from {@link System#nanoTime}. */
     public void noteAt(long nanos) {
         notedAt = nanos;
     }

@@ -50,7 +50,7 @@ public class MemoryFirst {
         }
     }
 
-    /** Ends a read that is tried from memory. Does nothing anywhere else. */
+    /** Aborts a read on the event loop, to be rerun on a thread. Elsewhere it does nothing. */
     public static void leaveEventLoop() {
         if (FROM_MEMORY.isBound()) {
             throw NOT_IN_MEMORY;
@@ -89,7 +89,7 @@ public class MemoryFirst {
     private CompletionStage<Response> onThread(Supplier<Response> read) {
         CompletableFuture<Response> response = new CompletableFuture<>();
         InjectableContext.ContextState request = Arc.container().requestContext().getState();
-        // Not before the event loop has left the request's scope, which both threads share.
+        // Start only after the event loop has left the request scope, which both threads share.
         Vertx.currentContext()
                 .runOnContext(_ ->
                         virtualThreads.execute(() -> {

@@ -6,13 +6,11 @@ import java.util.List;
 import java.util.UUID;
 
 /**
- * All memberships that were changed lately, including those that were committed in the last {@link
- * #COVERED}.
- *
- * @param ageMillis how long before the answer they were read
+ * The recent changes of memberships, including at least those of the last {@link #COVERED}.
+ * @param ageMillis how long before the response they were read
  */
 public record ChangedMembers(long ageMillis, List<Change> changes) {
-    /** A caller whose last answer is older than this may have missed a change. */
+    /** A caller whose last response is older than this may have missed a change. */
     public static final Duration COVERED = Duration.ofSeconds(10);
 
     public ChangedMembers {

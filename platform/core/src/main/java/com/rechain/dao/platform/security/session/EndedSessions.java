@@ -22,8 +22,8 @@ import org.slf4j.LoggerFactory;
  */
 public final class EndedSessions implements AutoCloseable {
     /**
-     * An ended session is known here this long after the commit, plus the time of one request, or
-     * of two if the first fails.
+     * The polling interval. An ended session is known here after at most this time plus one
+     * request, or two if the first fails.
      */
     public static final Duration REFRESH = Duration.ofSeconds(1);
 
@@ -51,16 +51,14 @@ public final class EndedSessions implements AutoCloseable {
         refresher.execute(this::refreshAndRepeat);
     }
 
-    /**
-     * All processes ask at the full second, so that user-service can answer them with one query.
-     */
+    /** All processes poll on the full second, so that user-service needs only one query. */
     private void refreshAndRepeat() {
         refresh();
         long pause = REFRESH.toMillis() - System.currentTimeMillis() % REFRESH.toMillis();
         refresher.schedule(this::refreshAndRepeat, pause, TimeUnit.MILLISECONDS);
     }
 
-    /** Passes on the members of each answer, with the {@link System#nanoTime} of its request. */
+    /** Sets the observer of changed members. It also gets the request's {@link System#nanoTime}. */
     public void observeMembers(ObjLongConsumer<ChangedMembers> observer) {
         membersObserver = observer;
     }
@@ -94,7 +92,7 @@ public final class EndedSessions implements AutoCloseable {
         boolean failedBefore = failing;
         fetch();
         if (failing && !failedBefore) {
-            // Another instance may answer.
+            // Retry once, because another instance may respond.
             fetch();
         }
         long now = System.nanoTime();

@@ -23,9 +23,9 @@ public final class EndedSessionsClient implements EndedSessionsSource {
     private static final String SECRET_HEADER = "Dao-Internal-Secret";
 
     /**
-     * The time limit for changes. It is short, so that an ended session is known everywhere within
-     * two seconds even if one instance hangs: {@link EndedSessions#REFRESH}, this, and the next
-     * request.
+     * The timeout for polling changes. It is short, so that an ended session is known everywhere
+     * within two seconds even if one instance hangs: {@link EndedSessions#REFRESH}, this timeout,
+     * and the retry.
      */
     static final Duration CHANGES_LIMIT = Duration.ofMillis(750);
 
@@ -40,7 +40,7 @@ public final class EndedSessionsClient implements EndedSessionsSource {
     private final InternalTextClient texts = new InternalTextClient(MAX_BYTES);
 
     /**
-     * @param userService supplies the address of an instance for each request
+     * @param userService supplies the URL of an instance for each request
      * @param secret the secret of internal calls
      */
     public EndedSessionsClient(Supplier<URI> userService, String secret) {

@@ -4,7 +4,7 @@ import java.io.IOException;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
-/** Tells which sessions have ended, so that their access tokens can be refused. */
+/** Reports which sessions have ended, so that their access tokens can be refused. */
 public interface EndedSessionsSource extends AutoCloseable {
     /**
      * The sessions that have ended since {@code since}, and perhaps a few more. If {@code since} is

@@ -6,11 +6,10 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The answer of an {@link EndedSessionsSource}: the sessions that have ended since the last call.
- *
+ * The result of an {@link EndedSessionsSource}: the sessions that have ended since the last call.
  * @param asOf the instant to pass as {@code since} in the next call
  * @param keepSeconds how long access tokens of these sessions may still be valid
- * @param members null if they were not asked for, or cannot be listed
+ * @param members the changed memberships; null if they were not requested or cannot be listed
  */
 public record EndedSessionsUpdate(
         Instant asOf, long keepSeconds, List<UUID> sessions, @Nullable ChangedMembers members) {
@@ -18,7 +17,7 @@ public record EndedSessionsUpdate(
         sessions = List.copyOf(sessions);
     }
 
-    /** An answer without members. */
+    /** An update without changed memberships. */
     public EndedSessionsUpdate(Instant asOf, long keepSeconds, List<UUID> sessions) {
         this(asOf, keepSeconds, sessions, null);
     }

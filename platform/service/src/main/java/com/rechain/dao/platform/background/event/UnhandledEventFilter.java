@@ -12,8 +12,8 @@ import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.TopicPartition;
 
 /**
- * Takes the events without a handler out of each batch that a consumer polls. Each would otherwise
- * pass through three threads, and most events of a vote are ballots.
+ * Removes events without a handler from each polled batch. Most events of a vote are ballots, and
+ * each would otherwise pass through three threads.
  */
 public final class UnhandledEventFilter implements ConsumerInterceptor<String, String> {
     @Override

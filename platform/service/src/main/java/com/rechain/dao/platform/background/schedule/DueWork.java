@@ -21,8 +21,8 @@ import java.util.function.Function;
 import org.jboss.logging.Logger;
 
 /**
- * Finds out with one statement which scheduled tasks of a service have something to do. Tasks that
- * run in the same second share it. Repeats the steps of a task until it is done or the service
+ * Checks with one SQL statement which scheduled tasks of a service are due. Tasks that run in the
+ * same second share the result. Also repeats the steps of a task until it is done or the service
  * stops.
  */
 @Singleton
@@ -43,11 +43,10 @@ public class DueWork {
     }
 
     /**
-     * Adds a task.
-     *
-     * @param queries for an instant, statements of which one finds a row if the task is due. They
-     *     take no locks, and must be answered from an index
-     * @return tells whether the task is due; true if that is not known
+     * Registers a task.
+     * @param queries gives the queries for an instant; the task is due if any finds a row. They
+     * must take no locks and use an index
+     * @return a check whether the task is due; true if that is unknown
      */
     public synchronized BooleanSupplier watch(String task, Function<Instant, List<Sql>> queries) {
         tasks.put(task, queries);
@@ -100,7 +99,7 @@ public class DueWork {
             return primary.call(connection -> probe.first(connection, row -> idle(row, names)))
                     .orElseThrow();
         } catch (IllegalStateException e) {
-            // Each task then fails by itself, and says so.
+            // Treat all tasks as due. Each then fails and logs its own error.
             LOG.debugf("Failed to look for due work: %s", e.getCause());
             return Set.of();
         }

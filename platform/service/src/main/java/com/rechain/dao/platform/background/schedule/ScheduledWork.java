@@ -17,10 +17,10 @@ import java.util.concurrent.TimeUnit;
 import org.jboss.logging.Logger;
 
 /**
- * Lets scheduled work begin when the service has its tables and reaches its database. Until then
- * the scheduler is halted ({@code quarkus.scheduler.start-mode}): it starts before the schema is
- * migrated, and every task would fail. While the instance is {@linkplain Activity quiet}, the
- * scheduler is paused most of the time.
+ * Starts the scheduler once the database is reachable and has its tables. Until then it is halted
+ * ({@code quarkus.scheduler.start-mode}), because it would start before the migration and every
+ * task would fail. While the instance is {@linkplain Activity quiet}, the scheduler is paused most
+ * of the time.
  */
 @ApplicationScoped
 public class ScheduledWork {
@@ -28,7 +28,7 @@ public class ScheduledWork {
     private static final Duration PAUSE = Duration.ofMillis(200);
     private static final int TICKS_A_SECOND = 5;
 
-    // Every schema has this table, and this is the read that runs on it anyway.
+    // Every schema has this table, and the heartbeat monitor runs the same query.
     private static final String READ = "SELECT MIN(beat_micros) FROM heartbeat";
 
     private final Scheduler scheduler;
@@ -62,7 +62,7 @@ public class ScheduledWork {
             beginIfPossible();
             return;
         }
-        // The scheduler looks once a second, so it runs for a little longer than that.
+        // The scheduler checks once a second, so each resumed period is a little longer.
         boolean rests =
                 activity.isQuiet()
                         && ticks++ % (Activity.QUIET_SECONDS * TICKS_A_SECOND) > TICKS_A_SECOND;

@@ -63,7 +63,7 @@ public final class AddressGuard {
         };
     }
 
-    // The registries of special addresses: RFC 6890 and its updates.
+    // Excludes the special-purpose ranges of RFC 6890 and its updates.
     private static boolean isPublic4(byte[] bytes) {
         int a = bytes[0] & 0xff;
         int b = bytes[1] & 0xff;

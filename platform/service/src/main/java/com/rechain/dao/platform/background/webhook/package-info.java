@@ -1,7 +1,7 @@
 /**
- * Sending webhooks: signed POST requests to addresses that users have chosen. {@link
- * com.rechain.dao.platform.background.webhook.WebhookUrl} checks the address when it is written,
- * {@link com.rechain.dao.platform.background.webhook.AddressGuard} looks its host up and keeps
+ * Sends webhooks: signed POST requests to URLs that users have chosen. {@link
+ * com.rechain.dao.platform.background.webhook.WebhookUrl} validates the URL when it is entered,
+ * {@link com.rechain.dao.platform.background.webhook.AddressGuard} resolves its host and keeps
  * requests out of private networks, and {@link
  * com.rechain.dao.platform.background.webhook.WebhookClient} signs and sends.
  */

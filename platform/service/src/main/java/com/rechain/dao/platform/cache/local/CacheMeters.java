@@ -24,7 +24,7 @@ public final class CacheMeters {
     private final Counter remoteMisses;
     private final Counter warmed;
 
-    // A meter that is pushed as deltas tells only its last interval, so the totals are kept here.
+    // Running totals, because a meter that is pushed as deltas has only its last interval.
     private final LongAdder hitCount = new LongAdder();
     private final LongAdder missCount = new LongAdder();
     private final LongAdder remoteHitCount = new LongAdder();

@@ -56,7 +56,7 @@ public final class LocalTier<K, V> {
         return held;
     }
 
-    /** Whether the entry has outlived its usual time, and its invalidation may have been missed. */
+    /** Whether the entry is older than its TTL, and an invalidation may have been missed. */
     private boolean isInDoubt(CacheEntry<V> entry) {
         return !entry.isNewerThan(completeSince.getAsLong())
                 && System.nanoTime() - entry.arrivedAt() > spec.ttl().toNanos();

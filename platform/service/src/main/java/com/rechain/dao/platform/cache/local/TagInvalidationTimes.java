@@ -7,9 +7,9 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * When each tag was last invalidated, as far as this process knows. It has all invalidations of the
- * last minute, which is longer than any load takes. For older ones it keeps what it has heard or
- * asked Redis since messages were last missed.
+ * The time at which each tag was last invalidated, as far as this process knows. It has all
+ * invalidations of the last minute, which is longer than any load takes. It has older ones only if
+ * they were received, or read from Redis, since the last gap in the messages.
  */
 public final class TagInvalidationTimes {
     private static final Duration LONGEST_LOAD = Duration.ofMinutes(1);
@@ -26,7 +26,7 @@ public final class TagInvalidationTimes {
         known.asMap().merge(tag, version, Math::max);
     }
 
-    /** Notes the last invalidation of {@code tag} that Redis has. */
+    /** Records the last invalidation of {@code tag}, as read from Redis. */
     public void learned(String tag, long version) {
         known.asMap().merge(tag, version, Math::max);
     }
@@ -54,12 +54,12 @@ public final class TagInvalidationTimes {
         known.invalidateAll();
     }
 
-    /** Notes that a reader has got a value although it was invalidated. */
+    /** Records that an invalidated value was served. */
     public void disregarded() {
         disregardedUntil = System.nanoTime() + LONGEST_LOAD.toNanos();
     }
 
-    /** Whether that may have happened in a request that is still running. */
+    /** Whether an invalidated value may have been served to a request that is still running. */
     public boolean wereDisregarded() {
         return disregardedUntil - System.nanoTime() > 0;
     }

@@ -5,10 +5,9 @@ import java.util.Optional;
 
 /**
  * An invalidation with everything that Redis needs to apply and publish it.
- *
  * @param stampKey the Redis key that stores the tag's last invalidation
  * @param channel the channel to the other instances of this service
- * @param edgeChannel the channel to the edge, if answers carry this tag there
+ * @param edgeChannel the channel to the edge, if responses cached there carry this tag
  */
 public record InvalidationCommand(
         InvalidationMessage what, String stampKey, String channel, Optional<String> edgeChannel) {

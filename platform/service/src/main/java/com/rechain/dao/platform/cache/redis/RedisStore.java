@@ -81,7 +81,7 @@ public class RedisStore {
 
     /** The result of looking up a key in Redis. */
     public sealed interface Found {
-        /** An entry; {@code value} is empty if there is nothing under the key. */
+        /** A cached entry; {@code value} is empty if the source has no value for the key. */
         record Held(long version, Optional<byte[]> value) implements Found {}
 
         /** No entry: the caller must load it. {@code stamp} is the last invalidation of its tag. */
@@ -95,8 +95,9 @@ public class RedisStore {
     }
 
     /**
-     * Finds an entry that is newer than {@code required} and than the last invalidation of its
-     * first tag. If Redis does not know that invalidation, {@code unknown} is used.
+     * Finds an entry that is newer than {@code required} and than the stamp (last invalidation) of
+     * its first tag; {@code unknown} is stored if Redis has no stamp. On a miss, tries to take the
+     * lease for loading.
      */
     public Found find(RedisKeys.Entry at, long required, long unknown) {
         Response found =
@@ -162,9 +163,8 @@ public class RedisStore {
     }
 
     /**
-     * Invalidates the entries with the tag that are not newer, and tells the other instances and
-     * the edge. If Redis is down, this happens when it is back. Returns whether it happened at
-     * once.
+     * Invalidates the tag's entries up to the version, and notifies the other instances and the
+     * edge. Returns false if Redis is down; the invalidation is then retried later.
      */
     public boolean invalidate(InvalidationCommand invalidation) {
         unsent.note(invalidation);
@@ -181,14 +181,14 @@ public class RedisStore {
     }
 
     /**
-     * Sends the invalidations of the last seconds again: after a failover, the new Redis server may
-     * not have them.
+     * Queues the recent invalidations again, because the new Redis server may lack them after a
+     * failover.
      */
     public void repeatLatest() {
         unsent.repeatLatest();
     }
 
-    /** Tells the other instances of changes. If Redis is down, this happens when it is back. */
+    /** Publishes changes to the other instances. If Redis is down, they are retried later. */
     public void publish(List<InvalidationCommand> changes) {
         if (changes.isEmpty()) {
             return;

@@ -23,8 +23,8 @@ import java.util.function.LongFunction;
 public final class SharedTier<K, V> {
     private static final long LONGEST_WAIT_NANOS = Duration.ofMillis(250).toNanos();
     private static final long RETRY_EVERY_NANOS = Duration.ofMillis(4).toNanos();
-    // If Redis does not know when a tag was last invalidated, it may have forgotten an invalidation
-    // of any time up to now. It does not forget what was written in the last seconds.
+    // If Redis has no stamp for a tag, it may have evicted it, so an invalidation this long ago is
+    // assumed. Redis does not evict what was written more recently.
     private static final Duration KEPT_AT_LEAST = Duration.ofSeconds(5);
 
     private final CacheSpec<K, V> spec;
@@ -97,8 +97,8 @@ public final class SharedTier<K, V> {
     }
 
     /**
-     * The stamp of the first tag is read together with the entry. The stamps of the other tags are
-     * mostly known in this process.
+     * The latest invalidation of the cache and of the tags other than the first, whose stamp is
+     * read together with the entry. These are usually known locally.
      */
     private long stampOfAllBut(String firstTag, List<String> tags) {
         long latest = stampOf(Tags.ofCache(spec.name()));

@@ -22,7 +22,7 @@ final class UnsentInvalidations {
     private final Cache<String, InvalidationCommand> latest =
             Caffeine.newBuilder().maximumSize(MAX_UNSENT).expireAfterWrite(MAY_BE_LOST).build();
 
-    /** Notes an invalidation that is being sent now. */
+    /** Remembers an invalidation that is being sent, in case a failover loses it. */
     void note(InvalidationCommand sent) {
         latest.asMap().merge(sent.what().tag(), sent, InvalidationCommand::later);
     }
@@ -38,7 +38,7 @@ final class UnsentInvalidations {
         byTag.merge(tag, unsent, InvalidationCommand::later);
     }
 
-    /** Adds the invalidations of the last seconds again. */
+    /** Queues the recent invalidations again. */
     void repeatLatest() {
         latest.asMap().values().forEach(this::add);
     }

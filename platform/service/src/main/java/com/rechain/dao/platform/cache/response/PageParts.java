@@ -12,9 +12,9 @@ import java.util.List;
 import java.util.UUID;
 
 /**
- * Lets the gateway keep the answer to the current request as a part of pages. Call it only for an
- * answer from caches, with the tags that invalidate those. It does nothing unless the gateway has
- * asked for a part.
+ * Allows the gateway to cache the current response as a part of pages. Call it only for a response
+ * that comes from caches, with the tags that invalidate those. It does nothing unless the gateway
+ * has requested a part.
  */
 @ApplicationScoped
 public class PageParts {
@@ -33,17 +33,17 @@ public class PageParts {
         return current.getCurrent().request().headers().contains(PartMark.HEADER);
     }
 
-    /** Every member of the space gets this answer, in any role, until {@code validUntil}. */
+    /** Shares the response among all members of the space, until {@code validUntil}. */
     public void forMembers(UUID spaceId, Instant validUntil, List<String> tags) {
         mark(spaceId.toString(), validUntil, false, tags);
     }
 
-    /** The same for figures that may be a second old. */
+    /** Like {@link #forMembers}, for figures that may be a second out of date. */
     public void laggingForMembers(UUID spaceId, Instant validUntil, List<String> tags) {
         mark(spaceId.toString(), validUntil, true, tags);
     }
 
-    /** The answer is for the caller alone. It also ends with a change of their memberships. */
+    /** Caches the response for the caller only. A change of their memberships drops it too. */
     public void forCaller(List<String> tags) {
         mark(PartMark.CALLER, PreparedResponse.FOREVER, false, tags);
     }

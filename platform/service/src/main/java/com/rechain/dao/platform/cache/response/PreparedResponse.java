@@ -12,16 +12,13 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A response as bytes that are ready to send, as public caches keep it.
- *
- * @param validUntil when the response becomes wrong by the passing of time, because a state that it
- *     shows changes
- * @param scope the space that it belongs to; whether a reader may see that space is checked for
- *     each reader
+ * @param validUntil when the response expires, because a state that it shows changes with time
+ * @param scope the space that it belongs to; access to that space is checked for each reader
  * @param etag the strong entity tag of {@code json}, with its quotes
  * @param gzip {@code json} compressed by gzip; empty if that does not make it smaller
  * @param brotli {@code json} compressed by Brotli, or empty
  */
-@SuppressWarnings("ArrayRecordComponent") // shared read-only bytes are the point
+@SuppressWarnings("ArrayRecordComponent") // the bytes are shared on purpose, read-only
 public record PreparedResponse(
         Instant validUntil, UUID scope, String etag, byte[] json, byte[] gzip, byte[] brotli) {
     /** The scope of responses about all public spaces. */

@@ -30,7 +30,7 @@ public final class ResponseCache<K> {
     private Optional<PreparedResponse> find(K key, long required) {
         Optional<PreparedResponse> answer = cache.get(key, required).find();
         if (answer.isPresent() && !clock.instant().isBefore(answer.get().validUntil())) {
-            // By asking for something newer than the change of state we make the cache load again.
+            // The response has expired. Requiring a newer version forces a reload.
             long changed = Micros.of(answer.get().validUntil());
             return cache.get(key, Math.max(required, changed)).find();
         }

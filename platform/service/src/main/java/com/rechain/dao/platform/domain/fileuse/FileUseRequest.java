@@ -6,8 +6,7 @@ import jakarta.validation.constraints.Size;
 import java.util.List;
 
 /**
- * Asks which of some files are in use.
- *
+ * A request to check which of the given files are in use.
  * @param keys the hashes of their keys, at most 500
  */
 public record FileUseRequest(

@@ -14,7 +14,7 @@ import java.util.stream.Stream;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.jspecify.annotations.Nullable;
 
-/** A general meeting with its agenda, and all that has happened to it. */
+/** A general meeting with its agenda and history. */
 @JsonIgnoreProperties(ignoreUnknown = true)
 public record Meeting(
         UUID id,
@@ -59,7 +59,7 @@ public record Meeting(
         return items.stream().filter(item -> item.id().equals(itemId)).findFirst();
     }
 
-    /** The item that has this id, or an amendment or a vote with it. */
+    /** The item with this id, or the item that contains the amendment or vote with this id. */
     public Optional<MeetingItem> itemOf(UUID subjectId) {
         return items.stream().filter(item -> item.covers(subjectId)).findFirst();
     }

@@ -7,7 +7,7 @@ import java.util.UUID;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.jspecify.annotations.Nullable;
 
-/** A whole new text for an item. Its vote has that title and body, and is for or against. */
+/** A replacement text for an item. Its vote has that title and body, and is for or against. */
 @JsonIgnoreProperties(ignoreUnknown = true)
 public record MeetingAmendment(
         UUID id,
@@ -20,7 +20,7 @@ public record MeetingAmendment(
         @Schema(description = "Why the chair has refused it.") @Nullable String reason,
         List<MeetingVote> votes) {
 
-    /** How far an amendment has come. */
+    /** The state of an amendment. */
     public enum AmendmentState {
         PROPOSED,
         ADMITTED,

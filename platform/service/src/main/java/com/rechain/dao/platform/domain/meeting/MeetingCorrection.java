@@ -12,7 +12,7 @@ public record MeetingCorrection(
         @Schema(description = "The items that were added, changed or removed.") List<UUID> itemIds,
         @Schema(description = "The notice that it has replaced.") MeetingNotice before) {
 
-    /** What a correction has changed. */
+    /** The parts of a notice that a correction can change. */
     public enum CorrectedPart {
         TITLE,
         /** The start: the meeting is postponed, or brought forward. */
@@ -20,7 +20,7 @@ public record MeetingCorrection(
         END,
         /** The form, the place, or how to join. */
         PLACE,
-        /** The covering text, or who calls the meeting. */
+        /** The covering text, or the convener. */
         MESSAGE,
         /** The quorum, paper or the limit of proxies. */
         RULES,

@@ -26,7 +26,7 @@ public record MeetingItem(
                 List<UUID> excluded,
         @Schema(description = "The candidates who have withdrawn.") List<String> withdrawn) {
 
-    /** Older releases did not store the last fields. */
+    /** Fills in defaults for the fields that older releases did not store. */
     public MeetingItem {
         excluded = Objects.requireNonNullElse(excluded, List.of());
         withdrawn = Objects.requireNonNullElse(withdrawn, List.of());
@@ -41,7 +41,7 @@ public record MeetingItem(
                 .orElse(excluded);
     }
 
-    /** The text with which it came on the agenda. */
+    /** The item's text before any amendment. */
     public MeetingText firstText() {
         return original == null ? text : original;
     }

@@ -34,7 +34,7 @@ public record MeetingNotice(
             @Nullable String textHash,
             @Nullable String rulesHash) {}
 
-    /** The latest notice of a meeting that is no draft. */
+    /** The latest notice of a meeting, which must not be a draft. */
     public static MeetingNotice of(Meeting meeting) {
         MeetingDetails details = meeting.details();
         String joining = details.joining();

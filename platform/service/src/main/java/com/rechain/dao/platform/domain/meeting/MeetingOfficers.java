@@ -18,7 +18,7 @@ public record MeetingOfficers(UUID chairId, UUID secretaryId, List<UUID> tellerI
         return leads(userId) || tellerIds.contains(userId);
     }
 
-    /** Each officer once. */
+    /** The ids of all officers, without duplicates. */
     public List<UUID> all() {
         return Stream.concat(Stream.of(chairId, secretaryId), tellerIds.stream())
                 .distinct()

@@ -15,9 +15,9 @@ public record MeetingOrigin(
     /** The purpose of a copy. */
     public enum CopyKind {
         COPY,
-        /** It has the items that the first meeting has left undecided. */
+        /** A follow-up with the items that the first meeting has left undecided. */
         SECOND_MEETING,
-        /** It sends nothing, decides nothing, and is deleted after a day. */
+        /** A trial run that sends nothing, decides nothing, and is deleted after a day. */
         REHEARSAL
     }
 }

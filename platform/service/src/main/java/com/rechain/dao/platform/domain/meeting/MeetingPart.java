@@ -8,7 +8,7 @@ import java.util.UUID;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.jspecify.annotations.Nullable;
 
-/** The place of a proposal in a meeting. */
+/** Links a proposal to the meeting and the agenda item that it is a vote on. */
 @JsonIgnoreProperties(ignoreUnknown = true)
 public record MeetingPart(
         UUID meetingId,
@@ -29,7 +29,7 @@ public record MeetingPart(
         @Schema(description = "Whether the meeting is a rehearsal, which decides nothing.")
                 Boolean rehearsal) {
 
-    /** Older releases did not store the last fields. */
+    /** Fills in defaults for the fields that older releases did not store. */
     public MeetingPart {
         withdrawn = Objects.requireNonNullElse(withdrawn, List.of());
         rehearsal = Objects.requireNonNullElse(rehearsal, false);

@@ -1,6 +1,6 @@
 package com.rechain.dao.platform.domain.meeting;
 
-/** How far a meeting has come. */
+/** The state of a meeting. */
 public enum MeetingState {
     /** Only admins see it. */
     DRAFT,

@@ -44,7 +44,7 @@ public record MeetingStep(
         CANCELED,
         /** The notice was corrected, or the meeting postponed. */
         CORRECTED,
-        /** The meeting goes on after its end. */
+        /** The meeting was reopened after it had ended. */
         RESUMED,
         /** A text was added to the finished minutes. */
         ADDENDUM

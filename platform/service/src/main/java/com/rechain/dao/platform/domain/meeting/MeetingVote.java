@@ -45,7 +45,7 @@ public record MeetingVote(
         SECOND_ROUND
     }
 
-    /** Older releases did not store the last fields. */
+    /** Fills in defaults for the fields that older releases did not store. */
     public MeetingVote {
         noBallots = Objects.requireNonNullElse(noBallots, false);
         winners = Objects.requireNonNullElse(winners, List.of());
@@ -75,7 +75,7 @@ public record MeetingVote(
                 List.of());
     }
 
-    /** Whether it was canceled or has ended without a ballot, so that its item is as before. */
+    /** Whether the vote was canceled or got no ballots, and so left its item unchanged. */
     public boolean countsForNothing() {
         return noBallots || CANCELED.equals(outcome);
     }

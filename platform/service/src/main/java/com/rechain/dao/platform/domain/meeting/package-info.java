@@ -1,6 +1,6 @@
 /**
- * A general meeting as proposal-service tells of it, to people and to other services alike. Start
- * at {@link com.rechain.dao.platform.domain.meeting.Meeting}.
+ * A general meeting as proposal-service returns it, to people and to other services alike. Start at
+ * {@link com.rechain.dao.platform.domain.meeting.Meeting}.
  */
 @NullMarked
 package com.rechain.dao.platform.domain.meeting;

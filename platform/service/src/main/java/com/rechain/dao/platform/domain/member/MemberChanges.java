@@ -16,7 +16,7 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
-/** Announces changes of memberships, and invalidates what this instance keeps about them. */
+/** Announces changes of memberships, and invalidates this instance's cached ones. */
 @Startup
 @ApplicationScoped
 public class MemberChanges implements AnnouncementListener {
@@ -41,16 +41,15 @@ public class MemberChanges implements AnnouncementListener {
         return MemberWatch.tags(accountId);
     }
 
-    /** Whether entries with these tags may be used now. Ask before reading one. */
+    /** Whether cached memberships may be used now. Check this before each read. */
     public boolean areKnown() {
         return announcements.lease().isSettled() && watch.isCurrent();
     }
 
     /**
-     * Announces committed changes, and waits until the instances have them.
-     *
-     * @param revokes whether a change takes a right away. Then this returns only when no instance
-     *     can grant it any more, even if Redis is down
+     * Announces committed changes, and waits until the instances have applied them.
+     * @param revokes whether a change takes a permission away. Then this returns only when no
+     * instance can still grant it, even if Redis is down
      */
     public void announce(Collection<UUID> accountIds, boolean revokes) {
         long leasesEnd = System.nanoTime() + AnnouncementLease.LENGTH.toNanos();

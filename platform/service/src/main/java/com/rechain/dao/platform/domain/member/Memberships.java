@@ -18,8 +18,8 @@ import java.util.Optional;
 import java.util.UUID;
 
 /**
- * Tells of which spaces a person is a member: from memory while all changes are known, and
- * otherwise by asking user-service.
+ * Looks up a person's memberships: in the local cache while it has missed no change, and otherwise
+ * in user-service.
  */
 @ApplicationScoped
 public class Memberships {
@@ -69,13 +69,13 @@ public class Memberships {
         return remembered(spaceId, userId).orElseGet(() -> users.exactMembership(spaceId, userId));
     }
 
-    /** Whether the memory of this process says that the person is a member. Never blocks. */
+    /** Whether the local cache has this membership. Never blocks. */
     public boolean isKnownMember(UUID spaceId, UUID userId) {
         return changes.areKnown()
                 && cache.known(userId).flatMap(spaces -> member(spaces, spaceId)).isPresent();
     }
 
-    /** Only a membership is taken from memory. A refusal is always up to user-service. */
+    /** Only memberships come from the cache. For a non-member, user-service decides. */
     private Optional<Membership> remembered(UUID spaceId, UUID userId) {
         Optional<Membership> member =
                 changes.areKnown()

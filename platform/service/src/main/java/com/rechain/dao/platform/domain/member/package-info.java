@@ -1,7 +1,8 @@
 /**
- * Keeps memberships in the memory of each instance. user-service announces every change through
- * {@link com.rechain.dao.platform.domain.member.MemberChanges}, and {@link
- * com.rechain.dao.platform.domain.member.Memberships} answers from memory while that has its lease.
+ * Caches memberships in each instance. user-service announces every change through {@link
+ * com.rechain.dao.platform.domain.member.MemberChanges}, and {@link
+ * com.rechain.dao.platform.domain.member.Memberships} uses the cache while the instance holds its
+ * lease.
  */
 @NullMarked
 package com.rechain.dao.platform.domain.member;

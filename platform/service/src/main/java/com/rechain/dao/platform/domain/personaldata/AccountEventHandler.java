@@ -11,7 +11,7 @@ import java.util.Set;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
-/** Removes personal data when user-service tells that an account was closed or suspended. */
+/** Removes a closed account's personal data, and ends a suspended account's access. */
 @ApplicationScoped
 public class AccountEventHandler implements EventHandler {
     private static final String UPDATED = "user.updated.v1";

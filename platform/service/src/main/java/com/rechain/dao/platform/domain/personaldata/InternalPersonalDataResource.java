@@ -15,7 +15,7 @@ import java.util.UUID;
 import org.eclipse.microprofile.openapi.annotations.Operation;
 import org.jboss.logging.Logger;
 
-/** Gives user-service what this service stores about a person. */
+/** Serves this service's data about a person to user-service. */
 @Path("/internal/v1/people/{id}/data")
 @InternalOnly
 @RunOnVirtualThread
@@ -44,7 +44,7 @@ public class InternalPersonalDataResource {
         }
     }
 
-    /** Tells whether the data can be read at the moment, without reading it. */
+    /** Checks that the data can be read at the moment, without reading it. */
     @HEAD
     @Operation(hidden = true)
     public Response check() {

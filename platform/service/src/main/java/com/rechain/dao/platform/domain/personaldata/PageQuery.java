@@ -15,8 +15,8 @@ import org.jspecify.annotations.Nullable;
 @FunctionalInterface
 public interface PageQuery<T> {
     /**
-     * The rows after {@code last}, or the first ones if it is null. No rows end the list. A page
-     * with long texts must have few rows.
+     * The rows after {@code last}, or the first ones if it is null. An empty page ends the list.
+     * Keep pages small if the rows have long texts.
      */
     List<T> after(Connection connection, @Nullable T last) throws SQLException;
 

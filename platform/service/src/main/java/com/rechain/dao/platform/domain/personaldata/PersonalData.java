@@ -8,6 +8,6 @@ import java.util.UUID;
  * it.
  */
 public interface PersonalData {
-    /** Adds the part to the document, under names that no other part uses. */
+    /** Adds this section to the document, under names that no other section uses. */
     void write(UUID personId, PersonalDataDocument document) throws IOException;
 }

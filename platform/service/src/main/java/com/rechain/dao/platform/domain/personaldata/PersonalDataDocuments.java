@@ -35,8 +35,8 @@ public class PersonalDataDocuments {
     }
 
     /**
-     * Writes the document and leaves {@code output} open. If it fails, the document has no end, so
-     * that a part of it cannot be taken for the whole.
+     * Writes the document and leaves {@code output} open. After a failure the JSON stays
+     * unterminated, so that a partial document cannot be mistaken for a complete one.
      */
     public void write(UUID personId, OutputStream output) throws IOException {
         OutputStream buffered = new BufferedOutputStream(output, BUFFER);

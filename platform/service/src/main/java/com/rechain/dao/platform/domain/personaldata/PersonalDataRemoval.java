@@ -11,8 +11,8 @@ public interface PersonalDataRemoval {
     void remove(UUID personId);
 
     /**
-     * Ends access that works without signing in, because the account was suspended. It keeps its
-     * data.
+     * Revokes access that works without signing in, because the account was suspended. The
+     * account's data stay.
      */
     default void endAccess(UUID personId) {}
 }

@@ -43,17 +43,17 @@ public interface MeetingsApi {
     @Produces("text/calendar")
     String calendar(@PathParam("id") UUID id);
 
-    /** Publishes a vote. While the subject's last vote has no outcome, it returns that one. */
+    /** Publishes a vote. If the subject's last vote has no outcome yet, returns that instead. */
     @POST
     @Path("/votes")
     Opened open(@PathParam("id") UUID id, Opening opening);
 
-    /** Tells of a certified result ahead of its event. */
+    /** Reports a certified result, without waiting for its event. */
     @POST
     @Path("/results")
     Meeting decided(@PathParam("id") UUID id, Decided result);
 
-    /** Tells that an officer has canceled a vote, whose box is canceled already. */
+    /** Reports that an officer has canceled a vote, whose ballot box is canceled already. */
     @POST
     @Path("/cancellations")
     Meeting canceled(@PathParam("id") UUID id, Canceled vote);
@@ -81,7 +81,7 @@ public interface MeetingsApi {
     @Path("/finish")
     Meeting finish(@PathParam("id") UUID id, Act act);
 
-    /** Maps a refusal to its own problem, which is meant for the officer who has acted. */
+    /** Passes a refusal's problem on unchanged, because it is meant for the acting officer. */
     @ClientExceptionMapper
     static RuntimeException refusal(Response response) {
         return Set.of(400, 403, 409).contains(response.getStatus())
@@ -118,7 +118,7 @@ public interface MeetingsApi {
     @JsonIgnoreProperties(ignoreUnknown = true)
     record Opened(Meeting meeting, ProposalPublished publication) {}
 
-    /** The fields of the same names in result.certified.v1. */
+    /** A certified result, with the same fields as in result.certified.v1. */
     record Decided(UUID proposalId, String outcome, @Nullable JsonNode result) {}
 
     /** A canceled vote. */

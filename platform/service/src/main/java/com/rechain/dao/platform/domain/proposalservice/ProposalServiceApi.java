@@ -123,10 +123,9 @@ public interface ProposalServiceApi {
             @Nullable MeetingPart meeting) {}
 
     /**
-     * A comment as it is now.
-     *
+     * The current state of a comment.
      * @param reported whether a report of it waits for a moderator
-     * @param mentions the handles that its present text mentions
+     * @param mentions the handles that its current text mentions
      */
     @JsonIgnoreProperties(ignoreUnknown = true)
     record CommentState(

@@ -10,7 +10,7 @@ import java.util.UUID;
 import org.eclipse.microprofile.rest.client.annotation.RegisterClientHeaders;
 import org.eclipse.microprofile.rest.client.inject.RegisterRestClient;
 
-/** The internal route of proposal-service that tells whether a space is deciding something. */
+/** The internal route of proposal-service that lists a space's unfinished meetings and votes. */
 @Path("/internal/v1/under-way")
 @RegisterRestClient(configKey = "proposal-service")
 @RegisterClientHeaders(InternalSecretHeaders.class)

@@ -1,6 +1,6 @@
 package com.rechain.dao.platform.domain.token;
 
-/** user-service has not read all holders yet, so the caller must ask again later. */
+/** user-service has not read all token holders yet, so the caller must retry later. */
 public class ReadingIncompleteException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 

@@ -17,7 +17,10 @@ import org.eclipse.microprofile.rest.client.annotation.RegisterClientHeaders;
 import org.eclipse.microprofile.rest.client.inject.RegisterRestClient;
 import org.jspecify.annotations.Nullable;
 
-/** The routes of user-service that serve the reading of a vote. They never wait for a node. */
+/**
+ * The routes of user-service that serve a vote's reading: the balances of an ERC-20 token at one
+ * block. They never wait for a chain node.
+ */
 @Path("/internal/v1/token-readings")
 @Consumes(MediaType.APPLICATION_JSON)
 @RegisterRestClient(configKey = "user-service")
@@ -25,17 +28,16 @@ import org.jspecify.annotations.Nullable;
 public interface TokenReadingsApi {
 
     /**
-     * A page of the listed holders, sorted by id. The first call starts the reading.
-     *
+     * A page of the listed token holders, sorted by id. The first call starts the reading.
      * @throws ReadingIncompleteException until all holders are read
      * @throws SupplyMismatchException if the balances do not add up
-     * @throws TooManyHoldersException if a vote cannot list so many
+     * @throws TooManyHoldersException if there are more holders than a vote can list
      */
     @POST
     @Path("/entries")
     HolderPage entries(EntriesQuestion question);
 
-    /** The balance of any address in a complete reading. */
+    /** The balance of any wallet address in a complete reading. */
     @POST
     @Path("/balance")
     Balance balance(BalanceQuestion question);
@@ -72,7 +74,7 @@ public interface TokenReadingsApi {
     @JsonIgnoreProperties(ignoreUnknown = true)
     record ReadBlock(long number, String hash, Instant time) {}
 
-    /** A holder with the own weight as a decimal string, and the address of the delegate. */
+    /** A token holder: own weight as a decimal string, and the delegate's wallet address. */
     @JsonIgnoreProperties(ignoreUnknown = true)
     record Holder(UUID userId, String address, String weight, @Nullable String delegate) {}
 

@@ -6,7 +6,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Why a reading is not complete. */
+/** The reason why the reading of a token's balances is not complete. */
 public enum WaitingFor {
     /** The block is not final yet. */
     FINALITY,

@@ -27,7 +27,7 @@ public interface WalletSignatureApi {
         return ServiceErrors.exception(response);
     }
 
-    /** Address, hash and signature are 0x and hexadecimal digits. */
+    /** The wallet address, hash and signature, each in hexadecimal with the prefix 0x. */
     record SignedHash(long chainId, String address, String hash, String signature) {}
 
     /** The contract's answer at a block. */

@@ -6,12 +6,11 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The present relation of an account to a space: its role, a ban, a request to join, an invitation.
- *
+ * The current relation of an account to a space: its role, a ban, a request to join, an invitation.
  * @param role null unless the account is a member
  * @param seesSpace whether it is a member, or the space is not private
  * @param requesting whether its request to join waits for a decision
- * @param invited whether it has an invitation, made out to the account, that it can accept
+ * @param invited whether it has a personal invitation that it can accept
  */
 @JsonIgnoreProperties(ignoreUnknown = true)
 public record AccountStanding(

@@ -22,12 +22,12 @@ import org.eclipse.microprofile.rest.client.annotation.RegisterClientHeaders;
 import org.eclipse.microprofile.rest.client.inject.RegisterRestClient;
 import org.jspecify.annotations.Nullable;
 
-/** The routes of user-service that an auditor's link reads. None of them returns an address. */
+/** The routes of user-service that an auditor's link reads. None returns a mail address. */
 @Path("/internal/v1/spaces/{spaceId}")
 @RegisterRestClient(configKey = "user-service")
 @RegisterClientHeaders(InternalSecretHeaders.class)
 public interface AuditApi {
-    /** The names of up to 1,000 accounts or invitations. Those without a name are left out. */
+    /** The names of up to 1,000 accounts or invitations. Ids without a name are left out. */
     @POST
     @Path("/names")
     @Consumes(MediaType.APPLICATION_JSON)
@@ -61,7 +61,7 @@ public interface AuditApi {
     @JsonIgnoreProperties(ignoreUnknown = true)
     record Name(UUID id, String name) {}
 
-    /** An entry of the log of a space. */
+    /** A change of a member's weight. */
     @JsonIgnoreProperties(ignoreUnknown = true)
     record Change(
             UUID id,

@@ -5,13 +5,13 @@ import java.util.Collection;
 import java.util.List;
 import java.util.function.Function;
 
-/** Splits a lookup into calls of the size that the internal routes of other services take. */
+/** Splits a lookup into batches that the internal routes of other services accept. */
 public final class BulkCalls {
     private static final int MAX_KEYS = 1_000;
 
     private BulkCalls() {}
 
-    /** The answers for all keys. Without keys, there is no call. */
+    /** The combined results for all keys. Makes no call if there are no keys. */
     public static <K, V> List<V> of(Collection<K> keys, Function<List<K>, Collection<V>> call) {
         List<K> distinct = keys.stream().distinct().toList();
         List<V> answers = new ArrayList<>();

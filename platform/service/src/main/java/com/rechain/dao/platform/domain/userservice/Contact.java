@@ -23,7 +23,7 @@ public record Contact(
         @Nullable Boolean shared,
         @Nullable String walletAddress) {
 
-    /** A person whose address is their own. */
+    /** A person without a shared mail address or a wallet. */
     public Contact(
             UUID id,
             @Nullable String address,
@@ -39,7 +39,7 @@ public record Contact(
         return displayName == null ? null : WalletNames.label(displayName, walletAddress);
     }
 
-    /** Whether the address is that of another member too. Such a person cannot sign in. */
+    /** Whether another member has the same mail address. Such a person cannot sign in. */
     public boolean sharesAddress() {
         return shared != null && shared;
     }

@@ -121,7 +121,7 @@ public interface ElectorateApi {
             @Nullable String weightUnit,
             @Nullable Boolean hasDelegations) {}
 
-    /** A voter with the own weight as a decimal string. */
+    /** A voter and their own weight, as a decimal string. */
     @JsonIgnoreProperties(ignoreUnknown = true)
     record Entry(UUID userId, String weight) {}
 
@@ -139,8 +139,7 @@ public interface ElectorateApi {
 
     /**
      * A personal invitation, and the member who has accepted it.
-     *
-     * @param readdressed true if the person has that invitation by a corrected address
+     * @param readdressed true if the person got the invitation through a corrected mail address
      * @param acceptedAt null from an older release
      */
     @JsonIgnoreProperties(ignoreUnknown = true)
@@ -152,11 +151,11 @@ public interface ElectorateApi {
 
     /**
      * The person behind a frozen invitation.
-     *
-     * @param name only for admins, like the address that they have invited
+     * @param name shown only to admins, like the invited mail address
      * @param memberId the person's account, if it has joined
-     * @param linkId accepts the person's present invitation; null if no mail can be sent
-     * @param reader where mails with that link go; never shown
+     * @param linkId the link that accepts the person's current invitation; null if no mail can be
+     * sent
+     * @param reader the recipient of mails with that link; never shown
      */
     @JsonIgnoreProperties(ignoreUnknown = true)
     record InviteeContact(
@@ -185,9 +184,8 @@ public interface ElectorateApi {
 
     /**
      * A member or an invitee.
-     *
      * @param id for an invitee, the id of the invitation
-     * @param signsIn false for invitees, and for members without an address of their own
+     * @param signsIn false for invitees, and for members without a mail address of their own
      * @param byMail whether mails reach the person
      */
     @JsonIgnoreProperties(ignoreUnknown = true)

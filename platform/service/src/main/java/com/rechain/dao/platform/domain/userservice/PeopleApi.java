@@ -20,8 +20,8 @@ import org.eclipse.microprofile.rest.client.inject.RegisterRestClient;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The routes of user-service about people: their spaces, their addresses, and the links in their
- * mails.
+ * The routes of user-service about people: their spaces, their mail addresses, and the links in
+ * their mails.
  */
 @RegisterRestClient(configKey = "user-service")
 @RegisterClientHeaders(InternalSecretHeaders.class)
@@ -66,7 +66,7 @@ public interface PeopleApi {
     @Consumes(MediaType.APPLICATION_JSON)
     BallotLinksResponse meetingLinks(MeetingLinksRequest request);
 
-    /** Reports what has become of mails with invitations. */
+    /** Reports the delivery state of invitation mails. */
     @POST
     @Path("/internal/v1/invitation-mails")
     @Consumes(MediaType.APPLICATION_JSON)
@@ -88,11 +88,10 @@ public interface PeopleApi {
 
     /**
      * A space of which the person is a member.
-     *
      * @param invitationId a personal invitation that the person has accepted; the space is listed
-     *     once for each
-     * @param role null if an older release of user-service answers
-     * @param readdressed true if the person has that invitation by a corrected address
+     * once for each
+     * @param role null from an older release of user-service
+     * @param readdressed true if the person got the invitation through a corrected mail address
      */
     @JsonIgnoreProperties(ignoreUnknown = true)
     record JoinedSpace(
@@ -106,7 +105,7 @@ public interface PeopleApi {
     @JsonIgnoreProperties(ignoreUnknown = true)
     record ContactsResponse(List<Contact> contacts) {}
 
-    /** The link of a mail. Only an OPEN one has a path, and only one to sign in has a code. */
+    /** The link in a mail. Only an OPEN link has a path, and only a sign-in link has a code. */
     @JsonIgnoreProperties(ignoreUnknown = true)
     record LinkResponse(
             String state,
@@ -118,7 +117,7 @@ public interface PeopleApi {
     @JsonIgnoreProperties(ignoreUnknown = true)
     record LinksResponse(Map<UUID, LinkResponse> links) {}
 
-    /** Up to 1,000 people who are asked for. */
+    /** Up to 1,000 pairs of account and space to look up. */
     record StandingsRequest(List<AccountInSpace> people) {}
 
     /** The standing of each requested account. */

@@ -24,8 +24,8 @@ import org.eclipse.microprofile.faulttolerance.exceptions.TimeoutException;
 import org.eclipse.microprofile.rest.client.inject.RestClient;
 
 /**
- * Asks user-service while a request waits. Each method has its own time limit, retries, circuit
- * breaker and limit of concurrent calls. Without a clear response, the result is unknown or empty.
+ * Calls user-service during a request. Each method has its own timeout, retries, circuit breaker
+ * and bulkhead. Without a clear response, the result is unknown or empty.
  */
 @ApplicationScoped
 @Timeout(800)
@@ -52,7 +52,7 @@ public class UserServiceClient {
         this.people = people;
     }
 
-    /** The membership at this moment. A role of a newer user-service counts as MEMBER. */
+    /** The current membership. A role that this release does not know counts as MEMBER. */
     @Bulkhead(MAX_CALLS)
     @Fallback(fallbackMethod = "unknownMembership")
     public Membership membership(UUID spaceId, UUID userId) {
@@ -62,10 +62,7 @@ public class UserServiceClient {
                 .orElseGet(Membership.NotMember::new);
     }
 
-    /**
-     * The membership for callers that compare roles. A role of a newer user-service makes it
-     * unknown.
-     */
+    /** The membership for callers that compare roles. An unknown role gives an unknown result. */
     @Bulkhead(MAX_CALLS)
     @Fallback(fallbackMethod = "unknownMembership")
     public Membership exactMembership(UUID spaceId, UUID userId) {
@@ -74,7 +71,7 @@ public class UserServiceClient {
                 .orElseGet(Membership.NotMember::new);
     }
 
-    /** The {@link #exactMembership}, if it is the same that the user had at {@code since}. */
+    /** Like {@link #exactMembership}, but a user who joined after {@code since} is no member. */
     @Bulkhead(MAX_CALLS)
     @Fallback(fallbackMethod = "unknownMembershipSince")
     public Membership membershipSince(UUID spaceId, UUID userId, Instant since) {

@@ -28,7 +28,7 @@ public final class RuleAmounts {
             Set.of("TURNOUT", "PRESENT_OR_REPRESENTED", "PRESENT");
     private static final Pattern ABOVE_ZERO = Pattern.compile("[1-9][0-9]{0,37}");
 
-    /** The root of ten in millionths, rounded down, so that a quorum does not rise. */
+    /** The square root of ten in millionths, rounded down, so that a quorum does not rise. */
     private static final BigInteger ROOT_OF_TEN = BigInteger.valueOf(3_162_277);
 
     private static final BigInteger MILLION = BigInteger.valueOf(1_000_000);
@@ -104,7 +104,10 @@ public final class RuleAmounts {
         return weight.isPresent();
     }
 
-    /** A root grows only by the root of the factor, so its multiple must supply the rest. */
+    /**
+     * Converts a quorum that is a multiple of a square root. The root scales only by the root of
+     * the factor, so the multiple makes up the rest.
+     */
     private static boolean convertRoots(ObjectNode roots, int from, int to) {
         if (!isAboveZero(roots.path("denominator"))) {
             return true;
@@ -117,7 +120,7 @@ public final class RuleAmounts {
         return isAboveZero(roots.path("numerator")) && isAboveZero(roots.path("denominator"));
     }
 
-    /** The root of ten to the power of {@code decimals}, in millionths. */
+    /** The square root of ten to the power of {@code decimals}, in millionths. */
     private static BigInteger root(int decimals) {
         return BigInteger.TEN.pow(decimals / 2).multiply(decimals % 2 == 0 ? MILLION : ROOT_OF_TEN);
     }

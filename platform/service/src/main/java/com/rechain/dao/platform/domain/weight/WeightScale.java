@@ -9,8 +9,8 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How people read weights: with 2 decimals and the unit "shares", the weight 1250 is 12.5 shares.
- *
+ * The display scale of weights: with 2 decimals and the unit "shares", the weight 1250 is 12.5
+ * shares.
  * @param unit null if weights have no name
  */
 public record WeightScale(int decimals, @Nullable String unit) {
@@ -27,7 +27,7 @@ public record WeightScale(int decimals, @Nullable String unit) {
         return new WeightScale(row.getInt("weight_decimals"), row.getString("weight_unit"));
     }
 
-    /** The weight that people read as 1. */
+    /** The weight that is displayed as 1. */
     public BigInteger one() {
         return BigInteger.TEN.pow(decimals);
     }
@@ -68,7 +68,7 @@ public record WeightScale(int decimals, @Nullable String unit) {
         return withUnit(amount(weight).toPlainString());
     }
 
-    /** A number that is written already, with the unit if there is one. */
+    /** Appends the unit, if there is one, to a formatted number. */
     public String withUnit(String number) {
         return unit == null ? number : number + " " + unit;
     }

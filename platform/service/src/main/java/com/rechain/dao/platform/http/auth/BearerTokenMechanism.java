@@ -39,7 +39,7 @@ public class BearerTokenMechanism implements HttpAuthenticationMechanism {
     private static final Logger LOG = Logger.getLogger(BearerTokenMechanism.class);
     private static final String SCHEME = "Bearer ";
 
-    /** A remembered token takes about 300 bytes. */
+    /** The size of the cache of verified tokens. An entry takes about 300 bytes. */
     private static final int REMEMBERED_TOKENS = 20_000;
 
     private final AccessTokenVerifier verifier;

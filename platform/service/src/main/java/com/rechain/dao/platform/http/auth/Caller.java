@@ -28,7 +28,7 @@ public record Caller(
                 token.scope());
     }
 
-    /** Whether the token has a scope, so that it may be in other hands than those of the person. */
+    /** Whether the access token has a limited scope, as those of programs and links do. */
     public boolean isProgram() {
         return scope != AccessScope.ALL;
     }

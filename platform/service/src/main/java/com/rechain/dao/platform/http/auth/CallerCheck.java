@@ -5,8 +5,8 @@ import jakarta.enterprise.context.ApplicationScoped;
 import java.time.Clock;
 
 /**
- * Tells whether a caller is still signed in. For responses that go on for longer than an access
- * token is valid.
+ * Checks whether a caller is still signed in, for streaming responses that can outlast an access
+ * token.
  */
 @ApplicationScoped
 public class CallerCheck {

@@ -10,7 +10,7 @@ import jakarta.enterprise.context.ContextNotActiveException;
 import java.util.Optional;
 import java.util.UUID;
 
-/** Tells who makes the current request. */
+/** Provides the caller of the current request. */
 @ApplicationScoped
 public class CurrentCaller {
     private static final String FLAW = "dao.token-flaw";

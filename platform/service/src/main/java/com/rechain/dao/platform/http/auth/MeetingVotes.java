@@ -4,8 +4,8 @@ import java.util.Optional;
 import java.util.UUID;
 
 /**
- * Tells to which meeting a vote belongs. A service without such a bean refuses all proposals to
- * meeting links.
+ * Finds the meeting that a vote belongs to. In a service without such a bean, meeting links can
+ * access no proposal.
  */
 public interface MeetingVotes {
 

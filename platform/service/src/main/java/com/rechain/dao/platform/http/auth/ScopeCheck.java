@@ -10,14 +10,14 @@ import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tells whether a token covers a request, and keeps the link of a meeting to the votes of that
- * meeting.
+ * Checks whether an access token covers a request, and limits a meeting link to that meeting's
+ * votes.
  */
 final class ScopeCheck {
 
     private static final int REMEMBERED_VOTES = 10_000;
 
-    // A vote never changes its meeting. Proposals without one are not remembered: they may be new.
+    // A vote never changes its meeting. Proposals without one are not cached: they may be new.
     private final AsyncLoadingCache<UUID, @Nullable UUID> meetings;
 
     @SuppressWarnings("NullAway") // The loader of a cache may return null.

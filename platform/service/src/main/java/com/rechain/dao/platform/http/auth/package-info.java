@@ -1,5 +1,5 @@
 /**
- * Tells who is calling: verifies the access token of a request and provides its user as a {@link
+ * Authenticates requests: verifies the access token and provides its user as a {@link
  * com.rechain.dao.platform.http.auth.Caller}.
  */
 @NullMarked

@@ -61,7 +61,8 @@ final class CsvWriter implements TableWriter {
     }
 
     /**
-     * Whether it is like an id, a hash or a time. The patterns take ten times as long to say so.
+     * A fast check for texts like ids, hashes and times, which need no escaping. The regular
+     * expressions take ten times as long.
      */
     private static boolean isPlain(String text) {
         for (int i = 0; i < text.length(); i++) {

@@ -7,9 +7,8 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The two names of a download (RFC 6266). Browsers save it under the one with the title. {@code
- * curl -OJ} takes the one with the id, which is also in the line of its checksum.
- *
+ * The two names of a download (RFC 6266). Browsers use the name with the title. {@code curl -OJ}
+ * uses the name with the id, which the checksum line also has.
  * @param kind what the file holds, such as {@code ballots}
  * @param id letters, digits and hyphens of ASCII
  * @param title any text that people wrote; null if it is not known
@@ -18,8 +17,8 @@ public record DownloadName(String kind, String id, @Nullable String title) {
     /** At four bytes each, the name still fits the 255 bytes that file systems allow. */
     private static final int MAX_TITLE_LENGTH = 55;
 
-    // What file systems refuse, and invisible characters, which can turn the extension around. The
-    // joiners stay, because they are a part of the spelling of Persian words.
+    // Characters that file systems refuse, and invisible ones, which can disguise the extension.
+    // Joiners are allowed, because Persian spelling needs them.
     private static final Pattern UNSAFE =
             Pattern.compile("[\\p{C}\\p{Z}/\\\\:*?\"<>|&&[^\\u200C\\u200D]]+");
 
@@ -43,7 +42,7 @@ public record DownloadName(String kind, String id, @Nullable String title) {
         return "attachment" + parameter(name);
     }
 
-    /** Encodes the name by RFC 8187, which unlike a form allows no asterisk. */
+    /** Encodes the name by RFC 8187, which, unlike form encoding, allows no asterisk. */
     private static String parameter(String name) {
         return "; filename*=UTF-8''"
                 + URLEncoder.encode(name, UTF_8).replace("+", "%20").replace("*", "%2A");

@@ -7,9 +7,9 @@ import java.time.Instant;
 import java.time.InstantSource;
 
 /**
- * Discards what is written to it, and sends the caller a space every few seconds while that goes
- * on. The gateway and the CDN break off a response that is silent for 30 seconds. If the caller has
- * gone, the space cannot be sent, which ends the work.
+ * Discards what is written to it, and meanwhile sends the client a space every few seconds, because
+ * the gateway and the CDN abort a response that is silent for 30 seconds. If the client has
+ * disconnected, that write fails and ends the work.
  */
 final class KeepAliveSink extends OutputStream {
     static final Duration PAUSE = Duration.ofSeconds(5);

@@ -59,9 +59,9 @@ public class TableDownloads {
     }
 
     /**
-     * A response with the SHA-256 of that file, as a line for {@code sha256sum --check}. It begins
-     * at once and gets further spaces before the checksum, which that program skips, because
-     * computing the checksum of a large table takes longer than proxies wait.
+     * A response with the SHA-256 of the file, as a line for {@code sha256sum --check}. Hashing a
+     * large table takes longer than proxies wait, so the response begins at once and is padded with
+     * spaces, which that program skips.
      */
     public Response checksum(String name, TableFormat format, TableContent content) {
         StreamingOutput body =
@@ -84,7 +84,7 @@ public class TableDownloads {
         OutputStream buffered =
                 new BufferedOutputStream(new DigestOutputStream(output, digest), BUFFER);
         TableWriter table = format.open(buffered);
-        // A response that has begun has no Content-Length. Only then can a trailer follow it.
+        // Flush now, so that the response is chunked. Only then can it have a trailer.
         buffered.flush();
         content.writeTo(table);
         table.finish();

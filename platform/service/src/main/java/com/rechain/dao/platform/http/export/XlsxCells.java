@@ -72,7 +72,7 @@ final class XlsxCells {
                 .toPlainString();
     }
 
-    /** A spreadsheet refuses the whole file if one text is longer. */
+    /** Truncates a long text, because a spreadsheet would refuse the whole file. */
     private static String shortened(String text) {
         if (text.length() <= LONGEST_TEXT) {
             return text;

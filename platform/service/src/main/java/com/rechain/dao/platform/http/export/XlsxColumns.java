@@ -6,13 +6,13 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
-/** Finds widths for the columns of a sheet from the rows that it is shown. */
+/** Computes the column widths of a sheet from a sample of its rows. */
 final class XlsxColumns {
     private static final int MIN_WIDTH = 8;
     private static final int MAX_WIDTH = 70;
     private static final int MARGIN = 3;
 
-    /** From here on, most characters are as wide as two digits. */
+    /** From this code point on, most characters are as wide as two digits. */
     private static final int FIRST_WIDE = 0x2E80;
 
     private final List<Integer> widths = new ArrayList<>();

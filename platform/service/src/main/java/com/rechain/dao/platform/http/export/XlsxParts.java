@@ -14,7 +14,7 @@ final class XlsxParts {
             </Relationships>\
             """;
 
-    /** Style 0 is that of all cells, and style 1 that of dates. */
+    /** Style 0 is the default, and style 1 is for dates. */
     static final String STYLES =
             """
             <styleSheet xmlns="http://schemas.openxmlformats.org/spreadsheetml/2006/main">\

@@ -23,7 +23,7 @@ final class XlsxWriter implements TableWriter {
     /** The most rows that spreadsheets open. */
     static final int MAX_ROWS = 1_048_576;
 
-    /** The widths of columns come before the rows, so this many rows wait to be measured. */
+    /** Column widths precede the rows in the file, so this many rows are buffered and measured. */
     private static final int MEASURED_ROWS = 500;
 
     private static final String XML =
@@ -48,7 +48,7 @@ final class XlsxWriter implements TableWriter {
         this(output, MAX_ROWS);
     }
 
-    /** A writer that begins a new sheet after {@code mostRows} rows. */
+    /** A writer that begins a new sheet after the given number of rows. */
     XlsxWriter(OutputStream output, int mostRows) throws IOException {
         this.mostRows = mostRows;
         zip = new ZipOutputStream(output, UTF_8);

@@ -59,9 +59,7 @@ public final class Cursor {
     }
 
     /**
-     * The id after which a list continues that goes up by id; {@link Ids#BEFORE_ALL} on the first
-     * page.
-     *
+     * The id to continue after in an ascending list; {@link Ids#BEFORE_ALL} on the first page.
      * @throws ProblemException {@code malformed-request} if it is not the cursor of such a list
      */
     public static UUID after(@Nullable String cursor) {
@@ -69,9 +67,7 @@ public final class Cursor {
     }
 
     /**
-     * The id before which a list continues that goes down by id; {@link Ids#AFTER_ALL} on the first
-     * page.
-     *
+     * The id to continue before in a descending list; {@link Ids#AFTER_ALL} on the first page.
      * @throws ProblemException {@code malformed-request} if it is not the cursor of such a list
      */
     public static UUID before(@Nullable String cursor) {

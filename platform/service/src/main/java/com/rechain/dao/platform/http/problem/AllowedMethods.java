@@ -16,7 +16,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Knows which methods an address takes, as Quarkus refuses the others without naming these. */
+/** Finds the HTTP methods that a path supports, because Quarkus's refusals do not list them. */
 @Singleton
 class AllowedMethods {
     private final List<Route> routes;
@@ -56,7 +56,7 @@ class AllowedMethods {
                 .flatMap(method -> Route.of(resource, method).stream());
     }
 
-    /** The methods that work at a path, in alphabetical order; none where nothing is there. */
+    /** The methods that a path supports, in alphabetical order; empty for an unknown path. */
     Set<String> at(String path) {
         Set<String> methods =
                 routes.stream()

@@ -30,7 +30,7 @@ final class ExpectedForm {
                 .orElse("has a value that cannot be read");
     }
 
-    /** How a value of {@code type} is written; empty if the type does not tell. */
+    /** Describes how a value of {@code type} is written; empty for an unknown type. */
     private static Optional<String> of(Class<?> type) {
         if (type.isEnum()) {
             return Optional.of(

@@ -10,7 +10,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes a position in a JSON body as its author knows it: {@code parts[1].name}, or {@code item
+ * Formats a position in a JSON body for error messages: {@code parts[1].name}, or {@code item
  * 2.name} if the body itself is a list.
  */
 final class FieldPath {

@@ -29,10 +29,7 @@ import java.util.Set;
 import org.jboss.logging.Logger;
 import org.jboss.resteasy.reactive.server.ServerExceptionMapper;
 
-/**
- * Turns every exception that reaches JAX-RS into a problem, which tells the caller no more than it
- * may know.
- */
+/** Turns every exception that reaches JAX-RS into a problem, without leaking internal details. */
 public class ProblemMappers {
     private static final Logger LOG = Logger.getLogger(ProblemMappers.class);
     private static final Duration RETRY_AFTER = Duration.ofSeconds(1);
@@ -89,7 +86,7 @@ public class ProblemMappers {
                 PlatformProblem.FORBIDDEN.with("Your role does not allow this."));
     }
 
-    // Quarkus says "not found" too where only the method is wrong.
+    // Quarkus can report 404 when only the method is wrong. This turns it into a 405.
     @ServerExceptionMapper({NotFoundException.class, NotAllowedException.class})
     Response noRoute(ClientErrorException e, ContainerRequestContext request) {
         Set<String> supported = methods.at(request.getUriInfo().getPath());

@@ -9,14 +9,14 @@ import jakarta.ws.rs.core.Response;
 import java.time.Duration;
 import java.util.Optional;
 
-/** Answers exceptions that have an HTTP status. */
+/** Maps exceptions that have an HTTP status to responses. */
 final class StatusProblems {
     private static final MediaType PROBLEM = MediaType.valueOf(Problem.MEDIA_TYPE);
     private static final Duration RETRY_AFTER = Duration.ofSeconds(1);
 
     private StatusProblems() {}
 
-    /** The response; empty if the exception is not meant as one. */
+    /** The response for the exception; empty if it must be handled as an unexpected failure. */
     static Optional<Response> answer(WebApplicationException e) {
         Response own = e.getResponse();
         if (RemoteFailure.isCauseOf(e)) {

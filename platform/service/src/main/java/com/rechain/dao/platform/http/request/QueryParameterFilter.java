@@ -28,8 +28,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Refuses query parameters that a public route does not know, filters without a value, and several
- * values where one is expected. If they were ignored, the answer would look like what was asked
- * for, but would not be.
+ * values where one is expected. Ignoring them would return a plausible but wrong result.
  */
 public class QueryParameterFilter {
     private static final String PUBLIC_API = "/api/";

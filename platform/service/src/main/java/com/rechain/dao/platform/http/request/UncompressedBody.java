@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 @ConstrainedTo(RuntimeType.SERVER)
 public class UncompressedBody implements ReaderInterceptor {
     private static final int GZIP = 0x1F8B;
-    // A part of a file can begin with any bytes.
+    // Chunks of an upload are exempt, because they can begin with any bytes.
     private static final MediaType PART = new MediaType("application", "partial-upload");
 
     @Override

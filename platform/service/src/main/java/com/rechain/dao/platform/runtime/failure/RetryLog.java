@@ -22,7 +22,8 @@ public final class RetryLog {
     }
 
     private static boolean isOutage(Throwable failure) {
-        // Background work answers no request, so this is the response of another service.
+        // Background work serves no request, so a WebApplicationException comes from another
+        // service.
         return failure instanceof WebApplicationException
                 || RemoteFailure.isCauseOf(failure)
                 || Unavailability.isCauseOf(failure);

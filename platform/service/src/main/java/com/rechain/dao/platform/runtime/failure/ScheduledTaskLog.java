@@ -8,7 +8,7 @@ import java.util.concurrent.CompletionException;
 import org.jboss.logging.Logger;
 
 /**
- * Logs the failures of scheduled tasks in place of Quarkus, for which an outage is an error too.
+ * Logs the failures of scheduled tasks instead of Quarkus, which would log outages as errors too.
  * The {@code identity} of a task completes "Failed to …".
  */
 @Singleton

@@ -30,8 +30,7 @@ enum TransientDatabaseError {
     CONSISTENCY_AFTER(3798),
     CONSISTENCY_NOT_BEGUN(3799),
 
-    // The session was ended from outside. An operator who does this means the session, not its
-    // work.
+    // The session was ended from outside, which does not mean that its statement was wrong.
     INTERRUPTED(1317),
     CONNECTION_KILLED(1927),
     STATEMENT_TIMEOUT(1969),

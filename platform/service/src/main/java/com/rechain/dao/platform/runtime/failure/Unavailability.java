@@ -41,11 +41,11 @@ public final class Unavailability {
                     "request evicted for newer request",
                     "canceled before failover finished",
                     "code = Unavailable",
-                    // Codes of Vitess for connections that it does not have.
+                    // Vitess's codes for a missing connection.
                     "VT14001",
                     "VT14002",
                     "VT14003");
-    // Vitess refuses this with the code of an interrupted statement, but would refuse it again.
+    // Not transient, although Vitess reports it with the code of an interrupted statement.
     private static final String ACROSS_SHARDS = "multi-db transaction attempted";
     private static final int DEEPEST = 20;
 

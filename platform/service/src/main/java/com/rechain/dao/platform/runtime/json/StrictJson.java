@@ -36,7 +36,7 @@ public class StrictJson implements ObjectMapperCustomizer {
     }
 
     @Override
-    @SuppressWarnings("deprecation") // the mapper is made by Quarkus: its builder is out of reach
+    @SuppressWarnings("deprecation") // Quarkus creates the mapper, so its builder is unavailable
     public void customize(ObjectMapper mapper) {
         mapper.getFactory().setStreamReadConstraints(LIMITS);
         mapper.enable(JsonParser.Feature.STRICT_DUPLICATE_DETECTION)

@@ -13,7 +13,7 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Reads times in requests, and explains how to write those that it cannot read. */
+/** Parses times in requests, and explains what is wrong with invalid ones. */
 public final class TimeText {
     private static final int LAST_YEAR = 9999;
     private static final int LONGEST_REPEATED = 40;

@@ -14,7 +14,7 @@ enum QueryError {
     DEADLOCK,
     /** The database is down or has closed the connection. */
     CONNECTION,
-    /** A unique or foreign key was violated. This is how a race is normally decided. */
+    /** A unique or foreign key was violated, which is the normal outcome of a lost race. */
     CONSTRAINT,
     OTHER;
 

@@ -27,7 +27,7 @@ import org.jboss.logging.Logger;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Sends announcements to other instances over Redis pub/sub, receives theirs, and keeps the lease.
+ * Sends announcements to other instances over Redis pub/sub, receives theirs, and renews the lease.
  */
 @ApplicationScoped
 public class Announcements {
@@ -79,8 +79,8 @@ public class Announcements {
     }
 
     /**
-     * The channel of this service. A line that is published there is an announcement that waits for
-     * no one.
+     * The channel of this service. A plain message on it is an announcement without
+     * acknowledgement.
      */
     public String channel() {
         return Channels.ofService(service);
@@ -102,10 +102,9 @@ public class Announcements {
     }
 
     /**
-     * Applies announcements of one line each here, and sends them. Never blocks.
-     *
-     * @return completes when all instances have applied them or have lost their lease; with true if
-     *     it is certain that every instance with a lease has them
+     * Applies one-line announcements locally, and publishes them. Never blocks.
+     * @return completes when all instances have applied them or lost their lease; with true if
+     * every instance with a lease has certainly applied them
      */
     public CompletableFuture<Boolean> tell(Audience audience, List<String> announcements) {
         announcements.forEach(this::apply);
@@ -155,8 +154,8 @@ public class Announcements {
     }
 
     /**
-     * One slow answer of Redis must not drop a message while the others go on renewing their
-     * leases.
+     * With the lease, this bypasses the best-effort client. Its pause after one slow response would
+     * drop messages while other instances keep their leases.
      */
     private void publish(String channel, String message) {
         if (lease.holds()) {
@@ -180,7 +179,7 @@ public class Announcements {
         listeners.forEach(listener -> listener.heard(announcement));
     }
 
-    /** Reads messages: a kind, the sender, a number, and the rest. */
+    /** Handles messages of the form: kind, sender, number, payload. */
     private final class Messages implements Subscription.Listener {
         @Override
         public void subscribed() {

@@ -21,7 +21,7 @@ final class Receipts {
         this.lease = lease;
     }
 
-    /** One announcement that is on its way. */
+    /** One announcement that is waiting for its acknowledgements. */
     final class Awaited {
         private final long number = numbers.incrementAndGet();
         private final CompletableFuture<Boolean> heardByAll = new CompletableFuture<>();
@@ -42,8 +42,8 @@ final class Receipts {
         }
 
         /**
-         * When the announcement comes back, all earlier beats are known, and so are the lease
-         * holders.
+         * Records a receipt, and returns whether all have arrived. The required ones are fixed when
+         * our own copy (null) comes back, because all earlier heartbeats are known by then.
          */
         private synchronized boolean isCompletedBy(@Nullable String instance) {
             if (instance == null) {
@@ -55,10 +55,10 @@ final class Receipts {
         }
     }
 
-    /** Begins to wait, at most until no instance can still have a lease from before now. */
+    /** Starts waiting for acknowledgements, at most until all current leases have expired. */
     Awaited expect(Audience audience) {
         Awaited one = new Awaited(audience);
-        // Without a lease of its own, this instance expects that the others cannot renew theirs.
+        // Without its own lease, this instance assumes that the others cannot renew theirs either.
         long longest =
                 lease.holds()
                         ? AnnouncementLease.LENGTH.toNanos()
@@ -71,8 +71,7 @@ final class Receipts {
     }
 
     /**
-     * Notes that an instance has applied an announcement.
-     *
+     * Records that an instance has applied an announcement.
      * @param instance null for this one
      */
     void received(long number, @Nullable String instance) {

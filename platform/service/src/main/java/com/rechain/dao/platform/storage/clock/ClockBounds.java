@@ -1,7 +1,7 @@
 package com.rechain.dao.platform.storage.clock;
 
 /**
- * The lower and upper bound of another machine's clock, by earlier readings of it. Safe for use by
+ * Lower and upper bounds for another machine's clock, from earlier readings of it. Safe for use by
  * many threads.
  */
 final class ClockBounds {
@@ -10,7 +10,7 @@ final class ClockBounds {
 
     private volatile Reading known;
 
-    /** At {@code nanos} of this process, the clock was between these microseconds. */
+    /** At this process's {@code nanos}, the other clock was between these microseconds. */
     private record Reading(long nanos, long earliest, long latest) {}
 
     ClockBounds(long nanos, long earliest, long latest) {
@@ -18,7 +18,7 @@ final class ClockBounds {
     }
 
     /**
-     * Narrows the bounds by a reading that was asked for and answered at these times. A reading
+     * Narrows the bounds with a reading, given the times of its request and response. A reading
      * outside the bounds replaces them: the clock was set, or belongs to another server.
      */
     synchronized void add(long askedNanos, long micros, long answeredNanos) {

@@ -11,8 +11,9 @@ import java.time.Instant;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * Tells the time of the primary, on which all commits, heartbeats and cache versions are compared.
- * It is measured every few seconds and computed in between, so telling it takes no statement.
+ * Estimates the time of the primary database, the reference for all commits, heartbeats and cache
+ * versions. It is measured every few seconds and extrapolated in between, so reading it needs no
+ * query.
  */
 @ApplicationScoped
 public class PrimaryTime {
@@ -35,20 +36,18 @@ public class PrimaryTime {
                         System.nanoTime(), now - ASSUMED_ERROR_MICROS, now + ASSUMED_ERROR_MICROS);
     }
 
-    /** Microseconds that are not after the primary's time: the version of what is read next. */
+    /** A lower bound of the primary's time, in microseconds: the version for the next read. */
     public long earliest() {
         return bounds.earliest(System.nanoTime());
     }
 
-    /**
-     * Microseconds that are not before the primary's time: the version of what was just committed.
-     */
+    /** An upper bound of the primary's time, in microseconds: the version of a fresh commit. */
     public long latest() {
         return bounds.latest(System.nanoTime());
     }
 
     /**
-     * Like {@link #earliest}, but waits a moment if the result is then after {@code required}.
+     * Like {@link #earliest}, but waits up to 10 ms if that puts the result after {@code required}.
      * Otherwise a value that is loaded right after a change could not be cached.
      */
     public long earliestAfter(long required) {

@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  * @param hash the SHA-256 of the operation and its body; the same key must always come with the
  *     same hash
  */
-@SuppressWarnings("ArrayRecordComponent") // read-only by agreement, and compared by MessageDigest
+@SuppressWarnings("ArrayRecordComponent") // never modified, and compared by MessageDigest
 public record IdempotentRequest(UUID scopeId, UUID callerId, @Nullable String key, byte[] hash) {
     public static final String HEADER = "Idempotency-Key";
 

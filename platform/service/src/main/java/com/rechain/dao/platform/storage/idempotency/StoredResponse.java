@@ -8,6 +8,6 @@ import org.jspecify.annotations.Nullable;
  * @param location the header {@code Location}, if the response had one
  * @param body the JSON, byte for byte, if the response had a body
  */
-@SuppressWarnings("ArrayRecordComponent") // read-only by agreement
+@SuppressWarnings("ArrayRecordComponent") // never modified
 public record StoredResponse(
         byte[] requestHash, int status, @Nullable String location, @Nullable String body) {}

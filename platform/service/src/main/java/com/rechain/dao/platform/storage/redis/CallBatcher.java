@@ -19,16 +19,14 @@ public final class CallBatcher<Q, A> {
     private final Queue<Waiting<Q, A>> waiting = new ArrayDeque<>();
     private boolean underWay;
 
-    /**
-     * @param call answers a list of questions in their order; its result must always complete
-     */
+    /** @param call looks up a batch and returns the results in order; it must always complete */
     public CallBatcher(Function<List<Q>, CompletableFuture<List<A>>> call) {
         this.call = call;
     }
 
     private record Waiting<Q, A>(Q question, CompletableFuture<A> answer) {}
 
-    /** The answer to {@code question}, available when the call for its group has ended. */
+    /** Queues a lookup. The result completes when the call for its batch has ended. */
     public CompletableFuture<A> ask(Q question) {
         Waiting<Q, A> mine = new Waiting<>(question, new CompletableFuture<>());
         synchronized (this) {
@@ -42,7 +40,7 @@ public final class CallBatcher<Q, A> {
         return mine.answer();
     }
 
-    /** Makes calls for one group after the other, until no question is waiting. */
+    /** Sends one batch after the other, until no lookup is waiting. */
     private void callAll() {
         for (List<Waiting<Q, A>> group = next(); !group.isEmpty(); group = next()) {
             List<Waiting<Q, A>> called = group;

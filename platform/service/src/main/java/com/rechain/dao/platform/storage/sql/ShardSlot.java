@@ -38,10 +38,7 @@ public final class ShardSlot {
         return Integer.reverse(firstOfRange) >>> (Integer.SIZE - 4);
     }
 
-    /**
-     * The slots of one part as an SQL list: those that have the remainder {@code part} when divided
-     * by {@code parts}.
-     */
+    /** The slots of one part as an SQL list: all slots with {@code slot % parts == part}. */
     public static String list(int part, int parts) {
         return IntStream.range(0, COUNT)
                 .filter(slot -> slot % parts == part)

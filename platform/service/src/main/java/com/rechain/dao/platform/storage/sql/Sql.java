@@ -121,9 +121,8 @@ public final class Sql {
     }
 
     /**
-     * Sends statements in one round trip. The first that fails ends them. The connection must allow
-     * that ({@code allowMultiQueries}).
-     *
+     * Sends statements in one round trip, and stops at the first failure. The connection must have
+     * {@code allowMultiQueries}.
      * @return the number of rows that each affected
      */
     public static int[] updateAll(Connection connection, List<Sql> statements) throws SQLException {
@@ -137,7 +136,7 @@ public final class Sql {
         return affected;
     }
 
-    /** Like {@link #list}, in the round trip of {@code before}, which finds no rows. */
+    /** Like {@link #list}, but the same round trip first runs {@code before}, a non-query. */
     public <T> List<T> listAfter(Sql before, Connection connection, SqlFunction<ResultSet, T> form)
             throws SQLException {
         try (PreparedStatement both = joined(List.of(before, this), ";\n").prepare(connection)) {

@@ -14,9 +14,8 @@ import java.util.Properties;
 import org.jspecify.annotations.Nullable;
 
 /**
- * MySQL's driver, but a transaction begins with {@code START TRANSACTION}. MySQL's own switches
- * autocommit off before each transaction and on after it, which takes one more round trip.
- *
+ * MySQL's driver, changed to begin transactions with {@code START TRANSACTION}. The original
+ * switches autocommit off before each transaction and on after it, which takes one more round trip.
  * <p>After a commit or a rollback the connection is in autocommit mode again.
  */
 public final class TransactionDriver extends NonRegisteringDriver {

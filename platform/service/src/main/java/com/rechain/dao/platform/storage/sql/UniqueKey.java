@@ -7,7 +7,7 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tells which unique key refused a row. Rely on the key and not on a query before the insert:
+ * Finds which unique key an insert violated. Rely on the key and not on a query before the insert:
  * another transaction could insert the same row in between.
  */
 public final class UniqueKey {

@@ -18,8 +18,8 @@ import java.util.List;
 import java.util.UUID;
 
 /**
- * Announces events. An event that is appended here is sent if the current transaction commits, and
- * only then.
+ * The transactional outbox: an appended event is sent if and only if the current transaction
+ * commits.
  */
 @ApplicationScoped
 public class Outbox {
@@ -73,8 +73,8 @@ public class Outbox {
     private record Appended(List<OutboxMessage> messages) {}
 
     /**
-     * Tells the relay of committed events that were not appended here. They wait for its next
-     * batch.
+     * Notifies the relay of events that were inserted directly, so that its next round looks for
+     * them.
      */
     public void inserted() {
         relay.expect();

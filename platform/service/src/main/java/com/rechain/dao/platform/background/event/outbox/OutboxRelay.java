@@ -60,7 +60,7 @@ public class OutboxRelay {
         relays.forEach(relay -> relay.committed(messages));
     }
 
-    /** Lets the relays look for events in their next round. */
+    /** Makes the relays query the outbox table in their next round. */
     void expect() {
         relays.forEach(ShardRelay::expect);
     }

@@ -23,7 +23,7 @@ public final class OutboxRows {
     private static final String INSERT =
             "INSERT INTO outbox (aggregate_id, lane, event_id, type, occurred_at, traceparent, payload) VALUES ";
 
-    // Finds nothing while a relay or a backup has the lease. Its own locks end with the statement.
+    // Finds nothing while a relay or a backup holds the lease. Locks only for this statement.
     private static final String OF_AGGREGATES =
             """
             SELECT outbox.sequence, outbox.lane, outbox.event_id
@@ -36,7 +36,7 @@ public final class OutboxRows {
             FROM outbox%s ORDER BY sequence LIMIT ?\
             """;
     private static final String ANY = "SELECT 1 FROM outbox%s LIMIT 1";
-    // The slots select the shards. The event ids are needed because rows on two shards can have the
+    // The lanes select the shards. The event ids are needed because rows on two shards can have the
     // same sequence.
     private static final String DELETE =
             "DELETE FROM outbox WHERE lane IN (%1$s) AND sequence IN (%1$s) AND event_id IN (%1$s)";
@@ -71,8 +71,8 @@ public final class OutboxRows {
     }
 
     /**
-     * The rows of these messages, in their order. Empty unless no other events of their aggregates
-     * wait, and the lease is free. For an outbox of one part, and outside a transaction.
+     * The rows of these messages, in order. Empty if other events of their aggregates are waiting
+     * or the lease is taken. Use it only outside a transaction, and for an outbox with one part.
      */
     static List<Waiting> onlyWaiting(Connection connection, List<OutboxMessage> messages)
             throws SQLException {
@@ -129,7 +129,7 @@ public final class OutboxRows {
         return rows;
     }
 
-    /** No condition if there is only one part; then the index for the order is enough. */
+    /** The WHERE clause of a part. A single part needs none, so the order's index is enough. */
     private static String slots(int part, int parts) {
         return parts == 1 ? "" : " WHERE lane IN " + ShardSlot.list(part, parts);
     }

@@ -20,15 +20,14 @@ import org.jboss.logging.Logger;
  * Relays one part of the outbox in batches. Only one instance of a service does this at a time: the
  * one whose transaction has locked the lease row of this part. The others find the row locked and
  * wait.
- *
  * <p>Events that this process has just committed are sent from memory and without a transaction, if
- * nothing else of their aggregates waits.
+ * no other events of their aggregates are waiting.
  */
 final class ShardRelay implements Runnable {
     private static final Logger LOG = Logger.getLogger(ShardRelay.class);
     private static final Duration PAUSE_AFTER_FAILURE = Duration.ofMillis(500);
 
-    /** With fewer events in a batch, the relay waits longer, so that more share the next one. */
+    /** After a smaller batch than this, the relay waits longer so that the next one fills up. */
     private static final int FEW = 100;
 
     private static final int LONGER = 5;
@@ -131,7 +130,7 @@ final class ShardRelay implements Runnable {
         return count;
     }
 
-    /** Returns false if the messages must be relayed from the table. */
+    /** Sends this process's own messages. Returns false if they must be read from the table. */
     private boolean relayOwn(List<OutboxMessage> messages)
             throws SQLException, EventSender.NotSent, InterruptedException {
         try (Connection connection = primary.getConnection()) {

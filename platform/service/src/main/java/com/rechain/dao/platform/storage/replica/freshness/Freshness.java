@@ -15,7 +15,7 @@ import java.util.function.LongFunction;
 import org.eclipse.microprofile.config.inject.ConfigProperty;
 import org.jspecify.annotations.Nullable;
 
-/** Tells how fresh the answer to the current request must be. */
+/** Determines how fresh the data for the current request must be. */
 @ApplicationScoped
 public class Freshness {
     private static final String LAST_WRITE = Freshness.class.getName();
@@ -64,9 +64,8 @@ public class Freshness {
     }
 
     /**
-     * Reads a cache as freshly as the current request needs. If the caller's last write is not
-     * known, that takes a load from the primary, unless the primary is down too.
-     *
+     * Reads a cache with the freshness that the current request needs. If the caller's last write
+     * is unknown, this forces a load from the primary, unless the primary is down too.
      * @param read is given the instant up to which its result must include all commits
      */
     public <T> T fromCache(LongFunction<T> read) {

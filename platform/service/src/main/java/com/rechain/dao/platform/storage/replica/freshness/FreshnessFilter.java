@@ -12,8 +12,8 @@ import java.util.concurrent.CompletableFuture;
 import org.eclipse.microprofile.config.inject.ConfigProperty;
 
 /**
- * Adds a freshness token to the answer of every successful write, and notes the write for its
- * author. Runs after the resource, so after the commit of its transaction.
+ * Adds a freshness token to the response of every successful write, and records the caller's write.
+ * Runs after the resource, so after the commit of its transaction.
  */
 @Provider
 public class FreshnessFilter implements ContainerResponseFilter {
@@ -42,7 +42,7 @@ public class FreshnessFilter implements ContainerResponseFilter {
         if (READS.contains(request.getMethod()) || response.getStatus() / 100 != 2) {
             return;
         }
-        // A resource that answers on the event loop notes the write itself, and sets the header.
+        // A resource that responds on the event loop records the write and sets the header itself.
         if (response.getHeaderString(FreshnessToken.HEADER) == null) {
             long committed = time.latest();
             response.getHeaders()

@@ -24,9 +24,9 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.eclipse.microprofile.config.inject.ConfigProperty;
 
 /**
- * Remembers when each signed-in caller last wrote, through any instance. So callers read their own
- * writes without having to send a token. Writes are announced; an instance that may have missed one
- * asks Redis.
+ * Records when each signed-in caller last wrote, through any instance, so that callers read their
+ * own writes without sending a freshness token. Writes are announced; an instance that may have
+ * missed one asks Redis.
  */
 @Startup
 @ApplicationScoped
@@ -46,7 +46,7 @@ public class OwnWrites implements AnnouncementListener {
     private final long keptMicros;
     private final CallBatcher<String, Boolean> telling = new CallBatcher<>(this::tell);
 
-    /** The latest write that was dropped from the memory of this process. */
+    /** The time of the latest write that was evicted from the local cache. */
     private final AtomicLong dropped = new AtomicLong();
 
     OwnWrites(
@@ -72,17 +72,16 @@ public class OwnWrites implements AnnouncementListener {
     }
 
     /**
-     * Notes that {@code caller} has just written something. Only needed for requests without an
-     * access token, such as signing in; all others are noted automatically.
+     * Records that {@code caller} has just written something. Only needed for requests without an
+     * access token, such as signing in; all others are recorded automatically.
      */
     public void note(UUID caller) {
         note(caller, time.latest()).join();
     }
 
     /**
-     * Notes that {@code caller} has written something that was committed before {@code micros}.
-     *
-     * @return completes when no instance can answer the caller with something older
+     * Records a write by {@code caller} that was committed before {@code micros}.
+     * @return completes when no instance can serve the caller older data
      */
     public CompletableFuture<?> note(UUID caller, long micros) {
         inProcess.asMap().merge(caller, micros, Math::max);
@@ -101,15 +100,15 @@ public class OwnWrites implements AnnouncementListener {
     }
 
     /**
-     * The caller has written nothing after this instant, however long ago it is. So personal data
-     * of a later version is current. {@link Long#MAX_VALUE} if this instance cannot tell.
+     * The instant since which the caller has certainly written nothing, so that personal data with
+     * a later version is current. {@link Long#MAX_VALUE} if this instance does not know.
      */
     public long unchangedSince(UUID caller) {
         long own = inProcess(caller);
         return Math.max(own, Math.max(dropped.get(), announcements.lease().completeSince()));
     }
 
-    /** The last write of {@code caller}, if a replica may still lack that. */
+    /** The last write of {@code caller}, if it is so recent that a replica may still lack it. */
     LastWrite of(UUID caller) {
         long recent = time.earliest() - keptMicros;
         boolean isComplete = announcements.lease().completeSince() < recent;

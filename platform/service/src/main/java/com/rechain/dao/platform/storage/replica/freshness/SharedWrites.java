@@ -40,7 +40,7 @@ final class SharedWrites {
 
     private record Write(UUID caller, long micros) {}
 
-    /** Notes that {@code caller} has written. The result tells whether Redis has stored it. */
+    /** Stores the time of a caller's write. Completes with whether Redis has stored it. */
     CompletableFuture<Boolean> note(UUID caller, long micros) {
         return notes.ask(new Write(caller, micros));
     }

@@ -41,7 +41,7 @@ public class HeartbeatMonitor {
 
     private static final long MEASURE_EVERY_NANOS = Duration.ofMillis(3_500).toNanos();
 
-    /** The first measurements of the primary's clock are slow, and so not exact. */
+    /** The first measurements of the primary's clock are slow and inexact, so several are made. */
     private static final int FIRST_MEASUREMENTS = 5;
 
     private static final String BEAT =
@@ -139,7 +139,7 @@ public class HeartbeatMonitor {
         }
         resting = true;
         if (quietBeats++ % Activity.QUIET_SECONDS == 0) {
-            // In this order, the replica has had time for the heartbeat that it is compared with.
+            // Read first, so that the replica has had time to apply the previous heartbeat.
             readReplica();
             writeBeat();
         }

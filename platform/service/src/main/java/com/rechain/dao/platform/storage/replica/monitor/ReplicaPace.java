@@ -10,7 +10,7 @@ import java.util.concurrent.locks.LockSupport;
  */
 @ApplicationScoped
 public class ReplicaPace {
-    /** A replica that is further behind is not waited for: it has stopped, and serves no reads. */
+    /** The maximum wait. A replica that lags more has stopped, and is not waited for. */
     private static final Duration LONGEST = Duration.ofSeconds(8);
 
     private final HeartbeatMonitor monitor;
