@@ -152,7 +152,7 @@ public final class Bench implements PerfCommand {
         return failed ? 1 : 0;
     }
 
-    /** Measures a row; false if it failed. */
+    /** Measures a benchmark and adds its result to the list; returns false if it failed. */
     private boolean measure(Path root, Benchmark row, Path folder, List<BenchmarkResult> results) {
         String name = row.declaration().name();
         System.out.println(name);

@@ -19,9 +19,10 @@ import picocli.CommandLine.ParseResult;
 
 /**
  * {@code ./dao perf capacity --users N [--mix M] [--growth Gx]}: plans instances for a number of
- * users and names the next bottleneck, from measured demands. {@code --people N} does so from the
- * cost of a visit. {@code --measure} measures the demands again. {@code --check} predicts the knee
- * of two instances from runs of one, and measures it.
+ * users and names the next bottleneck, from measured service demands. {@code --people N} plans from
+ * the cost of a visit instead. {@code --measure} measures the demands again. {@code --check}
+ * predicts the maximum throughput (the knee) of two instances from that of one, and then measures
+ * it.
  */
 @Command(name = "capacity", description = "Plans instances for a number of users.")
 public final class CapacityCommand implements PerfCommand {
@@ -92,7 +93,7 @@ public final class CapacityCommand implements PerfCommand {
         return 0;
     }
 
-    /** The plans for the people, after their growth, and for a million. */
+    /** The plans for {@code --people}, for that number times the growth, and for a million. */
     String planVisits(VisitCost visit) {
         return LongStream.of((long) people, Math.round(people * growth), MILLION)
                 .distinct()

@@ -56,7 +56,7 @@ record CapacityPlan(long users, double perSecond, List<Station> stations, double
                 Map.of());
     }
 
-    /** The plan for people with a browser. Its requests are pages. */
+    /** The plan for people with a browser. Its throughput is in pages per second. */
     static CapacityPlan of(VisitCost cost, long people, int databaseCores) {
         int forStreams = (int) Math.ceil(people * WATCHING / (STREAMS_OF_A_POD * TARGET));
         return of(
@@ -72,9 +72,7 @@ record CapacityPlan(long users, double perSecond, List<Station> stations, double
                         forStreams));
     }
 
-    /**
-     * @param fewest instances that a service needs for other reasons than CPU
-     */
+    /** @param fewest the minimum instances of each service, regardless of its CPU use */
     private static CapacityPlan of(
             long users,
             double perSecond,
@@ -161,8 +159,8 @@ record CapacityPlan(long users, double perSecond, List<Station> stations, double
     }
 
     /**
-     * Busy connections plus three standard deviations; their number is close to Poisson
-     * (square-root staffing, Halfin and Whitt 1981).
+     * The pool size: the mean of busy connections plus three standard deviations, since their
+     * number is nearly Poisson (square-root staffing, Halfin and Whitt 1981).
      */
     private static int pool(double busy) {
         return Math.max(2, (int) Math.ceil(busy + 3 * Math.sqrt(busy)));

@@ -14,7 +14,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.LongFunction;
 
-/** Measures the demand of each kind of request, one kind at a time and at a rate without queues. */
+/** Measures the service demand of each kind of request, alone and at a rate with no queueing. */
 record DemandMeasurement(TemporaryPlatform platform, Workload workload) {
     private static final Duration WARM_UP = Duration.ofSeconds(8);
     private static final Duration MEASURED = Duration.ofSeconds(8);
@@ -69,7 +69,7 @@ record DemandMeasurement(TemporaryPlatform platform, Workload workload) {
                 () -> OpenLoop.once(platform.gateway(), rate(kind), MEASURED, request(kind)));
     }
 
-    /** A password check takes 25 ms, far longer than any other request. */
+    /** Sign-ins get a low rate: a password check takes 25 ms, far longer than other requests. */
     private static double rate(RequestKind kind) {
         return switch (kind) {
             case LIST, PROPOSAL -> 400;

@@ -43,7 +43,7 @@ final class PlanText {
         return text.toString();
     }
 
-    /** The plan for people with a browser, and the thresholds for the chart. */
+    /** The plan for people with a browser, and the autoscaling thresholds for the Helm chart. */
     static String of(VisitCost cost, CapacityPlan plan) {
         StringBuilder text = new StringBuilder();
         line(text, "%,d people open %,.0f pages a second", plan.users(), plan.perSecond());

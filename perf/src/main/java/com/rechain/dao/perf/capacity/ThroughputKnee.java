@@ -19,12 +19,10 @@ import java.util.List;
 import java.util.function.DoubleFunction;
 
 /**
- * The highest rate that voting-service can answer for reads past all caches. Each instance may use
- * a fixed share of a core: without such a quota, a second instance on the same two cores would add
- * nothing.
- *
+ * The highest rate of uncached reads that voting-service can answer. Each instance gets a fixed CPU
+ * quota: without it, a second instance on the same two cores would add nothing.
  * @param perSecond the highest rate that was answered in time
- * @param microsPerRequest CPU time of the service for a request
+ * @param microsPerRequest the service's CPU time per request
  * @param points throughput at each rate, by the number of requests in the system
  */
 record ThroughputKnee(
@@ -59,7 +57,7 @@ record ThroughputKnee(
     }
 
     /**
-     * With the first compiler alone, a service reaches its full speed within seconds. Otherwise
+     * Uses only the C1 compiler, so that a service reaches its full speed within seconds. Otherwise
      * each of two instances, with half the requests, would run colder code than a single one.
      */
     private static FleetSettings settings(FleetSettings plain, int instances) {

@@ -7,12 +7,11 @@ import java.time.Duration;
 import java.util.Map;
 
 /**
- * The cost of one page of a visit, with its share of votes, comments and streams. The row {@code
- * crowd} of the bench measures it.
- *
+ * The cost of one page of a visit, including its share of votes, comments and streams. {@code ./dao
+ * bench crowd} measures it.
  * @param measuredOn the machine and the number of people
  * @param cpuMicros CPU time by kind of process
- * @param requests by service, as its autoscaler counts them
+ * @param requests requests by service, as its autoscaler counts them
  * @param heldMillis time that a database connection is busy, by service
  */
 public record VisitCost(
@@ -21,10 +20,10 @@ public record VisitCost(
         Map<String, Double> requests,
         Map<String, Double> heldMillis) {
 
-    /** The cost from which the thresholds in the chart's production-values.yaml follow. */
+    /** The committed cost file; the thresholds in production-values.yaml derive from it. */
     static final String SHIPPED = "perf/visits/cost.json";
 
-    /** Where the bench puts what it has measured last. */
+    /** The file to which the benchmark writes its latest measurement. */
     public static final String MEASURED = "perf/results/visit-cost.json";
 
     /** Each person opens a page this often. */
@@ -45,8 +44,8 @@ public record VisitCost(
     }
 
     /**
-     * The requests a second at which a pod with one core is as busy as planned, rounded down to
-     * tens.
+     * The requests per second at which a one-core pod reaches the target utilisation, rounded down
+     * to tens.
      */
     long threshold(String service) {
         double micros = cpuMicros.getOrDefault(service, 0.0) / requests.getOrDefault(service, 0.0);

@@ -1,6 +1,6 @@
 /**
- * {@code ./dao perf capacity}: how many instances a number of users needs, and which resource is
- * full first.
+ * {@code ./dao perf capacity}: how many instances a number of users needs, and which resource
+ * saturates first.
  */
 @NullMarked
 package com.rechain.dao.perf.capacity;

@@ -22,8 +22,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Checks a round once its vote has closed: against the database, the events, the notifications and
- * the verifier.
+ * Checks a round after its vote has closed: compares the ballots that were sent with the database
+ * and the events, checks the notifications, and runs the verifier.
  */
 record Audit(Testbed testbed, EventLog events, boolean plantsLoss) {
     private static final Duration SETTLING = Duration.ofMinutes(3);
@@ -92,8 +92,8 @@ record Audit(Testbed testbed, EventLog events, boolean plantsLoss) {
     }
 
     /**
-     * The output of {@code ./dao verify} if it objects. The log must continue the one from before
-     * the fault.
+     * Runs {@code ./dao verify} and returns its output if it fails, otherwise an empty list. The
+     * log must be consistent with the checkpoint from before the fault.
      */
     private List<String> verify(Round round) throws IOException, InterruptedException {
         Path checkpoint =

@@ -70,7 +70,7 @@ public final class ChaosCommand implements PerfCommand {
         }
     }
 
-    /** In their own order: after the last one, the platform has no replica. */
+    /** The chosen faults in enum order, because the last one leaves the platform no replica. */
     List<Fault> faults() {
         return faults.isEmpty()
                 ? List.of(Fault.values())

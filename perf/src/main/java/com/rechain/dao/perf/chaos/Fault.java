@@ -26,7 +26,7 @@ enum Fault {
     TWO_SEQUENCERS("SEQUENCERS", 20),
     DISK_FULL("F14", 40),
     EVENTS_REPEATED("F8", 120),
-    /** The last, because it leaves no replica. */
+    /** Must run last, because it leaves the platform without a replica. */
     PRIMARY_LOST("F2", 30);
 
     /** The name in release 0.3, which is still accepted. */
@@ -52,7 +52,7 @@ enum Fault {
         return Names.of(this);
     }
 
-    /** How much longer than the fault its vote stays open, for restarts on a slow machine. */
+    /** How long the vote stays open after the fault, to allow for restarts on a slow machine. */
     Duration patience() {
         return Duration.ofSeconds(patience);
     }
@@ -68,7 +68,7 @@ enum Fault {
                 : () -> {};
     }
 
-    /** Lets the fault last for {@code length}, and returns when all servers answer again. */
+    /** Injects the fault for {@code length}, and returns when all servers answer again. */
     void strike(Testbed testbed, Duration length, SplittableRandom random) throws Exception {
         BackingServices backing = testbed.platform().backing();
         BackingServer primary = testbed.primary().server();
@@ -102,9 +102,7 @@ enum Fault {
         last(length.dividedBy(2), ServerFaults.killed(server));
     }
 
-    /**
-     * The consumers die while they work through the copies, and get another set when they are back.
-     */
+    /** Duplicates all events, kills the consumers midway, and repeats them after the restart. */
     private static void redeliver(Testbed testbed, Duration length, SplittableRandom random)
             throws Exception {
         RepeatedEvents.send(testbed.platform().kafka());
@@ -118,8 +116,8 @@ enum Fault {
     }
 
     /**
-     * Ends the lease again and again, so that both instances take it, and stops either in the
-     * middle of its work.
+     * Expires the sequencer's lease repeatedly, so that both instances compete for it, and freezes
+     * a random instance in the middle of its work.
      */
     private static void confuseSequencers(Testbed testbed, Duration length, SplittableRandom random)
             throws Exception {

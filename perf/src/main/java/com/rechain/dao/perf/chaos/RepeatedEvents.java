@@ -10,9 +10,7 @@ import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
 
-/**
- * Sends every event once more with its id, as a relay does that died before it noted the delivery.
- */
+/** Resends every event with its id, like an outbox relay that crashed before marking it sent. */
 final class RepeatedEvents {
     private RepeatedEvents() {}
 

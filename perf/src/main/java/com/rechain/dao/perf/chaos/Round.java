@@ -14,10 +14,9 @@ import java.util.UUID;
 
 /**
  * One vote under one fault.
- *
- * @param checkpoint of the log, from before the fault
- * @param recovery from the end of the fault to the last failed request; empty if they did not stop
- *     failing
+ * @param checkpoint the log's checkpoint from before the fault
+ * @param recovery time from the end of the fault to the last failed request; empty if requests
+ * never stopped failing
  */
 record Round(
         Fault fault,

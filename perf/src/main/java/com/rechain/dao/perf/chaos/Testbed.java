@@ -65,7 +65,7 @@ final class Testbed implements AutoCloseable {
         return platform;
     }
 
-    /** The server that takes writes now. */
+    /** The current primary, which changes after a failover. */
     Database primary() {
         return primary;
     }
@@ -92,7 +92,7 @@ final class Testbed implements AutoCloseable {
         toPrimary.redirect(promoted.server().port());
     }
 
-    /** Whether a query on the primary answers true. */
+    /** Whether a query on the primary returns true. */
     boolean holds(String query, Object... values) {
         return Sql.on(primary).number(query, values) != 0;
     }

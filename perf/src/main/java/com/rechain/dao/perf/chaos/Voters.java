@@ -22,7 +22,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
 
-/** Members who vote, change their votes, repeat requests and read, and note every answer. */
+/** Simulated members who vote, change votes, repeat requests and read; records each answer. */
 final class Voters implements AutoCloseable {
     private static final Duration CALM = Duration.ofSeconds(3);
     private static final int CALM_BALLOTS = 10;
@@ -77,7 +77,7 @@ final class Voters implements AutoCloseable {
         }
     }
 
-    /** Sends a ballot, perhaps again. A clear answer must never change. */
+    /** Sends or resends a ballot, and checks that an acknowledged ballot keeps its receipt. */
     private Intent cast(Intent before, int attempts) {
         ApiClient client =
                 clientOf(before).with("Idempotency-Key", before.key()).withAttempts(attempts);
@@ -104,8 +104,8 @@ final class Voters implements AutoCloseable {
     }
 
     /**
-     * Voters must see their own ballot. Only one that they sent earlier without an answer may have
-     * overtaken it.
+     * Checks that a voter reads the ballot just cast. The only exception is an earlier ballot with
+     * an unknown outcome, which may have been stored later.
      */
     private void readOwn(Intent cast) {
         if (cast.acknowledged()) {
@@ -164,7 +164,7 @@ final class Voters implements AutoCloseable {
         errors.set(0);
     }
 
-    /** Stops voting, and sends each ballot without a clear answer again, with the same key. */
+    /** Stops voting, and resends each ballot with an unknown outcome under the same key. */
     @Override
     public void close() {
         voting = false;

@@ -16,10 +16,7 @@ import java.util.Objects;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Computes the hash and the receipt of every recorded ballot again, and compares them byte for
- * byte.
- */
+/** Recomputes the hash and receipt of every stored ballot, and compares them byte for byte. */
 final class BallotChecks {
     private static final String REVISIONS =
             """
@@ -72,7 +69,7 @@ final class BallotChecks {
         }
     }
 
-    /** Only the receipt has the block at which a contract's signature was checked. */
+    /** Takes the block of a contract wallet's signature from the receipt; no column has it. */
     private static @Nullable BallotSignature signature(byte @Nullable [] bytes, String receipt) {
         if (bytes == null) {
             return null;

@@ -65,7 +65,7 @@ final class BoxPages {
         }
     }
 
-    /** Hands over one page after the other, with its boxes by id. */
+    /** Passes each page of boxes, keyed by id, to the consumer. */
     void pages(Consumer<Map<UUID, Box>> taker) {
         List<Box> page = voting.list(SELECT, this::box, new UUID(0, 0));
         while (!page.isEmpty()) {

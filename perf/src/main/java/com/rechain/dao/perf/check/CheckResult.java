@@ -3,7 +3,7 @@ package com.rechain.dao.perf.check;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The result of a check: how many things it looked at, and which are wrong. */
+/** The result of a check: how many items it checked, and examples of the wrong ones. */
 final class CheckResult {
     private static final int SHOWN = 5;
 
@@ -16,12 +16,11 @@ final class CheckResult {
         this.claim = claim;
     }
 
-    /** Counts things that were checked. */
     void looked(long count) {
         looked += count;
     }
 
-    /** Records something that is wrong. */
+    /** Counts a wrong item; only the first few are kept as examples. */
     void broken(String example) {
         broken++;
         if (examples.size() < SHOWN) {

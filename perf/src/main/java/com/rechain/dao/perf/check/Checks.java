@@ -9,7 +9,7 @@ import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Runs all checks on snapshots of the primary, then compares them with what the gateway shows. */
+/** Runs all checks on snapshots of the primary, and compares the gateway's responses with them. */
 public record Checks(PlatformDatabases target, PrintStream out) {
 
     /** Runs all checks and prints one line for each; true if all pass. */

@@ -19,7 +19,7 @@ import java.util.Objects;
 import java.util.UUID;
 
 /**
- * Computes every electorate again: its Merkle root from the entries, received weight from the
+ * Recomputes every electorate: its Merkle root from the entries, received weight from the
  * delegation flows, and own weight from user-service's ledger.
  */
 final class ElectorateChecks {

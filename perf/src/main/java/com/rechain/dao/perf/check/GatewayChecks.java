@@ -8,10 +8,7 @@ import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.locks.LockSupport;
 
-/**
- * Checks that the gateway shows what is stored. Caches may be outdated, but only for the lifetime
- * of their entries.
- */
+/** Checks that the gateway returns the stored data, allowing time for caches to expire. */
 final class GatewayChecks {
 
     private static final Duration MAX_STALE = Duration.ofSeconds(60);

@@ -24,8 +24,8 @@ import java.util.Objects;
 import java.util.UUID;
 
 /**
- * Counts every vote again and compares with the counters and the certified results. Of a secret
- * vote and of an urn it counts only the turnout; {@code ./dao verify} does the rest.
+ * Recounts every vote and compares it with the counters and the certified result. For secret votes
+ * and urns it checks only the turnout; {@code ./dao verify} checks the rest.
  */
 final class VoteChecks {
     private static final String BALLOTS =

@@ -1,10 +1,7 @@
 /**
  * {@code ./dao perf check}: verifies the data of a running platform. {@link Checks} runs every
- * check; each derives again from the stored rows what the databases claim, and reports it as a
- * {@link CheckResult}.
- *
- * <p>{@code reconcile} checks a load test: whether every write that was acknowledged is stored
- * exactly once.
+ * check; each recomputes derived data from the stored rows and reports a {@link CheckResult}.
+ * <p>{@code reconcile} checks that every write acknowledged in a load test is stored exactly once.
  */
 @NullMarked
 package com.rechain.dao.perf.check;

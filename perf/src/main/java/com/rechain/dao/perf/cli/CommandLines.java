@@ -31,8 +31,7 @@ public final class CommandLines {
     }
 
     /**
-     * Fills the command, or the subcommand that the arguments name, and returns it.
-     *
+     * Parses the arguments into the command, or into the subcommand they name, and returns it.
      * @throws UsageException when an argument is wrong
      */
     public static PerfCommand parse(PerfCommand command, List<String> arguments) {
@@ -83,7 +82,7 @@ public final class CommandLines {
                 : e.getMessage() + ".";
     }
 
-    /** A converter throws a {@link UsageException} with the words that follow the option's name. */
+    /** Explains a wrong value. A converter's error message is appended to the option's name. */
     private static String wrongValue(OptionSpec option, ParameterException e) {
         String name = option.longestName();
         String value = e.getValue();

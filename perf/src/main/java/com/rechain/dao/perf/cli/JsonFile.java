@@ -22,9 +22,8 @@ public final class JsonFile {
 
     /**
      * Reads a file in which fields may be missing.
-     *
-     * @param problem follows the name of the file in the {@link UsageException} for a missing or
-     *     damaged file
+     * @param problem the text after the file name in the {@link UsageException} for a missing or
+     * damaged file
      */
     public static <T> T read(Path file, Class<T> type, String problem) {
         return read(file, JSON.readerFor(type), problem);

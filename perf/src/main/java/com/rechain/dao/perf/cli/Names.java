@@ -14,8 +14,8 @@ public final class Names {
     }
 
     /**
-     * Finds the one of {@code all} with this name, or throws a {@link UsageException} that lists
-     * the names.
+     * Finds the element of {@code all} with this name, or throws a {@link UsageException} that
+     * lists the valid names.
      */
     public static <T> T find(String option, String name, List<T> all, Function<T, String> text) {
         List<String> names = all.stream().map(text).toList();

@@ -5,11 +5,11 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** Runs other programs to their end. */
+/** Runs external programs and waits for them to exit. */
 public final class Programs {
     private Programs() {}
 
-    /** Runs the command that these words make. */
+    /** Runs a program with arguments and returns its output, including standard error. */
     public static String run(Object... words) throws IOException {
         List<String> command = Stream.of(words).map(Object::toString).toList();
         return run(command.getFirst(), new ProcessBuilder(command).redirectErrorStream(true));

@@ -75,7 +75,7 @@ public final class Bootstrap {
         return sorted;
     }
 
-    // A loop, because a stream costs many times as much for a dozen values.
+    // Uses a loop, because a stream is many times slower for a dozen values.
     static double mean(double[] values) {
         double sum = 0;
         for (double value : values) {

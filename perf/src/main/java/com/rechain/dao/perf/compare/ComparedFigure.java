@@ -1,6 +1,6 @@
 package com.rechain.dao.perf.compare;
 
-/** A figure that runs are compared by. */
+/** A metric by which runs are compared, such as throughput or p99. */
 public record ComparedFigure(String title, String unit, boolean moreIsBetter)
         implements Comparable<ComparedFigure> {
     public static final ComparedFigure THROUGHPUT = new ComparedFigure("throughput", "/s", true);

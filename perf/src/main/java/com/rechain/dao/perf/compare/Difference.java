@@ -6,10 +6,9 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One figure of base and candidate. Each factory is a criterion for a difference that is more than
- * noise.
- *
- * @param shown the 95 % interval of the ratio, if the criterion has one
+ * One figure of base and candidate. Each factory method applies its own test of whether the
+ * difference is significant.
+ * @param shown the 95 % confidence interval of the ratio; null if the test has none
  */
 public record Difference(
         ComparedFigure figure,
@@ -17,7 +16,7 @@ public record Difference(
         double candidate,
         @Nullable ConfidenceInterval shown,
         boolean significant) {
-    /** With fewer rounds, differences are random. */
+    /** With fewer rounds, a difference could be chance. */
     static final int MIN_ROUNDS = 3;
 
     /** Smaller differences are ignored, even if no rounds overlap. */
@@ -49,8 +48,8 @@ public record Difference(
     }
 
     /**
-     * Compares two single runs. They differ unless a figure that should be low is next to nothing
-     * in both.
+     * Compares two single runs. Any difference is significant, unless lower is better and both
+     * values are within the noise.
      */
     public static Difference ofRuns(ComparedFigure figure, double base, double candidate) {
         boolean large = figure.moreIsBetter() || Math.max(base, candidate) > NOISE;

@@ -8,14 +8,14 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * Pairs runs of base and candidate in the order in which they ran. Changes of the machine over time
- * then affect both equally. That is why runs that were not interleaved are refused.
+ * Pairs runs of base and candidate in chronological order, so that drift of the machine affects
+ * both equally. Refuses runs that were not interleaved.
  */
 public record RunPairs(List<MeasuredRun> base, List<MeasuredRun> candidate) {
     /** With fewer pairs, intervals are meaningless. */
     static final int MIN_PAIRS = 5;
 
-    /** Runs of the same side in a row: alternating (1) or mirrored, as in A B B A (2). */
+    /** The most runs of one side in a row; 2 allows the mirrored order A B B A. */
     private static final int MAX_CONSECUTIVE = 2;
 
     private record Turn(MeasuredRun run, boolean isBase) {

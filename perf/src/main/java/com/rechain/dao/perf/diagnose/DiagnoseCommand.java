@@ -53,7 +53,7 @@ public final class DiagnoseCommand implements PerfCommand {
         return 0;
     }
 
-    /** Diagnoses a run with the healthy figures that lie beside it, if there are any. */
+    /** Diagnoses a run, comparing it with a {@code healthy.json} nearby if there is one. */
     public static Diagnosis diagnosis(Path run) throws IOException {
         return Diagnosis.of(figures(run), healthyBeside(run));
     }
@@ -66,7 +66,7 @@ public final class DiagnoseCommand implements PerfCommand {
         return new Figures(figures);
     }
 
-    /** The healthy figures in the run's folder or beside it. */
+    /** Reads the healthy figures from the run's folder or its parent; NONE if there are none. */
     private static Figures healthyBeside(Path run) {
         Path beside = run.toAbsolutePath().getParent();
         for (Path folder : beside == null ? List.of(run) : List.of(run, beside)) {

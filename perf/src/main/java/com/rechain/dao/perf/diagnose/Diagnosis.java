@@ -23,9 +23,8 @@ import java.util.stream.Collectors;
 
 /**
  * The findings in a run.
- *
- * @param findings those that no other finding explains, strongest first; empty for a healthy run
- * @param explained those that another finding explains
+ * @param findings the root causes, strongest first; empty for a healthy run
+ * @param explained findings that are consequences of another finding
  */
 public record Diagnosis(List<Finding> findings, List<Finding> explained) {
     private static final List<Rule> RULES =
@@ -52,7 +51,7 @@ public record Diagnosis(List<Finding> findings, List<Finding> explained) {
         explained = List.copyOf(explained);
     }
 
-    /** Applies every rule, then separates the findings that another one explains. */
+    /** Applies every rule, then separates root causes from their consequences. */
     public static Diagnosis of(Figures run, Figures healthy) {
         FigureComparison figures = new FigureComparison(run, healthy);
         List<Finding> all =

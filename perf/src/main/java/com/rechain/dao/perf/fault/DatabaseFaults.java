@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.locks.LockSupport;
 
-/** Faults that SQL statements cause. */
+/** Injects faults into the database servers, mostly with SQL statements. */
 public final class DatabaseFaults {
     private static final String INDEX =
             "SELECT index_name FROM information_schema.statistics WHERE table_schema = 'voting' AND"
@@ -42,13 +42,13 @@ public final class DatabaseFaults {
                         "ALTER TABLE voting.ballot ADD INDEX %s (%s)".formatted(index, columns));
     }
 
-    /** Lets the replica apply nothing. */
+    /** Stops the replica from applying changes. */
     public static AutoCloseable stopped(Database replica) {
         Sql.on(replica).execute("STOP SLAVE SQL_THREAD");
         return () -> Sql.on(replica).execute("START SLAVE SQL_THREAD");
     }
 
-    /** Lets the replica apply all changes six seconds late. */
+    /** Delays replication by six seconds. */
     public static AutoCloseable delayed(Database replica) throws SQLException {
         ReplicaDelay.set(replica, SECONDS_BEHIND);
         awaitStatus(
@@ -61,7 +61,7 @@ public final class DatabaseFaults {
         };
     }
 
-    /** Locks the counters of these proposals for 60 ms, again and again. */
+    /** Repeatedly locks the tally counters of these proposals for 60 ms. */
     public static AutoCloseable lockedCounters(Database primary, List<UUID> proposals)
             throws SQLException {
         Connection connection = primary.connect();
@@ -96,8 +96,8 @@ public final class DatabaseFaults {
     }
 
     /**
-     * Kills the primary for good. The fault ends by promoting the replica, as
-     * docs/runbooks/primary-down.md says.
+     * Kills the primary permanently. Closing the result promotes the replica, as in
+     * docs/runbooks/primary-down.md.
      */
     public static AutoCloseable lost(Database primary, Database replica) {
         primary.server().kill();

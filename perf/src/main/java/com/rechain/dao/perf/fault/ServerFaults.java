@@ -10,14 +10,14 @@ import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 
-/** Faults that signals, quotas and commands to Redis cause. */
+/** Injects faults into servers with signals, a TCP proxy and Redis commands. */
 public final class ServerFaults {
     private static final String STUTTER =
             "trap 'kill -CONT %1$d; exit' TERM; while kill -STOP %1$d; do sleep 0.030; kill -CONT %1$d; sleep 0.015; done";
 
     private ServerFaults() {}
 
-    /** Kills servers. The fault has ended when all of them answer again. */
+    /** Kills servers. Closing the result restarts them and waits until they are ready. */
     public static AutoCloseable killed(BackingServer... servers) {
         List.of(servers).forEach(BackingServer::kill);
         return () -> {
@@ -46,16 +46,13 @@ public final class ServerFaults {
         };
     }
 
-    /** Holds back all traffic, and delivers it afterwards. */
+    /** Blocks all traffic through the proxy. Closing the result delivers what was held back. */
     public static AutoCloseable partitioned(TcpProxy proxy) {
         proxy.block();
         return proxy::unblock;
     }
 
-    /**
-     * Empties all caches: Redis, and the processes' own, which are cleared when they lose the
-     * connection to Redis.
-     */
+    /** Flushes Redis and drops its subscribers, which makes them clear their local caches. */
     public static AutoCloseable emptyCaches(TemporaryPlatform platform) throws IOException {
         redis(platform, "FLUSHALL");
         redis(platform, "CLIENT KILL TYPE pubsub");

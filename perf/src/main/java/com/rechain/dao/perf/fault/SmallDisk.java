@@ -51,7 +51,7 @@ public final class SmallDisk implements AutoCloseable {
         }
         return () -> {
             Files.delete(filler);
-            // MariaDB goes on waiting for space that is there, so the runbook says to restart it.
+            // MariaDB keeps waiting even after space is freed, so restart it, as in the runbook.
             ServerFaults.killed(primary).close();
         };
     }

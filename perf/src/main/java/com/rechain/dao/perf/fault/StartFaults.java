@@ -21,13 +21,12 @@ import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 
 /**
- * Faults with which the services are started. They last until the next start.
- *
- * @param restart starts the services with changed settings, and warms them up
+ * Faults that need a restart of the services. They last until the next restart.
+ * @param restart restarts the services with changed settings, and warms them up
  */
 public record StartFaults(
         TemporaryPlatform platform, Consumer<UnaryOperator<FleetSettings>> restart) {
-    /** Gives a service wrong settings. */
+    /** Restarts the services, with these faulty settings for one of them. */
     public AutoCloseable configured(ServiceName service, Map<String, String> variables) {
         restart.accept(usual -> {
             FleetSettings settings = usual;
@@ -39,7 +38,7 @@ public record StartFaults(
         return () -> {};
     }
 
-    /** Runs so many instances of a service, and inserts a fault into the code of the last one. */
+    /** Restarts a service with {@code instances} instances, the last one with a code fault. */
     public AutoCloseable inCode(CodeFault fault, ServiceName service, int instances)
             throws IOException {
         Path jar = platform.folder("fault-agent.jar");

@@ -1,7 +1,7 @@
 /**
  * Injects faults from outside, for {@code ./dao chaos} and {@code ./dao perf plant}: no service,
- * image or chart knows them. A method that begins a lasting fault returns an {@link AutoCloseable}
- * that ends it.
+ * image or chart contains fault code. A method that starts a lasting fault returns an {@link
+ * AutoCloseable} that ends it.
  */
 @NullMarked
 package com.rechain.dao.perf.fault;

@@ -88,7 +88,7 @@ final class Lab {
         return summaries.stream().allMatch(RunSummary::passed);
     }
 
-    /** Times do not decide at the scale of CI, and its tests last only seconds. */
+    /** Uses the settings for short runs if all tests have CI scale, where times are not judged. */
     private FleetSettings adapted(FleetSettings usual) {
         return cells.stream().allMatch(cell -> cell.scale() == Scale.CI)
                 ? usual.forShortRun()
@@ -127,8 +127,8 @@ final class Lab {
     }
 
     /**
-     * Runs one test of each scenario without judging it, because services that have just started
-     * are still being compiled.
+     * Runs one test of each scenario and ignores its result, so that the JIT compiles the newly
+     * started services.
      */
     private void warmUp(Platform platform, Community community, List<UUID> shared, Path jobs)
             throws IOException, SQLException, InterruptedException {
@@ -139,7 +139,7 @@ final class Lab {
         }
     }
 
-    /** Skips the scale of CI: times do not decide there, and it must be fast. */
+    /** The first test of each scenario. Skips CI scale, which must be fast and ignores times. */
     static List<LoadCase> toWarmUp(List<LoadCase> cells) {
         Map<Scenario, LoadCase> first = new EnumMap<>(Scenario.class);
         cells.stream()

@@ -9,7 +9,7 @@ import java.util.List;
 
 /** The tests of one call and the tools that run them, in order. */
 record LabPlan(List<Step> steps) {
-    /** Leaves out the steps for which their tool has no script. */
+    /** Drops the steps whose tool has no script for the scenario. */
     LabPlan {
         steps = steps.stream().filter(step -> step.tool().runs(step.cell().scenario())).toList();
         if (steps.isEmpty()) {

@@ -81,10 +81,7 @@ public final class RunCommand implements PerfCommand {
         return name.equals(ALL) ? all : List.of(Names.find(option, name, all, text));
     }
 
-    /**
-     * The installed tools. A missing tool ends the call, or is skipped with {@code
-     * --installed-only}.
-     */
+    /** The installed tools. Throws for a missing one, unless {@code --installed-only} is set. */
     private List<LoadTool> usable(List<LoadTool> tools) {
         List<LoadTool> usable = new ArrayList<>();
         for (LoadTool tool : tools) {

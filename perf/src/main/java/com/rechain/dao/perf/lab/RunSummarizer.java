@@ -29,7 +29,7 @@ import org.HdrHistogram.Histogram;
 record RunSummarizer(Scenarios scenarios, LoadCase cell, RunFolder folder) {
     private static final double MIN_SENT = 0.99;
 
-    // A follow-up request, such as publishing a draft, is sent after the first response.
+    // Grace after a test's end for follow-up requests, such as publishing a draft.
     private static final double LATEST_END_SECONDS = 2;
 
     private static final int COMMIT_DIGITS = 12;
@@ -71,7 +71,7 @@ record RunSummarizer(Scenarios scenarios, LoadCase cell, RunFolder folder) {
                 reasons);
     }
 
-    /** Allows for one request more or less, because phases are rounded. */
+    /** Checks that the load was sent as planned. Allows one missing request for rounding. */
     private Sending sending(
             RequestCounts load, RecordedRequests requests, long begin, long dropped) {
         double intended = cell.intended();

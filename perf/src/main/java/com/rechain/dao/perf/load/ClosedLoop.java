@@ -5,8 +5,8 @@ import java.time.Duration;
 import java.util.function.LongFunction;
 
 /**
- * Clients that each send their next request when the last is answered. That shows the highest rate
- * of a server in one load, but says nothing about its latency.
+ * A closed-loop load: each client sends its next request when the previous one is answered. This
+ * finds a server's maximum throughput in a single load, but says nothing about its latency.
  */
 public final class ClosedLoop {
     private static final Duration AFTER_A_FAILURE = Duration.ofMillis(200);
@@ -22,7 +22,7 @@ public final class ClosedLoop {
         end = System.nanoTime() + time.toNanos();
     }
 
-    /** Runs for {@code time}, and until the last responses are there. */
+    /** Sends requests for {@code time}, then waits for the outstanding responses. */
     public static LoadResult run(
             URI target, int clients, Duration time, LongFunction<PlannedRequest> plan) {
         try (OpenLoop generator = new OpenLoop(target)) {

@@ -44,7 +44,7 @@ final class Connection {
         return channel.isConnected();
     }
 
-    /** Whether it carries a stream, whose first event has arrived. */
+    /** Whether this connection carries an event stream whose first event has arrived. */
     boolean watching() {
         return watching;
     }
@@ -83,8 +83,8 @@ final class Connection {
 
     /**
      * Reads the bytes that have arrived.
-     *
-     * @return the response once it is complete; that of a stream with its first event
+     * @return the response once it is complete, or once a stream has its first event; otherwise
+     * null
      * @throws IOException when the connection was closed
      */
     @Nullable Response read(ByteBuffer buffer) throws IOException {
@@ -103,7 +103,7 @@ final class Connection {
         boolean listening = due != null && due.request().listener() != null;
         Response response =
                 new Response(parser.status(), listening ? parser.head() : "", parser.body());
-        // A refused file is not sent to its end, so no other request can follow it.
+        // If the server answered before the body was fully sent, the connection is unusable.
         if (parser.closes() || unsent != null) {
             close();
         }
@@ -115,7 +115,7 @@ final class Connection {
         try {
             channel.close();
         } catch (IOException _) {
-            // The connection is not used again.
+            // Harmless: the connection is not used again.
         }
     }
 

@@ -24,14 +24,14 @@ public record LoadResult(
         Duration took,
         Duration generatorCpu) {
 
-    /** The last ballot of a load waits for company in vain, which is no falling behind. */
+    /** Grace for the last response: a load's last ballot waits for a batch that never fills. */
     private static final Duration LAST_WAIT = Duration.ofMillis(200);
 
     public LoadResult {
         kinds = Map.copyOf(kinds);
     }
 
-    /** Adds the load that followed this one; the intended rate stays that of this one. */
+    /** Combines this result with that of the next load, keeping this one's intended rate. */
     public LoadResult plus(LoadResult next) {
         Map<String, ResponseStatistics> both = new TreeMap<>();
         for (LoadResult part : new LoadResult[] {this, next}) {

@@ -44,7 +44,7 @@ final class LoadRun {
         return answered == total + followed;
     }
 
-    /** Counts a request that is sent besides the schedule. */
+    /** Counts an extra request that is not part of the schedule. */
     void follow() {
         followed++;
     }
@@ -54,7 +54,7 @@ final class LoadRun {
         while (sent < total && dueAt(sent) <= now) {
             long number = sent++;
             sender.send(number, dueAt(number));
-            // Many can be due at once, and planning them takes time.
+            // Read the clock again: many requests can be due at once, and building them takes time.
             lastSent = System.nanoTime();
         }
     }

@@ -92,31 +92,31 @@ public final class OpenLoop implements AutoCloseable {
     }
 
     /**
-     * Sends a further request of the running load now. For its plan and its listeners. The result
-     * has the response, but does not count it as sent.
+     * Sends an extra request during the running load; call it from a plan or a response listener.
+     * The result includes its response, but does not count it as sent.
      */
     public void follow(PlannedRequest request) {
         current.follow();
         send(new DueRequest(request, System.nanoTime()), current);
     }
 
-    /** The same after a pause. */
+    /** Like {@link #follow}, but sends the request after a pause. */
     public void followAfter(Duration pause, PlannedRequest request) {
         current.follow();
         later.add(new DueRequest(request, System.nanoTime() + pause.toNanos()));
     }
 
-    /** Keeps each stream open for {@code time} after its first event, also from run to run. */
+    /** Keeps each stream open for {@code time} after its first event, even across runs. */
     public void watchStreamsFor(Duration time) {
         watched = time;
     }
 
-    /** Sets how long responses may take after the last request has left. */
+    /** Sets how long to wait for responses after the last request was sent. */
     public void awaitResponsesFor(Duration time) {
         lateResponses = time;
     }
 
-    /** Lets requests leave up to a millisecond late, which costs much less CPU at a low rate. */
+    /** Allows requests to be sent up to 1 ms late, which saves much CPU at low rates. */
     public void relax() {
         precise = false;
     }
@@ -151,12 +151,12 @@ public final class OpenLoop implements AutoCloseable {
         }
     }
 
-    /** Gives a request a new connection if none is free, because people do not wait for others. */
+    /** Removes the connection limit: a request gets a new connection if none is idle. */
     public void neverQueue() {
         maxConnections = Integer.MAX_VALUE;
     }
 
-    /** The number of connections that the target closed although it should have kept them. */
+    /** The number of connections that were closed unexpectedly. */
     public int lost() {
         await(0, nothing);
         return lost;
@@ -192,8 +192,8 @@ public final class OpenLoop implements AutoCloseable {
             if (nanos > (precise ? COARSE_NANOS : 0)) {
                 selector.select(key -> ready(key, run), Math.max(1, nanos / 1_000_000 - 1));
             } else if (selector.selectNow(key -> ready(key, run)) == 0 && nanos > 0) {
-                // The selector waits at least a millisecond, which is longer than many responses
-                // take. If no request is open, only the schedule matters.
+                // Park instead of selecting: the selector waits at least 1 ms, longer than many
+                // responses take. With no request in flight, park until the next is due.
                 LockSupport.parkNanos(run.underWay() ? Math.min(nanos, FINE_NANOS) : nanos);
             }
         } catch (IOException e) {
@@ -202,7 +202,7 @@ public final class OpenLoop implements AutoCloseable {
     }
 
     private void send(DueRequest due, LoadRun run) {
-        // A browser cannot use the connection of a stream again, so each has a new one.
+        // A browser cannot reuse a stream's connection, so each stream opens a new one.
         boolean isStream = due.request().isStream();
         Connection free = isStream ? null : idle.pollFirst();
         if (free == null && !isStream && all.size() - streams.size() >= maxConnections) {
@@ -256,7 +256,7 @@ public final class OpenLoop implements AutoCloseable {
             all.remove(connection);
             sendWaiting(run);
         } else if (due != null && due.request().isStream()) {
-            // It was refused. The next try has a new connection, so kept ones would pile up.
+            // The stream was refused. Close it: retries open new connections, which would pile up.
             connection.close();
             all.remove(connection);
         } else if (waiting.isEmpty() && usedInTurn) {
@@ -295,7 +295,7 @@ public final class OpenLoop implements AutoCloseable {
         }
     }
 
-    /** Counts requests without a response at the end as failed. */
+    /** Counts all requests that are still unanswered at the end as failed. */
     private void abandon(LoadRun run) {
         waiting.addAll(later);
         later.clear();

@@ -9,8 +9,8 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A request of a load. Its bytes are encoded once and kept, so a plan that returns the same
- * instance again costs the generator almost nothing.
+ * A request of a load. Its encoded bytes are cached, so a plan that returns the same instance
+ * repeatedly costs the generator almost nothing.
  */
 public final class PlannedRequest {
     /** A request that accepts this type opens a stream. */
@@ -101,7 +101,7 @@ public final class PlannedRequest {
         return listener;
     }
 
-    /** The encoded request. The result is kept, so a request can be sent to one host only. */
+    /** The encoded request. The result is cached, so a request can be sent to one host only. */
     byte[] bytes(String host) {
         byte[] made = bytes;
         if (made == null) {

@@ -158,7 +158,7 @@ final class ResponseParser {
         boolean isChunk = next == Expecting.CHUNK_SIZE;
         hasChunk |= isChunk;
         if (body != null) {
-            // Without the line end behind a chunk.
+            // Leave out the CRLF after a chunk.
             byte[] kept = new byte[(int) Math.clamp(left - (isChunk ? 2 : 0), 0, some)];
             bytes.get(bytes.position(), kept);
             body.writeBytes(kept);
@@ -179,7 +179,7 @@ final class ResponseParser {
                 lineLength = 0;
                 expecting = Expecting.TRAILER;
             } else {
-                left += 2; // the line end behind the chunk
+                left += 2; // the CRLF after the chunk
                 expecting = Expecting.CHUNK;
             }
         } else if (digit >= 0 && lineLength >= 0) {

@@ -30,7 +30,7 @@ public record CpuTime(Map<String, Long> nanos) {
         return new CpuTime(nanos);
     }
 
-    /** The same without the just-in-time compilers, which a service soon stops needing. */
+    /** Like {@link #of}, without the JIT compilers, which go idle once a service is warm. */
     public static CpuTime withoutCompilers(Map<String, Long> pids) {
         Map<String, Long> nanos = new TreeMap<>(of(pids).nanos);
         pids.forEach((name, pid) ->

@@ -6,8 +6,8 @@ import java.io.UncheckedIOException;
 import java.nio.file.Path;
 
 /**
- * The most heap that another JVM on this machine had in use after a full collection. Each sample
- * pauses that JVM, so times must be measured apart.
+ * The peak heap use of another local JVM after full collections. Each sample pauses that JVM, so do
+ * not measure times while sampling.
  */
 public final class LiveHeap {
     private static final Path JCMD = Path.of(System.getProperty("java.home"), "bin", "jcmd");

@@ -35,7 +35,7 @@ public record MachineTicks(long all, long busy, long waiting, long stolen) {
     static MachineTicks parse(List<String> stat) {
         String[] words = stat.getFirst().trim().split("\\s+", -1);
         long all = 0;
-        // user, nice, system, idle, iowait, irq, softirq, steal; guests are in user already
+        // Fields: user, nice, system, idle, iowait, irq, softirq, steal. User includes guests.
         for (int i = 1; i <= STEAL; i++) {
             all += Long.parseLong(words[i]);
         }

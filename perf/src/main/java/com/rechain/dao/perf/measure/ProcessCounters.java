@@ -17,7 +17,7 @@ public record ProcessCounters(long pid) {
         try {
             return figures();
         } catch (NoSuchFileException _) {
-            // The process has ended, like a load tool before the last reading.
+            // The process has ended; a load tool does so before the last reading.
             return Map.of();
         }
     }
@@ -34,7 +34,7 @@ public record ProcessCounters(long pid) {
             switch (words[0]) {
                 case "nr_periods" -> figures.put("quotaPeriods", value);
                 case "nr_throttled" -> figures.put("throttledPeriods", value);
-                // Version 1 counts nanoseconds, version 2 microseconds.
+                // cgroup v1 counts nanoseconds, v2 microseconds.
                 case "throttled_time" -> figures.put("throttledMillis", value / 1e6);
                 case "throttled_usec" -> figures.put("throttledMillis", value / 1e3);
                 default -> {

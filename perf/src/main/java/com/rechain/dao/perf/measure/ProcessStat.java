@@ -6,9 +6,8 @@ import java.nio.file.Path;
 
 /**
  * The kernel's counters of a process, including all its threads.
- *
  * @param ticks CPU time, in hundredths of a second
- * @param endedChildrenTicks the same of its child processes that have ended
+ * @param endedChildrenTicks CPU time of its terminated child processes, in the same unit
  */
 public record ProcessStat(long ticks, long endedChildrenTicks, long threads, long residentBytes) {
     private static final int USER_TICKS = 11;

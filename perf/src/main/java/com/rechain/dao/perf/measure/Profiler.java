@@ -23,10 +23,9 @@ public final class Profiler implements AutoCloseable {
     }
 
     /**
-     * Starts profiling; ends when closed.
-     *
-     * @param pids by name; processes that are no JVM are skipped
-     * @param folder gets {@code <row>-<name>.html} and {@code .collapsed}
+     * Starts profiling; closing the result stops it and writes the files.
+     * @param pids process ids by name; processes that are not JVMs are skipped
+     * @param folder where {@code <row>-<name>.html} and {@code .collapsed} are written
      */
     public static Profiler start(Map<String, Long> pids, Path folder, String row)
             throws IOException {

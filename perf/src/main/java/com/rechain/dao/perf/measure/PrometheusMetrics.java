@@ -28,7 +28,7 @@ public record PrometheusMetrics(Map<String, Double> series) {
         series = Map.copyOf(series);
     }
 
-    /** Reads them from the management address of a process. */
+    /** Fetches the metrics from the management URL of a process. */
     public static PrometheusMetrics of(URI management) throws IOException, InterruptedException {
         HttpRequest request =
                 HttpRequest.newBuilder(management.resolve("/q/metrics")).timeout(TIMEOUT).build();

@@ -5,8 +5,8 @@ import java.time.temporal.ChronoUnit;
 import java.util.function.Supplier;
 
 /**
- * Repeats a load until hardly anything is compiled any more. CPU time of the compilers at the start
- * says nothing about a service that runs for weeks.
+ * Repeats a load until the JIT compilers are nearly idle. Their CPU time after a start is not
+ * representative of a service that runs for weeks.
  */
 public final class WarmUp {
     private static final int MAX_ROUNDS = 20;
@@ -31,7 +31,7 @@ public final class WarmUp {
         until(used, ChronoUnit.FOREVER.getDuration(), round);
     }
 
-    /** The same, but no further round begins after {@code limit}. */
+    /** Like {@link #until(Supplier, Round)}, but starts no new round after {@code limit}. */
     public static <X extends Exception> void until(
             Supplier<CompilerTime> used, Duration limit, Round<X> round) throws X {
         long began = System.nanoTime();

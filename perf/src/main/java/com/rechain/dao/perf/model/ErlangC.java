@@ -34,7 +34,7 @@ public record ErlangC(int servers, double load) {
         return blocked / (1 - utilisation() * (1 - blocked));
     }
 
-    /** The mean wait in service times; infinite if the servers cannot keep up. */
+    /** The mean wait as a multiple of the service time; infinite if the servers are overloaded. */
     public double meanWait() {
         return utilisation() >= 1
                 ? Double.POSITIVE_INFINITY

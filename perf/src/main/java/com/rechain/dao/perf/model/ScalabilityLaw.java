@@ -6,10 +6,9 @@ import java.util.List;
  * The universal scalability law: the throughput of {@code n} parallel requests (or instances) that
  * queue for a shared resource and exchange data with each other. N. J. Gunther, Guerrilla Capacity
  * Planning (2007), ch. 4-6.
- *
- * @param alone throughput of one, per second
+ * @param alone throughput per second for {@code n = 1}
  * @param contention share of the work that cannot run in parallel
- * @param coherence cost of the exchange within each pair
+ * @param coherence cost of the data exchange between each pair
  */
 public record ScalabilityLaw(double alone, double contention, double coherence) {
     /** The smallest number of points for a fit. */
@@ -47,12 +46,12 @@ public record ScalabilityLaw(double alone, double contention, double coherence) 
         return new ScalabilityLaw(1 / found[0], found[1] / found[0], found[2] / found[0]);
     }
 
-    /** The throughput of {@code n} in parallel, per second. */
+    /** The throughput per second at concurrency {@code n}. */
     public double perSecond(double n) {
         return alone * n / (1 + contention * (n - 1) + coherence * n * (n - 1));
     }
 
-    /** The number in parallel with the highest throughput; infinite if throughput never falls. */
+    /** The concurrency with the highest throughput; infinite if throughput never falls. */
     public double peak() {
         return coherence == 0
                 ? Double.POSITIVE_INFINITY

@@ -25,8 +25,8 @@ import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Reads all sources of a platform once a second until it is closed, and once more then, and writes
- * them to {@link Timeline#FILE}.
+ * Reads all metric sources of a platform once a second, and a last time on close, and writes the
+ * values to {@link Timeline#FILE}.
  */
 public final class Observer implements AutoCloseable {
     private static final ObjectMapper JSON = new ObjectMapper();
@@ -63,7 +63,7 @@ public final class Observer implements AutoCloseable {
         return new ObservationWindow(Timeline.read(folder));
     }
 
-    /** Adds a process. */
+    /** Adds a process to the observed sources. */
     public void watch(String name, long pid) {
         watch(MetricSource.ofProcess(name, pid));
     }
@@ -107,7 +107,7 @@ public final class Observer implements AutoCloseable {
                 Thread.currentThread().interrupt();
                 return;
             } catch (IOException | RuntimeException e) {
-                // A source that fails is noted; the others are still read.
+                // Record the failure of a source, and go on with the others.
                 second.withArray("/unseen").add(source.name() + ": " + e.getMessage());
             }
         }

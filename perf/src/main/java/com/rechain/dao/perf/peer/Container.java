@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.locks.LockSupport;
 
-/** A container with one service, on this machine's network and as small as in production. */
+/** A Docker container with one service, on the host network and with production's limits. */
 public final class Container implements AutoCloseable {
     private static final Duration LIMIT = Duration.ofMinutes(2);
     private static final long ASK_EVERY_NANOS = 5_000_000;

@@ -50,7 +50,7 @@ public final class CpuShares implements AutoCloseable {
         Files.writeString(group.resolve(PROCESSES), Long.toString(pid));
     }
 
-    /** Frees the processes, and removes their cgroups. */
+    /** Moves the processes back to the root cgroup, and removes their cgroups. */
     @Override
     public void close() throws IOException {
         for (Path group : groups) {

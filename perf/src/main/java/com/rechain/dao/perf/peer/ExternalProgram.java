@@ -25,7 +25,7 @@ public enum ExternalProgram {
         this.source = source;
     }
 
-    /** The path of the program. */
+    /** The path of the program; empty if it is not installed. */
     public Optional<Path> find() {
         String path = System.getenv().getOrDefault("PATH", "") + File.pathSeparator + "/usr/sbin";
         for (String folder : path.split(File.pathSeparator, -1)) {

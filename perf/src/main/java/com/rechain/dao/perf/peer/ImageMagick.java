@@ -15,7 +15,7 @@ import java.util.function.Supplier;
 import org.HdrHistogram.Histogram;
 
 /**
- * Does with ImageMagick what media-service does with a picture: decodes it, turns it upright,
+ * Processes a picture with ImageMagick the way media-service does: decodes it, turns it upright,
  * shrinks it to three widths, and encodes each as WebP and JPEG without metadata. ImageMagick uses
  * all processors.
  */
@@ -54,7 +54,7 @@ public final class ImageMagick {
         return new ImageMagick(program, Files.createDirectories(folder).toAbsolutePath());
     }
 
-    /** Other programs have the name {@code convert} too, for example that of GraphicsMagick. */
+    /** The version text, needed because GraphicsMagick and others also install {@code convert}. */
     private static String version(Path program) throws IOException {
         Process process =
                 new ProcessBuilder(program.toString(), "-version")
@@ -89,7 +89,7 @@ public final class ImageMagick {
         List<String> command = new ArrayList<>(List.of(program.toString(), RECEIVED));
         command.addAll(SETTINGS);
         for (int width : WIDTHS) {
-            // The sign keeps pictures that are smaller as they are.
+            // The ">" prevents smaller pictures from being enlarged.
             command.addAll(List.of("-resize", width + "x>"));
             command.addAll(List.of("-write", width + ".webp", "-write", width + ".jpeg"));
         }

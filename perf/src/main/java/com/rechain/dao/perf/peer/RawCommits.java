@@ -15,9 +15,8 @@ import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * Measures how many durable commits the database manages without our services: each connection
- * inserts a row of a ballot's size and commits, again and again, with the settings of the
- * platform's own server.
+ * Measures the database's rate of durable commits without our services, as a baseline. Each
+ * connection repeatedly inserts and commits a row of a ballot's size on the platform's own server.
  */
 public final class RawCommits {
     private static final String CREATE =

@@ -27,7 +27,7 @@ public final class RawHashes {
         return measure(duration, Duration.ZERO);
     }
 
-    /** The same, starting a hash every {@code every}. */
+    /** Hashes for {@code duration}, starting one hash per interval {@code every}. */
     public Histogram measure(Duration duration, Duration every) {
         Histogram latency = new Histogram(60_000_000, 3);
         byte[] salt = new byte[16];

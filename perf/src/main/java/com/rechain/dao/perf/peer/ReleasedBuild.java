@@ -11,9 +11,8 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 /**
- * A checkout of the last release with its services built and trained, as a peer of today's.
- *
- * @param caches its own AOT caches, which today's devstack would look for under other names
+ * A built checkout of the last release, as the baseline for the current build.
+ * @param caches its AOT cache files, which the current devstack would look for under other names
  */
 public record ReleasedBuild(Path folder, Map<ServiceName, Path> caches) {
     /** The commit of the release. */
@@ -22,9 +21,8 @@ public record ReleasedBuild(Path folder, Map<ServiceName, Path> caches) {
     private static final String FOLDER = "DAO_PERF_RELEASED";
 
     /**
-     * The checkout that the environment names.
-     *
-     * @throws MissingToolException when there is none, or it is not trained
+     * The checkout that {@code DAO_PERF_RELEASED} names.
+     * @throws MissingToolException when there is none, or it has no AOT caches
      */
     public static ReleasedBuild require() throws MissingToolException, IOException {
         String folder = System.getenv(FOLDER);
@@ -56,7 +54,7 @@ public record ReleasedBuild(Path folder, Map<ServiceName, Path> caches) {
         return new ReleasedBuild(folder, caches);
     }
 
-    /** Lets the services run with their own caches. */
+    /** Changes the settings so that the services use the release's AOT caches. */
     public FleetSettings asReleased(FleetSettings settings) {
         FleetSettings changed = settings;
 

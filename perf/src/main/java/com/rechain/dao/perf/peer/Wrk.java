@@ -9,8 +9,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * The load generator wrk. It measures what an open loop cannot: the throughput of a target that
- * always has work. In this closed loop latencies mean nothing, so they are not read.
+ * Runs the load generator wrk, which measures the throughput of a saturated target. It is a closed
+ * loop, so its latencies are meaningless and are not read.
  */
 public final class Wrk {
     private static final Pattern RATE = Pattern.compile("Requests/sec:\\s+([0-9.]+)");

@@ -1,6 +1,6 @@
 /**
- * What the benchmarks compare with: nginx, ImageMagick, bare commits and bare password hashes; and
- * the programs that they need.
+ * The baselines ("peers") of the benchmarks: nginx, ImageMagick, bare commits and bare password
+ * hashes. Also finds the external programs that they need.
  */
 @NullMarked
 package com.rechain.dao.perf.peer;

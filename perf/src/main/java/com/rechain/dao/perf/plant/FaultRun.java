@@ -45,10 +45,7 @@ final class FaultRun {
         this.results = results;
     }
 
-    /**
-     * The platform with warm services and without a fault in their settings; restarts them if
-     * needed.
-     */
+    /** Returns the platform, after restarting it with fault-free settings if necessary. */
     TemporaryPlatform healthy() {
         if (!isHealthy) {
             restart(UnaryOperator.identity());
@@ -85,7 +82,7 @@ final class FaultRun {
 
     private void restart(UnaryOperator<FleetSettings> change) {
         isHealthy = false;
-        // With the first compiler alone, a service reaches its full speed within seconds.
+        // With only the C1 compiler, a service reaches its full speed within seconds.
         platform.restart(plain -> change.apply(plain.forShortRun()));
         // Compilation in the healthy run would hide the effect of a fault.
         WarmUp.until(() -> CompilerTime.of(pids()), () -> load(WARM_UP_ROUND));

@@ -76,7 +76,7 @@ enum InjectedFault {
                             PROPOSAL_SERVICE, Map.of("DAO_PROPOSAL_CACHE_MAXIMUM_BYTES", "1"));
             case TTL_ZERO -> {
                 start.configured(PROPOSAL_SERVICE, Map.of("DAO_PROPOSAL_CACHE_TTL", "PT0.001S"));
-                // Older entries keep their lifetime, and would hide the fault.
+                // Flush the caches: older entries keep their TTL and would hide the fault.
                 yield ServerFaults.emptyCaches(start.platform());
             }
             case NETWORK_DELAY -> start.slowNetwork(Duration.ofMillis(8));

@@ -1,6 +1,6 @@
 /**
- * {@code ./dao perf plant}: injects faults into a platform of its own, and checks that the
- * diagnosis names each.
+ * {@code ./dao perf plant}: injects faults into a temporary platform, and checks that the diagnosis
+ * names each.
  */
 @NullMarked
 package com.rechain.dao.perf.plant;

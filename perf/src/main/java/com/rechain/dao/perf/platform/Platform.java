@@ -7,12 +7,12 @@ import java.sql.SQLException;
 import java.util.Map;
 import java.util.Optional;
 
-/** A platform, with every address that a command needs. */
+/** The addresses and connections of a running platform, for the perf commands. */
 public interface Platform extends AutoCloseable {
-    /** The address of its public API. */
+    /** The base URL of the public API. */
     URI gateway();
 
-    /** The management address of every service instance, by instance name. */
+    /** The management URL of every service instance, by instance name. */
     Map<String, URI> management();
 
     /** The ids of its processes by name; empty if they run on another machine. */
@@ -24,7 +24,7 @@ public interface Platform extends AutoCloseable {
     /** Connects to the replica in the same way; empty if its address is unknown. */
     Optional<Connection> replica() throws SQLException;
 
-    /** The address of Kafka. */
+    /** Kafka's bootstrap servers. */
     String kafka();
 
     /** The address of Redis, as {@code host:port}. */

@@ -14,8 +14,7 @@ public final class Platforms {
     private Platforms() {}
 
     /**
-     * Starts a temporary platform if {@code url} is empty, otherwise uses the one at that address.
-     *
+     * Starts a temporary platform if {@code url} is empty, otherwise uses the one at that URL.
      * @param change adapts the settings of a temporary platform
      */
     public static Platform open(Path root, String url, UnaryOperator<FleetSettings> change) {
@@ -42,7 +41,7 @@ public final class Platforms {
                 return gateway;
             }
         } catch (IllegalArgumentException _) {
-            // Reported below, like every other wrong address.
+            // Reported below, like every other invalid URL.
         }
         throw new UsageException(
                 "--url takes an address such as http://127.0.0.1:8080, not %s.".formatted(url));

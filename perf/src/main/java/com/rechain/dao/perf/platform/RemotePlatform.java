@@ -10,8 +10,8 @@ import java.util.Optional;
 import java.util.Properties;
 
 /**
- * A platform that was not started here. Environment variables name its databases, broker, cache and
- * metrics: the gateway alone cannot show whether acknowledged writes are stored.
+ * A platform that runs elsewhere. Environment variables give the addresses of its database, Kafka,
+ * Redis and metrics, because the gateway alone cannot show whether acknowledged writes are stored.
  */
 final class RemotePlatform implements Platform {
     private static final String DATABASE = "DAO_PERF_DATABASE";
@@ -85,7 +85,7 @@ final class RemotePlatform implements Platform {
 
     @Override
     public void close() {
-        // Other users need it: leave it running.
+        // This command did not start the platform, so leave it running.
     }
 
     private String value(String name) {

@@ -14,9 +14,7 @@ import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
-/**
- * The platform that {@code ./dao up} has started in this repository. It keeps running afterwards.
- */
+/** The platform that {@code ./dao up} has started in this repository; never stopped here. */
 final class RunningPlatform implements LocalPlatform {
     private final URI gateway;
     private final Workspace workspace;

@@ -47,9 +47,7 @@ public final class Space {
         return create(anonymous, slug, Map.of("name", name));
     }
 
-    /**
-     * Creates the community of a token with its delegations, and waits until its holders are found.
-     */
+    /** Creates the space of an ERC-20 token, and waits until the token's holders are indexed. */
     public static Space ofToken(ApiClient anonymous, String slug, DemoToken token) {
         Map<String, ?> rule =
                 Map.of(
@@ -96,7 +94,7 @@ public final class Space {
                 number -> join(SignedIn.register(anonymous, handle(slug, number), PASSWORD)));
     }
 
-    /** Lets people join who are registered. */
+    /** Adds already registered people to the space. */
     public void join(List<SignedIn> people) {
         Parallel.map(people, this::join);
     }
@@ -111,7 +109,7 @@ public final class Space {
         return "{\"email\":\"%s@example.org\",\"password\":\"%s\"}".formatted(handle, PASSWORD);
     }
 
-    /** A draft of a vote that outlasts every load. The caller may change its fields. */
+    /** A draft of a vote that stays open longer than any load. The map is mutable. */
     public Map<String, Object> draft(String title) {
         Map<String, Object> draft = new HashMap<>();
         draft.put("spaceId", id);
@@ -144,7 +142,7 @@ public final class Space {
         return proposals;
     }
 
-    /** Writes and publishes a proposal, without waiting for its vote. */
+    /** Creates and publishes a proposal, without waiting for its vote to open. */
     public static UUID publish(ApiClient author, Object draft) {
         String id = author.post("/api/v1/proposals", draft).orFail().text("id");
         author.post("/api/v1/proposals/" + id + "/publish", Map.of()).orFail();

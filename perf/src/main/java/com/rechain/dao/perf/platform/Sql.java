@@ -32,7 +32,7 @@ public final class Sql {
         T of(ResultSet row) throws SQLException;
     }
 
-    /** Does something with a row or a statement. */
+    /** A callback for a row or a statement that may throw {@link SQLException}. */
     public interface Action<T> {
         void accept(T subject) throws SQLException;
     }
@@ -94,7 +94,7 @@ public final class Sql {
         each(sql, List.of(), reader);
     }
 
-    /** Fetches row by row, so that any number of rows fits in memory. */
+    /** Streams the rows to the reader, so that large results need not fit in memory. */
     public void each(String sql, Collection<?> values, Action<ResultSet> reader) {
         run(
                 sql,

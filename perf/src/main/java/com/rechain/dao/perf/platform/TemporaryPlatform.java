@@ -32,7 +32,7 @@ import java.util.stream.Stream;
  * services can be restarted with other settings, on the same data and ports.
  */
 public final class TemporaryPlatform implements LocalPlatform {
-    /** Longer than any command takes, so that no user has to sign in twice. */
+    /** Access tokens outlive any command, so that no user has to sign in twice. */
     private static final String TOKEN_LIFETIME = "PT6H";
 
     private static final Duration START_LIMIT = Duration.ofMinutes(2);
@@ -46,7 +46,7 @@ public final class TemporaryPlatform implements LocalPlatform {
     private final Thread closing;
     private Fleet fleet;
 
-    /** Changes the usual settings. The backing servers do not run yet. */
+    /** Derives the settings from the defaults. Called before the backing servers start. */
     @FunctionalInterface
     public interface Settings {
         FleetSettings of(FleetSettings usual, EmbeddedBacking backing);
@@ -70,17 +70,16 @@ public final class TemporaryPlatform implements LocalPlatform {
     }
 
     /**
-     * Starts one with the services that are built in the repository at {@code root}.
-     *
+     * Starts a platform with the services that are built in the repository at {@code root}.
      * @param name prefix of the folder that holds its data
-     * @param settings changes to the usual settings
+     * @param settings changes to the default settings
      */
     public static TemporaryPlatform start(
             Path root, String name, UnaryOperator<FleetSettings> settings, Progress progress) {
         return launch(root, name, (usual, _) -> settings.apply(usual), progress);
     }
 
-    /** The same with settings that depend on the addresses of the backing servers. */
+    /** Starts a platform whose settings depend on the addresses of the backing servers. */
     public static TemporaryPlatform start(Path root, String name, Settings settings) {
         return launch(root, name, settings, SILENT);
     }
@@ -104,13 +103,13 @@ public final class TemporaryPlatform implements LocalPlatform {
         return platform;
     }
 
-    /** The same without progress messages. */
+    /** Starts a platform without progress messages. */
     public static TemporaryPlatform start(
             Path root, String name, UnaryOperator<FleetSettings> settings) {
         return start(root, name, settings, SILENT);
     }
 
-    /** Restarts the services with {@code change} applied to their first settings. */
+    /** Restarts the services with {@code change} applied to their original settings. */
     public synchronized void restart(UnaryOperator<FleetSettings> change) {
         fleet.close();
         fleet = Fleet.of(backing, change.apply(settings));
@@ -131,7 +130,7 @@ public final class TemporaryPlatform implements LocalPlatform {
         return fleet.of(service).getFirst();
     }
 
-    /** The address of the first instance of a service. */
+    /** The URL of the first instance of a service. */
     public URI service(ServiceName service) {
         return URI.create(instance(service).url());
     }
@@ -144,8 +143,7 @@ public final class TemporaryPlatform implements LocalPlatform {
     /**
      * Starts one more instance of a service, like an autoscaler; the gateway does not use it.
      * Returns when it is ready. The caller stops it.
-     *
-     * @param change to the settings of the other instances
+     * @param change applied to the platform's settings for this instance only
      */
     public ServiceInstance startAnother(ServiceName service, UnaryOperator<FleetSettings> change) {
         ServiceInstance another = fleet.another(service, change.apply(settings));
@@ -222,10 +220,7 @@ public final class TemporaryPlatform implements LocalPlatform {
         tidying.run();
     }
 
-    /**
-     * Ports stay the same at every start, because proxies in front of an instance must know them
-     * before.
-     */
+    /** Keeps ports the same across restarts, because proxies need to know them in advance. */
     private static PortPlan keptPorts() {
         Map<String, InstancePorts> known = new ConcurrentHashMap<>();
         PortPlan free = PortPlan.free();

@@ -10,7 +10,7 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/** A pool with a fixed number of connections. Callers wait for one as long as the services do. */
+/** A fixed-size connection pool with the same acquisition timeout as the services' pools. */
 final class Pool implements AutoCloseable {
     private static final long MAX_WAIT_MILLIS = 250;
 

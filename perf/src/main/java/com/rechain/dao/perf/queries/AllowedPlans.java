@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/** Accepted exemptions from the rules for plans, each with its reason. */
+/** Exemptions from the checks of query plans, each with its reason. */
 final class AllowedPlans {
     private final List<Exemption> exemptions;
     private final Set<Exemption> used = new HashSet<>();
@@ -23,9 +23,8 @@ final class AllowedPlans {
 
     /**
      * An exemption.
-     *
-     * @param statement part of the shape of the statements that are exempt
-     * @param finding beginning of the finding that is accepted
+     * @param statement a substring of the shape of the exempt statements
+     * @param finding a prefix of the accepted finding
      */
     record Exemption(String statement, String finding, String because) {}
 
@@ -69,7 +68,7 @@ final class AllowedPlans {
         }
     }
 
-    /** The reason why this finding is accepted; empty if it is not. */
+    /** The reason why this finding is accepted, or empty. Marks the exemption as used. */
     Optional<String> reason(RecordedStatement statement, String finding) {
         Optional<Exemption> exemption =
                 exemptions.stream()

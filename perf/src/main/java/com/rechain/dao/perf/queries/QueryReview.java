@@ -102,7 +102,7 @@ public final class QueryReview {
         }
     }
 
-    /** Lists indexes that no plan used and that enforce no constraint. */
+    /** Prints the indexes that no plan used and that enforce no constraint. */
     private void unused(SchemaSamples samples, TreeSet<String> used) {
         for (Index index : samples.indexes()) {
             if (!index.unique()

@@ -4,9 +4,8 @@ import java.util.List;
 import java.util.Locale;
 
 /**
- * A statement that an integration test recorded.
- *
- * @param shape identifies the statement: lists of any length are shortened to one element
+ * An SQL statement that an integration test recorded.
+ * @param shape the normalised SQL that identifies it, with lists shortened to one element
  * @param site the class that sends it
  * @param parameters values from the test, as {@code kind:value}
  */

@@ -54,7 +54,7 @@ final class StatementRun {
         }
     }
 
-    /** Lets the server only check a statement that would need new rows to run. */
+    /** Has the server only parse a statement, for inserts that would need new rows to run. */
     void prepare(RecordedStatement recorded) throws SQLException {
         try (PreparedStatement text = connection.prepareStatement("SET @tried = ?");
                 Statement server = connection.createStatement()) {

@@ -54,7 +54,7 @@ public final class RecordedRequests {
         return requests;
     }
 
-    /** When the first request was sent, in milliseconds since 1970. */
+    /** When the first request was sent, in epoch milliseconds. */
     public long begin() {
         return begin;
     }

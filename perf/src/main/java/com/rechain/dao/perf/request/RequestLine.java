@@ -1,16 +1,14 @@
 package com.rechain.dao.perf.request;
 
 /**
- * A request as a load tool recorded it, one line with fields separated by tabs.
- *
- * @param sentAt milliseconds since 1970
+ * A request as a load tool recorded it: one line with fields separated by tabs.
+ * @param sentAt epoch milliseconds
  * @param micros time until the end of the response
- * @param status of the response; 0 if there was none
+ * @param status the HTTP status; 0 if there was no response
  * @param step kind of request, such as {@code vote}
- * @param id of the account, proposal or file, or proposal and voter separated by a slash
- * @param key the Idempotency-Key it carried
- * @param content the handle, title or choice to be written, or name and length of a file separated
- *     by a slash
+ * @param id the id of the account, proposal or file, or {@code proposal/voter} for a ballot
+ * @param key the request's Idempotency-Key
+ * @param content the handle, title or choice to be written, or {@code name/length} for a file
  */
 public record RequestLine(
         long sentAt, long micros, int status, String step, String id, String key, String content) {

@@ -2,10 +2,7 @@ package com.rechain.dao.perf.scenario;
 
 import java.util.List;
 
-/**
- * One load test: a scenario with a type of load, at a scale. Variables and result files call it a
- * cell.
- */
+/** One load test: a scenario with a type of load, at a scale. Also called a "cell". */
 public record LoadCase(
         TestType type,
         Scenario scenario,
@@ -26,12 +23,12 @@ public record LoadCase(
         return phases.stream().mapToInt(Phase::seconds).sum();
     }
 
-    /** The number of requests of the leading step in the whole test. */
+    /** The planned number of requests of the scenario's main step in the whole test. */
     public double intended() {
         return phases.stream().mapToDouble(Phase::intended).sum();
     }
 
-    /** The number of those requests in the {@code second}-th second, from 0. */
+    /** The planned number of main-step requests in one second, counted from 0. */
     public double intendedIn(int second) {
         double due = 0;
         double begin = second;

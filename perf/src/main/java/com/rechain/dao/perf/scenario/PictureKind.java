@@ -5,7 +5,7 @@ import java.util.Locale;
 
 /** The kind of picture that members upload. */
 public enum PictureKind {
-    /** What the web app makes of a photograph before it sends it. */
+    /** A photograph as the web app sends it, after scaling it down. */
     @JsonProperty("shrunken")
     SHRUNKEN(0.75),
     /** A photograph with 12 megapixels, as phones store it. */
@@ -22,7 +22,7 @@ public enum PictureKind {
         return name().toLowerCase(Locale.ROOT);
     }
 
-    /** How large such a picture is, about. */
+    /** The approximate size of such a picture. */
     double megabytes() {
         return megabytes;
     }

@@ -2,9 +2,7 @@ package com.rechain.dao.perf.scenario;
 
 import java.util.Map;
 
-/**
- * What readers request: the weight of each kind of read, and Zipf's exponent over the proposals.
- */
+/** The mix of reads: the weight of each kind, and the Zipf exponent for choosing proposals. */
 public record ReadMix(Map<String, Integer> mix, double zipf, int pageSize) {
     public ReadMix {
         mix = Map.copyOf(mix);

@@ -5,13 +5,13 @@ import java.util.Locale;
 
 /** The size of a test. */
 public enum Scale {
-    /** Takes seconds; shows whether it works. */
+    /** Takes seconds, and only checks that the test works. */
     @JsonProperty("ci")
     CI,
     /** Takes half a minute, on the machine that also generates the load. */
     @JsonProperty("local")
     LOCAL,
-    /** The rates and sizes that the goals are about. */
+    /** The full rates and sizes, for which the goals are set. */
     @JsonProperty("full")
     FULL;
 

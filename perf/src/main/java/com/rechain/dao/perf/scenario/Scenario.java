@@ -7,18 +7,18 @@ import java.util.Locale;
 public enum Scenario {
     @JsonProperty("registration")
     REGISTRATION("register"),
-    /** Writes a draft and publishes it; only the first of the two requests counts for the rate. */
+    /** Creates a draft and publishes it; only the first request counts towards the rate. */
     @JsonProperty("proposal")
     PROPOSAL("draft"),
     @JsonProperty("voting")
     VOTING("vote"),
-    /** Reads of every kind; each counts for the rate. */
+    /** Reads of every kind; each counts towards the rate. */
     @JsonProperty("retrieval")
     RETRIEVAL(""),
     /** Members upload pictures, each a different one. */
     @JsonProperty("upload")
     UPLOAD("upload"),
-    /** Signed-in people open pages with the requests of the web app. Each whole page counts. */
+    /** Signed-in people open pages with the web app's requests. The rate counts whole pages. */
     @JsonProperty("visits")
     VISITS("page");
 
@@ -37,7 +37,7 @@ public enum Scenario {
         return this == VOTING || this == VISITS;
     }
 
-    /** Whether requests of this step count for the rate. */
+    /** Whether this is a main step: one whose requests count towards the test's rate. */
     public boolean leads(String step) {
         return leadStep.isEmpty() || leadStep.equals(step);
     }

@@ -13,7 +13,7 @@ record ScenarioFile(
         ReadMix reading,
         Map<Scenario, Map<TestType, Entry>> cells) {
 
-    /** Whether times and resources decide at a scale. */
+    /** Whether latency and resource limits can fail a run at a scale. */
     record Judged(boolean judged) {}
 
     /** A phase with rates as multiples of a test's rate. */

@@ -21,7 +21,7 @@ public final class Scenarios {
     private static final YAMLMapper YAML = new YAMLMapper();
     private static final ObjectMapper JSON = JsonMapper.builder().findAndAddModules().build();
 
-    // The limits of media-service, unless an installation has changed them.
+    // The default storage quotas of media-service.
     private static final int MEGABYTES_PER_PERSON = 200;
     private static final int MEGABYTES_PER_SPACE = 10_000;
 
@@ -67,7 +67,7 @@ public final class Scenarios {
         return new LoadCase(type, scenario, scale, phases, at(entry.data(), scale), entry.goals());
     }
 
-    /** Whether times and resources decide the result of a run at this scale. */
+    /** Whether latency and resource limits can fail a run at this scale. */
     public boolean judged(Scale scale) {
         return at(file.scales(), scale).judged();
     }
@@ -80,7 +80,7 @@ public final class Scenarios {
         return file.reading();
     }
 
-    /** Checks what the schema cannot express. */
+    /** Checks the rules that the JSON schema cannot express; returns the first violation. */
     private Optional<String> firstContradiction() {
         for (TestType type : TestType.values()) {
             for (Scale scale : Scale.values()) {

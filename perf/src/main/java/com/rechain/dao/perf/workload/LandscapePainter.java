@@ -4,8 +4,8 @@ import java.awt.image.BufferedImage;
 import java.util.SplittableRandom;
 
 /**
- * Draws hills under a sky. Each octave of their texture has about as much contrast as the next, as
- * in photographs, so that encoders and decoders have as much to do as with a real one.
+ * Draws hills under a sky. All octaves of the noise texture have similar contrast, as in
+ * photographs, so that encoding and decoding cost as much as for a real photograph.
  */
 final class LandscapePainter {
     private static final int TABLE = 1024;
@@ -39,7 +39,7 @@ final class LandscapePainter {
         }
     }
 
-    /** The same picture for the same seed. */
+    /** Draws a picture; the same seed gives the same picture. */
     static BufferedImage draw(int width, int height, long seed) {
         LandscapePainter landscape = new LandscapePainter(width, height, seed);
         BufferedImage picture = new BufferedImage(width, height, BufferedImage.TYPE_INT_RGB);

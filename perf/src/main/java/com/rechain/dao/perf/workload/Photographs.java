@@ -34,7 +34,7 @@ public final class Photographs {
     private static final int START_OF_IMAGE = 2;
     private static final short PROFILE_MARKER = (short) 0xffe2;
 
-    /** EXIF metadata that says: turn this picture to the right by 90 degrees. */
+    /** An EXIF segment whose orientation tag rotates the picture 90 degrees clockwise. */
     private static final byte[] HELD_UPRIGHT =
             HexFormat.of()
                     .parseHex(
@@ -45,14 +45,14 @@ public final class Photographs {
 
     private Photographs() {}
 
-    /** A JPEG as a phone stores it: 12 megapixels, about 5 MB, lying on its side. */
+    /** A JPEG as a phone stores it: 12 megapixels, about 5 MB, with an EXIF rotation. */
     public static byte[] original(long seed) {
         return with(HELD_UPRIGHT, jpeg(LandscapePainter.draw(WIDTH, HEIGHT, seed), CAMERA_QUALITY));
     }
 
     /**
-     * What the web app sends of the same picture: a JPEG, upright, 2,048 pixels high. Browsers add
-     * a profile that says that its colours are sRGB.
+     * The same picture as the web app sends it: an upright JPEG, 2,048 pixels high, with the sRGB
+     * colour profile that browsers add.
      */
     public static byte[] shrunken(long seed) {
         BufferedImage original = LandscapePainter.draw(WIDTH, HEIGHT, seed);
@@ -71,8 +71,8 @@ public final class Photographs {
     }
 
     /**
-     * The same picture as another file, because the platform stores equal files only once. The
-     * number follows the picture, where decoders do not look.
+     * Appends a number to make the file unique, because the platform deduplicates equal files.
+     * Decoders ignore bytes after the picture's end.
      */
     public static byte[] numbered(byte[] picture, long number) {
         return ByteBuffer.allocate(picture.length + Long.BYTES)

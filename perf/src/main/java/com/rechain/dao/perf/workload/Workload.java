@@ -6,9 +6,9 @@ import java.util.List;
 import java.util.UUID;
 
 /**
- * A space with members, open proposals and a ballot of each member on each, and the requests that
- * run on it: cached reads, reads from the replica, votes and comments, so that every part of the
- * platform is used.
+ * Builds the requests of a workload that uses every part of the platform: cached reads, replica
+ * reads, votes and comments. It runs on a space where every member has voted on every open
+ * proposal. {@code tokens} are the members' access tokens.
  */
 public record Workload(List<String> tokens, UUID space, List<UUID> proposals) {
     private static final int TURNS = 20;
@@ -66,7 +66,7 @@ public record Workload(List<String> tokens, UUID space, List<UUID> proposals) {
                 "{\"choice\":" + (1 + n / TURNS % 3) + "}");
     }
 
-    /** The n-th of all first ballots: one of each member on each proposal. */
+    /** The n-th request of the setup, in which each member votes once on each proposal. */
     PlannedRequest firstBallot(long n) {
         return PlannedRequest.put(
                 "/api/v1/proposals/%s/ballot"

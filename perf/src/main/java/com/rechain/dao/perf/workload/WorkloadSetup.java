@@ -21,7 +21,7 @@ public final class WorkloadSetup {
 
     private WorkloadSetup() {}
 
-    /** Starts a platform for it. */
+    /** Starts a temporary platform with the settings that the workload needs. */
     public static TemporaryPlatform platform(Path root) {
         return TemporaryPlatform.start(
                 root,

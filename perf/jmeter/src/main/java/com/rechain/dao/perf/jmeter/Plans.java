@@ -52,9 +52,7 @@ final class Plans {
                 .tearDownOnlyAfterMainThreadsDone();
     }
 
-    /**
-     * @param signedIn whether the request has a token; an empty header would be refused
-     */
+    /** @param signedIn whether to send an access token; an empty header would be refused */
     private static DslHttpSampler write(String step, String method, boolean signedIn) {
         DslHttpSampler sampler = sampler(step, method).header("Content-Type", "application/json");
         if (signedIn) {
@@ -63,7 +61,7 @@ final class Plans {
         return sampler.header("Idempotency-Key", "${key}").body("${body}");
     }
 
-    /** The file is a text with one character for each byte. */
+    /** The file's content is a string with one character per byte. */
     private static DslHttpSampler upload() {
         return sampler("upload", "POST")
                 .header("Content-Type", "application/octet-stream")

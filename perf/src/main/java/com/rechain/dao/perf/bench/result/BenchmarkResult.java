@@ -4,10 +4,9 @@ import java.util.List;
 
 /**
  * The results of one benchmark.
- *
- * @param peer what it was compared with; empty without a peer
- * @param how how it was measured
- * @param notes additional information
+ * @param what description of the benchmark
+ * @param peer the baseline that it was compared with; empty without one
+ * @param how the method of measurement
  */
 public record BenchmarkResult(
         String name,

@@ -26,7 +26,6 @@ public record Bound(Side side, double value) {
         };
     }
 
-    /** Whether smaller figures are better. */
     @JsonIgnore
     public boolean smallerIsBetter() {
         return side == Side.AT_MOST;

@@ -30,7 +30,7 @@ public record Figure(
         List<Double> cpuMicros,
         List<Double> generatorMicros,
         String reason) {
-    /** The figures without a goal that should rise although they are no rates. */
+    /** Names of figures where higher is better, although they have no goal and are not rates. */
     private static final Set<String> RISING = Set.of("reads that met a cache");
 
     public Figure {
@@ -55,7 +55,7 @@ public record Figure(
         return median(peerRounds);
     }
 
-    /** The figure divided by the peer's, for each round: other load on the machine affects both. */
+    /** The ratio to the peer in each round. Other load on the machine affects both alike. */
     @JsonIgnore
     public List<Double> ratios() {
         List<Double> ratios = new ArrayList<>();
@@ -89,7 +89,7 @@ public record Figure(
         return met ? GoalVerdict.MET : GoalVerdict.MISSED;
     }
 
-    /** Follows the goal. Without one, rates should rise, and times and sizes should fall. */
+    /** Derived from the goal. Without a goal, higher is better for rates and {@link #RISING}. */
     boolean moreIsBetter() {
         Bound bound = goal == null ? ratioGoal : goal;
         return bound == null

@@ -54,7 +54,7 @@ public final class MarkdownPage {
                 figure.verdict().text());
     }
 
-    /** Formats goals. */
+    /** Formats the absolute goal and the ratio goal; returns "-" if there is neither. */
     public static String goal(@Nullable Bound goal, @Nullable Bound ratioGoal, String unit) {
         String own = goal == null ? "" : goal + " " + unit;
         String ratio = ratioGoal == null ? "" : "ratio " + ratioGoal;

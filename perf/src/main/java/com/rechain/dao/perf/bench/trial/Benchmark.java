@@ -1,6 +1,6 @@
 package com.rechain.dao.perf.bench.trial;
 
-/** A benchmark of {@code ./dao bench}, whose command line and results call it a row. */
+/** A benchmark of {@code ./dao bench}. The command line and the results call it a row. */
 public interface Benchmark {
     BenchmarkDeclaration declaration();
 

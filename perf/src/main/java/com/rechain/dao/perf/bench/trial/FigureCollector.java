@@ -43,7 +43,7 @@ public final class FigureCollector {
         of(target).peers.add(peer);
     }
 
-    /** Adds the same figure of a round for both sides; only ours if there is no peer. */
+    /** Adds a round's figure for our side and, unless it is null, for the peer. */
     public <T> void add(Target target, T ours, @Nullable T peer, ToDoubleFunction<T> figure) {
         add(target, figure.applyAsDouble(ours));
         if (peer != null) {
@@ -51,7 +51,7 @@ public final class FigureCollector {
         }
     }
 
-    /** Adds the same figure of two loads, if both count. */
+    /** Adds the same figure of two loads, if both are valid (see {@link #counts}). */
     public void compare(
             Target target,
             MeasuredLoad ours,
@@ -62,7 +62,7 @@ public final class FigureCollector {
         }
     }
 
-    /** Adds the median, the 99th percentile and the cost of a load, if it and the peer's count. */
+    /** Adds p50, p99 and the CPU cost of a load, if both it and the peer's load are valid. */
     public void latency(Target p50, Target p99, MeasuredLoad ours, @Nullable MeasuredLoad peer) {
         if (counts(p99, ours) && (peer == null || counts(p99, peer))) {
             add(p50, ours, peer, load -> load.millis(50));
@@ -72,8 +72,8 @@ public final class FigureCollector {
     }
 
     /**
-     * Whether a load was sent at the intended rate and without failures; if not, {@code target} is
-     * marked as not measured.
+     * Returns whether a load is valid: sent at the intended rate and without failures. If it is
+     * not, marks {@code target} as not measured.
      */
     public boolean counts(Target target, MeasuredLoad load) {
         LoadResult result = load.result();
@@ -113,7 +113,7 @@ public final class FigureCollector {
         }
     }
 
-    /** Adds a note; the same note is kept once. */
+    /** Adds a note, ignoring duplicates. */
     public void note(String note) {
         if (!notes.contains(note)) {
             notes.add(note);

@@ -8,9 +8,9 @@ import java.util.function.LongFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds the highest rate that a target holds: raises the rate until requests fail, fall behind or
- * take too long. The first round starts far below and takes large steps; later rounds start near
- * the last result.
+ * Finds the highest rate that a target sustains ("holds"): raises the rate until requests fail,
+ * fall behind or take too long. The first round starts low and takes large steps; later rounds
+ * start near the last result.
  */
 public final class MaxRateSearch {
     private static final double LARGE_STEP = 1.5;
@@ -48,15 +48,15 @@ public final class MaxRateSearch {
         search = new Search(first);
     }
 
-    /** Tells {@code prepare} before each load how many requests it needs at most. */
+    /** Calls {@code prepare} before each load with the maximum number of its requests. */
     public MaxRateSearch preparedBy(LongConsumer prepare) {
         preparation = prepare;
         return this;
     }
 
     /**
-     * The highest rate held in this round; 0 if none was. The numbers of the requests continue from
-     * earlier rounds.
+     * Runs the search once and returns the highest rate held; 0 if none was. Request numbers
+     * continue from earlier rounds.
      */
     public double highestHeld() {
         best = null;

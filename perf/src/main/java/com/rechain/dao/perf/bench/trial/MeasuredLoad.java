@@ -17,7 +17,7 @@ public record MeasuredLoad(LoadResult result, CpuTime cpu, double busy, double c
         return cpu.microsPer(result.sent());
     }
 
-    /** The same for each process, the most expensive first. */
+    /** CPU time per request of each process, the most expensive first. */
     public String breakdown() {
         return cpu.breakdown(1e3 * Math.max(1, result.sent()));
     }

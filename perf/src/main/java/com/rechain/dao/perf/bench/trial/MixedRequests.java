@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.UUID;
 import java.util.function.LongFunction;
 
-/** The mix of requests that a platform gets: reads, votes, sign-ins and new proposals. */
+/** A typical mix of requests: reads, votes, sign-ins and new proposals. */
 public final class MixedRequests {
     private static final int MEMBERS = 200;
     private static final int PROPOSALS = 200;
@@ -43,9 +43,7 @@ public final class MixedRequests {
         return mix(100);
     }
 
-    /**
-     * The same mix with one sign-in in {@code every} requests, and lists in place of the others.
-     */
+    /** The mix with only one sign-in per {@code every} requests; lists replace the rest. */
     public LongFunction<PlannedRequest> mix(int every) {
         return n -> {
             int of = (int) (n % 100);
@@ -88,7 +86,7 @@ public final class MixedRequests {
         return login(member);
     }
 
-    /** Signs a member in. */
+    /** The request that signs a member in. */
     public static PlannedRequest login(SignedIn member) {
         return PlannedRequest.post("/api/v1/auth/login", Space.credentials(member.handle()))
                 .ofKind("login");

@@ -10,14 +10,14 @@ import com.rechain.dao.services.Schema;
 import java.sql.SQLException;
 import java.util.UUID;
 
-/** Gives every seeded account a session, because checking thousands of passwords takes minutes. */
+/** Inserts a session for every seeded account, because signing them in would take minutes. */
 public final class SeededSessions {
     private static final String SESSIONS =
             """
             INSERT INTO session (id, account_id, user_agent, address, generation, created_at, last_used_at, idle_expires_at, expires_at)
             SELECT id, id, '', '', 1, NOW(), NOW(), NOW() + INTERVAL 1 DAY, NOW() + INTERVAL 1 DAY FROM account\
             """;
-    // The refresh token of a person is the id in hexadecimal, filled up to its length.
+    // An account's refresh token is its id in hexadecimal, padded with zeros.
     private static final String TOKENS =
             """
             INSERT INTO refresh_token (token_hash, session_id, generation, issued_at)

@@ -104,7 +104,7 @@ public final class Trial implements AutoCloseable {
         return start(root, settings);
     }
 
-    /** Starts the last release in place of the last platform; empty and noted if it is missing. */
+    /** Replaces the platform with the last release; adds a note and is empty if it is missing. */
     public Optional<TemporaryPlatform> startReleased() throws IOException {
         try {
             ReleasedBuild release = ReleasedBuild.require();
@@ -130,7 +130,7 @@ public final class Trial implements AutoCloseable {
         return started;
     }
 
-    /** Runs all rounds under observation. */
+    /** Runs all rounds while the observer watches the platform. */
     public void rounds(Round round) throws Exception {
         try (AutoCloseable _ = observer.watch(pids())) {
             for (int number = 1; number <= rounds; number++) {
@@ -167,7 +167,7 @@ public final class Trial implements AutoCloseable {
         }
     }
 
-    /** Repeats the load until hardly anything is compiled any more. */
+    /** Repeats the load until the JIT compilers are nearly idle. */
     public void warmUp(double rate, Duration round, LongFunction<PlannedRequest> plan) {
         WarmUp.until(
                 () -> CompilerTime.of(pids().values()),

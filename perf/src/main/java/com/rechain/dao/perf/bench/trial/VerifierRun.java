@@ -5,9 +5,9 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import java.io.IOException;
 import java.nio.file.Path;
 
-/** Times a program that verifies a file. It must print the verdict that is expected. */
+/** Times a program that verifies a file. Fails unless it prints the expected verdict. */
 public record VerifierRun(Path file, String verdict) {
-    /** The seconds that our jar takes, with a heap of 1 GiB. */
+    /** Runs {@code dao-verify.jar} with a heap of 1 GiB and returns the seconds it took. */
     public double ofOurJar(Path root) throws IOException, InterruptedException {
         return of(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
@@ -18,7 +18,7 @@ public record VerifierRun(Path file, String verdict) {
                 file.toString());
     }
 
-    /** The seconds that a command takes in the folder of the file. */
+    /** Runs a command in the file's folder and returns the seconds it took. */
     public double of(String... command) throws IOException, InterruptedException {
         long began = System.nanoTime();
         Process program =

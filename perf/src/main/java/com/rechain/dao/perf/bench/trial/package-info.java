@@ -1,7 +1,4 @@
-/**
- * What every benchmark uses: its declaration, its rounds, a platform of its own, and requests to
- * send.
- */
+/** Shared parts of all benchmarks: declarations, rounds, a temporary platform, and requests. */
 @NullMarked
 package com.rechain.dao.perf.bench.trial;
 

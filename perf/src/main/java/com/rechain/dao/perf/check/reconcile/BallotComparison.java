@@ -91,7 +91,7 @@ record BallotComparison(Ledger ledger, Mismatches mismatches, List<RequestLine> 
                 .mapToObj(revision -> ballot.pair() + "/" + revision);
     }
 
-    /** The log may also contain events of other runs. */
+    /** Keeps the events of these proposals; the log may also contain events of other runs. */
     private static List<Event> ofThese(List<Event> events, Collection<String> proposals) {
         Set<String> these = Set.copyOf(proposals);
         return events.stream()

@@ -8,8 +8,8 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * Counts the events for each effect. An event may be delivered several times, so only different
- * event ids count.
+ * Counts the events of one type per effect (see {@link Event}). An event may be delivered several
+ * times, so only distinct event ids count.
  */
 record EventCount(String type, Map<String, Set<String>> idsByEffect, long records) {
 

@@ -78,7 +78,7 @@ public final class EventLog {
         return events;
     }
 
-    /** Reads all records since the start, as Kafka has them now. */
+    /** Reads all records from this log's start offsets to the current end of the topics. */
     public void read(Consumer<ConsumerRecord<byte[], byte[]>> reader) {
         try (KafkaConsumer<byte[], byte[]> consumer = new KafkaConsumer<>(settings)) {
             List<TopicPartition> partitions = partitions(consumer);

@@ -3,12 +3,11 @@ package com.rechain.dao.perf.check.reconcile;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A ballot that a voter wanted to cast, with its final answer.
- *
- * @param key its idempotency key. It is also sent as the reason, so that a stored ballot tells its
- *     request
- * @param status 0 if there was no response
- * @param receipt null unless it was acknowledged
+ * A ballot that a voter tried to cast, with the final response.
+ * @param key its idempotency key; also sent as the ballot's reason, to link the stored ballot to
+ * its request
+ * @param status the HTTP status; 0 if there was no response
+ * @param receipt null unless the ballot was acknowledged
  */
 public record Intent(String voter, String key, int choice, int status, @Nullable String receipt) {
     public boolean acknowledged() {

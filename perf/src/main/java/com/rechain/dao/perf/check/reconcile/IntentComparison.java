@@ -7,8 +7,8 @@ import java.util.Map;
 import java.util.stream.Collectors;
 
 /**
- * Compares what voters wanted, who change their votes, with the revisions, ballots, counters,
- * events and log of a closed vote.
+ * Compares the ballots that voters sent, including changed votes, with the revisions, ballots,
+ * counters, events and log of a closed vote.
  */
 public final class IntentComparison {
     private static final List<String> STEPS =
@@ -26,8 +26,7 @@ public final class IntentComparison {
     private IntentComparison() {}
 
     /**
-     * What the comparison has found.
-     *
+     * The result of the comparison.
      * @param lost acknowledged ballots that are not stored as their receipts say
      * @param doubled ballots that are stored more than once
      */

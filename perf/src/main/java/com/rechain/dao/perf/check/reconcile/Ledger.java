@@ -10,7 +10,7 @@ public interface Ledger {
     interface Stored {
         String id();
 
-        /** The text by which a load tool names the write. */
+        /** The text that identifies the write in a load tool's request log. */
         String content();
 
         default boolean readable() {
@@ -38,9 +38,8 @@ public interface Ledger {
     }
 
     /**
-     * One of the ballots that a voter has cast in turn.
-     *
-     * @param logged how often the public log has it
+     * One revision of a voter's ballot.
+     * @param logged how many times it appears in the public log
      */
     record Revision(
             String voter, int revision, String choice, String reason, String receipt, int logged) {}
@@ -50,8 +49,7 @@ public interface Ledger {
 
     /**
      * An uploaded file.
-     *
-     * @param readable whether its row and its content are meant to stay
+     * @param readable whether it is available and its content is not marked for deletion
      */
     record File(String id, String name, long bytes, boolean readable) implements Stored {
         @Override

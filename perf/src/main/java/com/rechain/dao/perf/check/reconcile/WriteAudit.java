@@ -35,7 +35,7 @@ record WriteAudit(String kind, List<RequestLine> writes, Mismatches mismatches) 
         mismatches.checked(kind + "s", stored.size());
     }
 
-    /** Reports each stored key that no write has, or only refused ones. */
+    /** Reports each stored key that was never sent, or was sent only in refused writes. */
     void requireNoOthers(List<String> stored, Function<RequestLine, String> key) {
         Map<String, Boolean> allowed = new HashMap<>();
         writes.forEach(

@@ -9,8 +9,8 @@ import com.rechain.dao.perf.diagnose.cause.Remedy.Recommendation;
 import java.util.List;
 
 /**
- * What can make a run slow: the type of issue, remedies in order of preference, and an experiment
- * that confirms it.
+ * A cause of slowness, with its type, remedies in order of preference, and an experiment that
+ * confirms it.
  */
 public enum Cause {
     CPU_QUOTA(
@@ -169,7 +169,6 @@ public enum Cause {
         return title;
     }
 
-    /** The experiment that confirms the cause. */
     public String experiment() {
         return experiment;
     }

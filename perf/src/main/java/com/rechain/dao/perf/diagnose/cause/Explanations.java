@@ -8,9 +8,9 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Which causes explain which others. A throttled process is slow in everything, so everything it
- * waits for looks slow too; a cache without hits causes more statements; and so on. The relation
- * has no cycles, so at least one finding always remains.
+ * Maps each cause to the findings that it explains. For example, a throttled process makes its
+ * dependencies look slow too, and a cache without hits causes more statements. The relation has no
+ * cycles, so at least one finding always remains.
  */
 public final class Explanations {
     private static final Map<Cause, Set<Cause>> EXPLAINED = new EnumMap<>(Cause.class);

@@ -30,6 +30,6 @@ public enum Remedy {
         return new Recommendation(this, what);
     }
 
-    /** What to do, and the remedy it belongs to. */
+    /** A concrete action, and the kind of remedy it belongs to. */
     public record Recommendation(Remedy remedy, String what) {}
 }

@@ -33,7 +33,7 @@ record DatabaseFigures(ObservationWindow window, double requests) {
         }
     }
 
-    /** Rows read from a table without any of its indexes. */
+    /** Adds the rows read per request from each table: in total, and without an index. */
     private void scans(String server, Map<String, Double> figures) {
         for (String table : window.labels(server, "table_rows_read", "table")) {
             double read = window.delta(server, "table_rows_read", "table=" + table);

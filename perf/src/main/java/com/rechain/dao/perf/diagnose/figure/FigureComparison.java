@@ -14,9 +14,9 @@ public record FigureComparison(Figures run, Figures healthy) {
     }
 
     /**
-     * Whether a figure is at least {@code times} the healthy one and {@code least} above it. Both
-     * conditions are needed: a multiple of almost nothing is still almost nothing, and a small
-     * difference is noise.
+     * Whether a figure is at least {@code times} the healthy one and exceeds it by {@code least}.
+     * The factor alone would flag tiny figures, and the difference alone would flag noise in large
+     * ones.
      */
     public boolean grew(String name, double times, double least) {
         return now(name) >= times * healthy(name) && now(name) - healthy(name) >= least;

@@ -73,7 +73,7 @@ public final class FigureSheet {
         new CacheFigures(window, service).into(figures);
     }
 
-    /** The time that the gateway waits for a service beyond the service's own response time. */
+    /** Adds the time that the gateway waits for a service beyond the service's response time. */
     private void hop(String service) {
         String label = "service=" + service;
         double attempts = of("gateway").sum("dao_gateway_attempts_seconds_count", label);

@@ -12,7 +12,7 @@ import java.util.TreeMap;
 
 /** The figures of a run by name, such as {@code voting-service.cpu_us}. */
 public final class Figures {
-    /** For when there is no healthy run. */
+    /** Empty figures, used when there is no healthy run to compare with. */
     public static final Figures NONE = new Figures(Map.of());
 
     private final SortedMap<String, Double> values;

@@ -6,8 +6,9 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Fits the scalability law to the seconds of a run: throughput at the gateway by the number of
- * requests in the system, which is the sum of the response times in that second (Little's law).
+ * Fits the scalability law to a run, with one point per second: the gateway's throughput against
+ * the number of requests in the system, which is the sum of the response times in that second
+ * (Little's law).
  */
 final class LoadCurve {
     private static final String GATEWAY = "gateway-1";
@@ -17,7 +18,7 @@ final class LoadCurve {
 
     private LoadCurve() {}
 
-    /** Empty if the load hardly varied. */
+    /** The fitted law; empty if there are too few points or the load hardly varied. */
     static Optional<ScalabilityLaw> of(ObservationWindow window) {
         List<ScalabilityLaw.Point> points =
                 window.steps().stream()

@@ -10,9 +10,9 @@ public final class ApplicationRules {
     private ApplicationRules() {}
 
     /**
-     * A heap that keeps more memory after garbage collections in the last third of the run than in
-     * the first: 8 MB more, and 2 KB more for each request. Caches grow with their keys, a leak
-     * grows with the requests.
+     * Finds a heap that retains more memory after garbage collection in the last third of the run
+     * than in the first: at least 8 MB more, and 2 KB per request. A cache grows with its keys,
+     * whereas a leak grows with the requests.
      */
     public static Stream<Finding> leak(FigureComparison figures) {
         return Excess.grown(figures, ".heap_growth_kb", 3, 8 * 1_024)
@@ -30,8 +30,8 @@ public final class ApplicationRules {
     }
 
     /**
-     * A service that allocates four times as much memory as in a healthy run, and 256 KB more for
-     * each request. No response is that large, so the data is not the reason.
+     * Finds a service that allocates four times as much per request as in a healthy run, and at
+     * least 256 KB more. No response is that large, so the payload cannot explain it.
      */
     public static Stream<Finding> allocation(FigureComparison figures) {
         return Excess.overHealthy(figures, ".alloc_kb", 4, 256)
@@ -45,9 +45,9 @@ public final class ApplicationRules {
     }
 
     /**
-     * A service that uses twice as much CPU per request as in a healthy run, and at least 0.5 ms
-     * more. A cached response costs about 40 us and a write 300 us, so a difference of that size is
-     * new work. CPU of the garbage collector is not counted.
+     * Finds a service that uses twice as much CPU per request as in a healthy run, and at least 0.5
+     * ms more. A cached response costs about 40 us and a write 300 us, so a difference of that size
+     * is new work. If garbage collection is the cause, a memory finding explains this one.
      */
     public static Stream<Finding> cpu(FigureComparison figures) {
         return Excess.overHealthy(figures, ".cpu_us", 2, 500)

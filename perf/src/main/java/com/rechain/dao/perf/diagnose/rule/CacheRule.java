@@ -8,13 +8,13 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * An in-process cache with far fewer hits than in a healthy run. The figures tell three causes
- * apart. <em>Off</em>: the cache keeps nothing, so its size stays near zero while Redis still
+ * Finds an in-process cache with far fewer hits than in a healthy run, and distinguishes three
+ * causes. <em>Off</em>: the cache keeps nothing, so its size stays near zero while Redis still
  * answers. <em>TTL too short</em>: both tiers expire, so most reads load from the database
  * throughout the run. <em>Cold</em>: loads at the beginning, hits later.
  */
 public final class CacheRule implements Rule {
-    /** With fewer reads a second, the figures are too random to judge. */
+    /** With fewer reads per second, the figures are too noisy to judge. */
     private static final double MIN_READS = 5;
 
     private static final double LOST = 0.3;
@@ -53,9 +53,9 @@ public final class CacheRule implements Rule {
     }
 
     /**
-     * At least a tenth. More when a healthy run starts low too, and more when there were so few
-     * reads that the difference can be random: three standard deviations of the difference of two
-     * shares.
+     * The smallest rise of the hit rate that indicates a cold cache: the largest of 0.1, twice the
+     * rise in a healthy run, and three standard deviations of the difference, which matters with
+     * few reads.
      */
     private static double leastRise(FigureComparison figures, String cache) {
         double reads = Math.max(1, figures.now(cache + ".gets") * figures.now("seconds") / 3);

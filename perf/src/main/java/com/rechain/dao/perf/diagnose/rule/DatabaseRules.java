@@ -13,9 +13,9 @@ public final class DatabaseRules {
     private DatabaseRules() {}
 
     /**
-     * Rows that are read without an index: ten times as many as in a healthy run, a hundred per
-     * request, and five thousand per second (reading the server's status once a second scans some
-     * rows too). The table is named if the server counts by table.
+     * Finds table scans: ten times as many rows read without an index as in a healthy run, 100 more
+     * per request, and at least 5,000 per second (polling the server's status scans some rows too).
+     * Names the table if the server counts by table.
      */
     public static Stream<Finding> missingIndex(FigureComparison figures) {
         return Excess.grown(figures, ".scanned", 10, 100)
@@ -33,9 +33,9 @@ public final class DatabaseRules {
     }
 
     /**
-     * A service that sends twice as many statements per request as in a healthy run, and at least
-     * one more, each of them fast: rows are fetched one by one. A cache with fewer hits has the
-     * same effect; then that finding explains this one.
+     * Finds N+1 queries: a service sends twice as many statements per request as in a healthy run,
+     * and at least one more. Cache misses have the same effect; then the cache finding explains
+     * this one.
      */
     public static Stream<Finding> statements(FigureComparison figures) {
         return Excess.overHealthy(figures, ".statements", 2, 1)
@@ -48,9 +48,8 @@ public final class DatabaseRules {
     }
 
     /**
-     * Transactions that wait for row locks for 50 ms of every second, and five times as long as in
-     * a healthy run. A batch commits in a few milliseconds, so such waits are not caused by
-     * commits.
+     * Finds row lock waits that are five times those of a healthy run and 50 ms per second longer.
+     * A batch commits in a few milliseconds, so commits cannot explain such waits.
      */
     public static Stream<Finding> rowLocks(FigureComparison figures) {
         return Excess.grown(figures, ".lock_ms_per_s", 5, 50)
@@ -70,9 +69,9 @@ public final class DatabaseRules {
     }
 
     /**
-     * A pool whose connections were all in use while threads waited for one, 1 ms on average: as
-     * long as a statement takes. The M/M/c model of a pool twice as large shows whether the size is
-     * the limit.
+     * Finds a pool where the mean wait for a connection is three times the healthy one and 1 ms
+     * longer, about the time of a statement. The evidence includes an M/M/c estimate for a pool
+     * twice as large.
      */
     public static Stream<Finding> pool(FigureComparison figures) {
         return Excess.grown(figures, ".pool_wait_ms", 3, 1)

@@ -8,9 +8,9 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * A statement that takes a quarter of the database's time, examines more than a hundred rows for
- * each that it returns, and mostly uses no index; or a statement that is sent five times per
- * request. These limits are absolute: no page needs such statements.
+ * Finds a statement that takes a quarter of the database's time, examines at least 100 rows per row
+ * returned, and mostly uses no index; or one that is sent five times per request. These limits are
+ * absolute, because no page needs such statements.
  */
 public final class DigestRule implements Rule {
     private static final double SHARE = 0.25;

@@ -12,9 +12,7 @@ import java.util.stream.Stream;
  * @param factor the figure divided by the threshold
  */
 record Excess(FigureComparison figures, String subject, double factor) {
-    /**
-     * Finds the subjects whose figure is {@code times} the healthy one and {@code least} above it.
-     */
+    /** Finds the subjects for which {@link FigureComparison#grew} is true. */
     static Stream<Excess> grown(
             FigureComparison figures, String figure, double times, double least) {
         return figures.run().between("", figure).stream()
@@ -22,7 +20,7 @@ record Excess(FigureComparison figures, String subject, double factor) {
                 .map(one -> new Excess(figures, one, figures.excess(one + figure, times, least)));
     }
 
-    /** Like {@link #grown}, for a figure that means nothing without a healthy one. */
+    /** Like {@link #grown}, but skips subjects that have no healthy figure to compare with. */
     static Stream<Excess> overHealthy(
             FigureComparison figures, String figure, double times, double least) {
         return grown(figures, figure, times, least)

@@ -10,7 +10,7 @@ public final class InfrastructureRules {
     private InfrastructureRules() {}
 
     /**
-     * A control group that was throttled for more than 5 % of the time. With the kernel's period of
+     * Finds a cgroup that was throttled for at least 5 % of the time. With the kernel's period of
      * 100 ms this means pauses of tens of milliseconds several times a second, visible in every
      * percentile above the median.
      */
@@ -29,9 +29,8 @@ public final class InfrastructureRules {
     }
 
     /**
-     * The gateway waits 3 ms longer than the service's own response time, and three times as long
-     * as in a healthy run: the time is lost between them. Busy processors have the same effect;
-     * then another finding explains this one.
+     * Finds time lost between the gateway and a service: three times as much as in a healthy run,
+     * and 3 ms more. Busy processors have the same effect; then another finding explains this one.
      */
     public static Stream<Finding> network(FigureComparison figures) {
         return Excess.overHealthy(figures, ".hop_ms", 3, 3)
@@ -47,7 +46,7 @@ public final class InfrastructureRules {
     }
 
     /**
-     * A replica that is more than two seconds behind on average. From that point on the services
+     * Finds a replica that lags by two seconds or more on average. Beyond that lag, the services
      * read from the primary.
      */
     public static Stream<Finding> replica(FigureComparison figures) {
@@ -66,10 +65,7 @@ public final class InfrastructureRules {
                                         "CPU used by the primary", "primary.cores", " cores")));
     }
 
-    /**
-     * A consumer that is at least a thousand events behind, and ten times as many as in a healthy
-     * run.
-     */
+    /** Finds a consumer lag that is ten times that of a healthy run, and 1,000 events more. */
     public static Stream<Finding> consumers(FigureComparison figures) {
         return Excess.grown(figures, ".consumer_lag", 10, 1_000)
                 .map(service ->

@@ -9,8 +9,8 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * An instance whose response time is three times that of the fastest instance of its service, and 4
- * ms longer. All instances get the same mix of requests, so the instance itself is the reason.
+ * Finds an instance whose response time is three times that of the fastest instance of its service,
+ * and 4 ms longer. All instances get the same mix of requests, so the cause is the instance itself.
  */
 public final class InstanceRule implements Rule {
     private static final double MIN_RATIO = 3;

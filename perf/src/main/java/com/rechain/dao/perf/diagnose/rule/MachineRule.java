@@ -9,8 +9,8 @@ import java.util.Locale;
 import java.util.stream.Stream;
 
 /**
- * Processors or a disk that were busy for 90 % of the time, the critical value for CPU. Above that,
- * a request waits several times as long as it is processed (M/M/c).
+ * Finds processors or a disk that were busy for 90 % of the time. Above that, a request waits
+ * several times as long as it is processed (M/M/c).
  */
 public final class MachineRule implements Rule {
     private static final double BUSY = 0.9;
@@ -23,7 +23,7 @@ public final class MachineRule implements Rule {
 
     private static Stream<Finding> processors(FigureComparison figures) {
         double busy = figures.now("host.cpu");
-        // If they are as busy in a healthy run, the machine is shared and nothing has changed.
+        // If the CPUs are as busy in a healthy run, the machine is shared and nothing has changed.
         if (busy < BUSY || !figures.grew("host.cpu", 1, DIFFERENCE)) {
             return Stream.empty();
         }

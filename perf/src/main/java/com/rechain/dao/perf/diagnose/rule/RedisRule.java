@@ -7,9 +7,10 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * Calls to Redis that take 2 ms and four times as long as in a healthy run, or of which more than 5
- * % fail. On one machine a call takes a few tenths of a millisecond, across a zone one. Services
- * with few calls are skipped, because one slow call would dominate the mean.
+ * Finds Redis calls that take four times as long as in a healthy run and 2 ms more, or whose
+ * failure rate has risen by 5 points. A call normally takes a few tenths of a millisecond on one
+ * machine, and 1 ms across a zone. Latency is ignored for services with few calls, because one slow
+ * call would dominate the mean.
  */
 public final class RedisRule implements Rule {
     private static final double MIN_RATIO = 4;

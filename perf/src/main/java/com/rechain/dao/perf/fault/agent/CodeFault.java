@@ -1,16 +1,16 @@
 package com.rechain.dao.perf.fault.agent;
 
-/** A fault in the code of a service, and the method that gets it. */
+/** A fault that the agent injects into a service, with its target class and method. */
 public enum CodeFault {
-    /** For every ballot in a list, one more statement. */
+    /** Sends one extra SQL statement for every ballot in a list. */
     N_PLUS_ONE("com/rechain/dao/voting/casting/stored/BallotReads", "listed", "nPlusOne"),
-    /** For every proposal that is read, some milliseconds of useless CPU work. */
+    /** Wastes some milliseconds of CPU on every read of a proposal. */
     CPU_BURN("com/rechain/dao/proposal/search/ProposalReadResource", "get", "burn"),
-    /** For every proposal that is read, megabytes of garbage. */
+    /** Allocates megabytes of garbage on every read of a proposal. */
     ALLOCATION_STORM("com/rechain/dao/proposal/search/ProposalReadResource", "get", "allocate"),
-    /** For every proposal that is read, an object that is never released. */
+    /** Leaks an object on every read of a proposal. */
     LEAK("com/rechain/dao/proposal/search/ProposalReadResource", "get", "leak"),
-    /** For every proposal that is read, a wait. */
+    /** Sleeps on every read of a proposal. */
     DELAY("com/rechain/dao/proposal/search/ProposalReadResource", "get", "delay");
 
     private final String type;
@@ -23,12 +23,12 @@ public enum CodeFault {
         this.hook = hook;
     }
 
-    /** The class that gets the fault, as the JVM writes its name. */
+    /** The target class, by its internal JVM name (with slashes). */
     public String type() {
         return type;
     }
 
-    /** The methods of that class that run the fault first. */
+    /** The name of the target methods, which call the hook on entry. */
     public String method() {
         return method;
     }

@@ -62,7 +62,6 @@ public final class CodeFaultHooks {
         LEAKED.add(new byte[LEAKED_BYTES]);
     }
 
-    /** Sleeps. */
     public static void delay(Object handler) throws InterruptedException {
         Thread.sleep(DELAY_MILLIS);
     }

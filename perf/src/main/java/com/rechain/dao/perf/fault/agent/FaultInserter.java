@@ -70,8 +70,8 @@ final class FaultInserter implements ClassFileTransformer {
     }
 
     /**
-     * Adds the call, with the first local variable as argument: {@code this}, or the first
-     * parameter of a static method.
+     * Inserts a call to the hook, with the first local variable as argument: {@code this}, or the
+     * first parameter of a static method.
      */
     private record AtEntry(CodeFault fault) implements CodeTransform {
         @Override

@@ -44,8 +44,8 @@ public final class Community {
     }
 
     /**
-     * Creates another space, which the first {@code count} members join. Uploads need one for each
-     * test, because the files of a space can only take up so much.
+     * Creates another space, which the first {@code count} members join. Each upload test needs its
+     * own, because a space has a storage quota.
      */
     public UUID anotherSpace(String slug, int count) {
         voters(count);
@@ -54,7 +54,7 @@ public final class Community {
         return another.id();
     }
 
-    /** Returns {@code count} members with tokens that are valid for the next minutes. */
+    /** Returns {@code count} members, signing all in again if their access tokens are old. */
     public List<Voter> voters(int count) {
         if (Duration.between(signedIn, Instant.now()).compareTo(TOKEN_AGE) > 0) {
             List<SignedIn> renewed =
@@ -75,13 +75,13 @@ public final class Community {
     }
 
     /**
-     * Starts a session for each of the first {@code count} members, and decides a vote in a new
+     * Starts a session for each of the first {@code count} members, and completes a vote in a new
      * space.
      */
     public VisitData forVisits(String slug, int count) {
         Space small = Space.create(anonymous, slug, "Load lab " + slug);
         Map<String, Object> draft = small.draft("A vote that is decided");
-        // The ballot of its only member ends it.
+        // With these rules, the ballot of the only member ends the vote.
         draft.put(
                 "rules",
                 Map.of(

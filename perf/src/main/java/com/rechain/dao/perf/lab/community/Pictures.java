@@ -9,7 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** The pictures that members upload, as files for the load tools. Drawing them takes seconds. */
+/** Generates the pictures to upload and keeps them as files, because that takes seconds. */
 public final class Pictures {
     private static final int COUNT = 2;
 
@@ -22,7 +22,7 @@ public final class Pictures {
         this.folder = folder;
     }
 
-    /** The paths of the pictures of this kind, which are drawn if they are missing. */
+    /** The paths of the pictures of this kind, generated if missing; empty if the kind is null. */
     public List<String> files(@Nullable PictureKind kind) throws IOException {
         List<String> files = new ArrayList<>();
         for (int seed = 0; kind != null && seed < COUNT; seed++) {

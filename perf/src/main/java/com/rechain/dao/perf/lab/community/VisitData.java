@@ -4,11 +4,10 @@ import java.util.List;
 import java.util.UUID;
 
 /**
- * What visits need besides members and open proposals.
- *
- * @param slug of the members' space
+ * The data that visits need besides members and open proposals.
+ * @param slug the slug of the members' space
  * @param decided a proposal with a result
- * @param cookies for each voter, one that has not been used for a refresh
+ * @param cookies an unused refresh cookie for each voter
  */
 public record VisitData(String slug, UUID decided, List<String> cookies) {
     /** Hides the cookies. */

@@ -8,8 +8,9 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Places lines over the seconds of a run in the SVG of {@code page.html}, which has the same sizes.
- * All charts of a page have the same time axis. The earlier run's lines are dashed.
+ * Computes the coordinates of a time series chart for the SVG in {@code page.html}, whose sizes
+ * must match the constants here. All charts of a page share the time axis. The earlier run's lines
+ * are dashed.
  */
 final class Chart {
     private static final int WIDTH = 420;
@@ -77,7 +78,7 @@ final class Chart {
                 .toList();
     }
 
-    /** Leaves out a label at the very end, which would be cut off. */
+    /** The ticks of the time axis, without one at the very end, whose label would be cut off. */
     public List<Tick> times() {
         return IntStream.iterate(0, second -> second <= 0.96 * seconds, second -> second + step())
                 .mapToObj(second -> new Tick(second, x(second)))

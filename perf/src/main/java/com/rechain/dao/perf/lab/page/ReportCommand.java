@@ -19,7 +19,7 @@ import picocli.CommandLine.Parameters;
 
 /**
  * {@code ./dao perf report}: writes a run, or a comparison with an earlier run of the same test, as
- * an HTML page. With a budget it fails if a figure got worse by more.
+ * an HTML page. With {@code --budget}, fails if a figure got worse by more than that percentage.
  */
 @Command(
         name = "report",

@@ -17,9 +17,7 @@ record RunPage(Charts.RunData run, Charts.@Nullable RunData before, Diagnosis di
 
     record WorkBar(ServiceTimes.Work work, double percent) {}
 
-    /**
-     * The verdicts by their kind: on the limits for all load tests, then on the goals of this one.
-     */
+    /** The verdicts in two groups: the limits of all load tests, then the goals of this test. */
     public List<List<VerdictBar>> verdicts() {
         return Stream.of("band", "goal")
                 .map(kind ->

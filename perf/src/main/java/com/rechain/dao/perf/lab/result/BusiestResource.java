@@ -44,7 +44,7 @@ public record BusiestResource(int second, String resource, double percent, List<
         resources
                 .collections()
                 .forEach(gc -> add(shares, "garbage collection of " + gc.name(), gc, second));
-        // A queue that is not empty receives more than it can process.
+        // A standing queue means that password hashing is saturated.
         Series queued = near(resources.passwordsQueued(), second);
         shares.add(new Share("password hashing", queued.mean() >= 1 ? 100 : 0));
         shares.sort(Comparator.comparingDouble(Share::percent).reversed());

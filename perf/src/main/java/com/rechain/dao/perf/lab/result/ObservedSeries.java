@@ -22,8 +22,8 @@ public final class ObservedSeries {
     }
 
     /**
-     * @param folder of the run
-     * @param begin start of the run, in milliseconds since 1970
+     * @param folder the run's folder
+     * @param begin start of the run, in epoch milliseconds
      * @throws UsageException when the file is missing or incomplete
      */
     public static ObservedSeries read(Path folder, long begin) throws IOException {

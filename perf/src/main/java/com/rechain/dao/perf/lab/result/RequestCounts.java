@@ -20,7 +20,7 @@ public record RequestCounts(Scenario scenario, SortedMap<Slot, Histogram> slots)
         return slots.isEmpty() ? 0 : slots.lastKey().second() + 1;
     }
 
-    /** The number of requests of the leading step. */
+    /** The number of requests of the scenario's main step (see {@link Scenario#leads}). */
     public long sent() {
         return count(slot -> scenario.leads(slot.step()));
     }
@@ -74,7 +74,7 @@ public record RequestCounts(Scenario scenario, SortedMap<Slot, Histogram> slots)
         return new Series(name, "/s", points);
     }
 
-    /** Successful requests of the leading step by the second they were sent in. */
+    /** Successful requests of the main step, by the second in which they were sent. */
     public Series goodput() {
         return perSecond("successful", slot -> good(slot) && scenario.leads(slot.step()));
     }
@@ -83,7 +83,7 @@ public record RequestCounts(Scenario scenario, SortedMap<Slot, Histogram> slots)
         return slot.status() / 100 == 2 || slot.status() == 304;
     }
 
-    /** Whether it was refused because of overload. */
+    /** Whether the requests were refused because of overload (429 or 503). */
     public static boolean turnedAway(Slot slot) {
         return slot.status() == REFUSED || slot.status() == UNAVAILABLE;
     }

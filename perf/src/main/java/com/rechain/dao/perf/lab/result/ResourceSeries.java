@@ -6,8 +6,8 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * The utilisation of the platform's resources during a run. Series that have a limit in the
- * scenarios are named like it.
+ * The utilisation of the platform's resources during a run. A series with a limit in {@code
+ * perf/scenarios.yaml} has the same name as that limit.
  */
 public record ResourceSeries(ObservedSeries seen) {
     private static final String MACHINE = "machine";

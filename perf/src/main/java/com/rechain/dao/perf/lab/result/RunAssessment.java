@@ -21,7 +21,7 @@ public final class RunAssessment {
         this.bands = bands;
     }
 
-    /** All verdicts, first those on the common limits. */
+    /** All verdicts: first for the common limits, then for the goals of this test. */
     public List<Verdict> verdicts(RequestCounts load, ResourceSeries resources) {
         List<Verdict> verdicts = new ArrayList<>();
         double p95 = leading(load, 95);

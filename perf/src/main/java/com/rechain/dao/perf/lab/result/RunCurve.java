@@ -7,8 +7,8 @@ import java.util.function.Predicate;
 import org.HdrHistogram.Histogram;
 
 /**
- * Reads the shape of a run: the highest rate that was answered (knee), the throughput above it, and
- * how fast latency recovered after a spike.
+ * Analyses a run's throughput and latency over time: the highest rate that was served (the knee),
+ * the throughput above it, and how fast latency recovered after a spike.
  */
 final class RunCurve {
     private static final double ANSWERED = 0.97;

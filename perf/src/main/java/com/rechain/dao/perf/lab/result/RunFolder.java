@@ -61,7 +61,7 @@ public record RunFolder(Path path) {
         JsonFile.write(path.resolve("reconciliation.json"), reconciliation);
     }
 
-    /** Writes the summary. It comes last and marks the run as finished. */
+    /** Writes the summary. Call it last, because it marks the run as finished. */
     public void write(RunSummary summary) throws IOException {
         JsonFile.write(path.resolve("run.json"), summary);
     }

@@ -15,12 +15,11 @@ import java.util.TreeMap;
 /**
  * {@code run.json}: the description and results of a run. It is written last: a folder without it
  * contains no finished run.
- *
  * @param format version of the folder's format, 1
- * @param begin when the first request was sent, in milliseconds since 1970
- * @param judged whether times and resources decide the result
- * @param passed whether the run is valid, all writes are reconciled and, if times decide, no limit
- *     is exceeded
+ * @param begin when the first request was sent, in epoch milliseconds
+ * @param judged whether latency and resource limits can fail the run
+ * @param passed whether the run is valid, all writes are reconciled and, if it is judged, no limit
+ * is exceeded
  * @param reasons why it did not pass, each a sentence
  */
 public record RunSummary(
@@ -43,7 +42,7 @@ public record RunSummary(
         boolean passed,
         List<String> reasons) {
 
-    /** The machine that it ran on. */
+    /** The machine that the test ran on. */
     public record Machine(int processors, long memoryBytes, String system, String java) {}
 
     /**
@@ -54,7 +53,7 @@ public record RunSummary(
     public record Sending(
             double intended, long sent, long dropped, double seconds, boolean counts) {}
 
-    /** The responses. Latencies are those of successful requests of the leading step. */
+    /** Statistics of the responses. Latencies cover successful requests of the main step. */
     public record Answers(
             long requests,
             Map<Integer, Long> statuses,
@@ -65,7 +64,7 @@ public record RunSummary(
             double p95Millis,
             double p99Millis,
             double maxMillis) {
-        /** Throughput, median and 99th percentile, in a map to which the caller may add. */
+        /** Throughput, median and 99th percentile, in a new mutable map. */
         public Map<ComparedFigure, Double> figures() {
             Map<ComparedFigure, Double> figures = new TreeMap<>();
             figures.put(ComparedFigure.THROUGHPUT, goodPerSecond);

@@ -70,7 +70,7 @@ final class Artillery implements LoadTool {
                 job.file().toString(),
                 "LOG",
                 job.log().toString(),
-                // One process, because it numbers the requests.
+                // A single worker process, so that request numbers are unique.
                 "WORKERS",
                 "1",
                 "ARTILLERY_DISABLE_TELEMETRY",

@@ -18,12 +18,11 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The job file: everything that a tool's script needs to know, as JSON.
- *
- * @param prefix beginning of every name and key of this run
- * @param callers number of requests that may be open at the same time
- * @param pictures paths of the pictures to upload, none in other scenarios
- * @param visit null in other scenarios than visits
+ * The job file: all input for a load tool's script, as JSON.
+ * @param prefix prefix of every name and key of this run
+ * @param callers maximum number of requests in flight
+ * @param pictures paths of the pictures to upload; empty in other scenarios
+ * @param visit null unless the scenario is visits
  */
 public record LoadJob(
         String gateway,
@@ -47,8 +46,8 @@ public record LoadJob(
     private static final int MAX_UPLOAD_SECONDS = 5;
 
     /**
-     * The number of callers for a test. Each request takes at most a second, and an upload that
-     * waits for others some seconds.
+     * The requests in flight that a test needs at its peak rate, assuming that a request takes at
+     * most one second, and an upload five.
      */
     public static int callers(LoadCase cell) {
         int seconds = cell.scenario() == Scenario.UPLOAD ? MAX_UPLOAD_SECONDS : 1;

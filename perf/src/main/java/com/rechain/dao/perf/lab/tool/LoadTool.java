@@ -11,7 +11,7 @@ import java.util.Optional;
 public interface LoadTool {
     String name();
 
-    /** Why it cannot be used and how to install it, in one sentence; empty if it is ready. */
+    /** A sentence on why the tool is unusable and how to install it; empty if it is ready. */
     Optional<String> missing();
 
     /** Whether it has a script for {@code scenario}. */
@@ -19,10 +19,10 @@ public interface LoadTool {
         return scenario != Scenario.VISITS;
     }
 
-    /** The command line. */
+    /** The command line that runs the job. */
     List<String> command(LoadJob job) throws IOException;
 
-    /** The environment variables. */
+    /** Additional environment variables for the tool's process. */
     Map<String, String> environment(LoadJob job);
 
     /**

@@ -69,7 +69,7 @@ public final class DatabaseSources {
     }
 
     /**
-     * Rows read from each table, and through which index: the difference was scanned. MariaDB
+     * Rows read per table and per index; the difference is the rows read by table scans. MariaDB
      * counts them once {@code userstat} is on, MySQL in its performance schema.
      */
     private static MetricSource tables(String name, Connection server) throws SQLException {
@@ -79,7 +79,7 @@ public final class DatabaseSources {
         try {
             Sql.on(server).execute("SET GLOBAL userstat = 1");
         } catch (Sql.Failure _) {
-            // An account that may only read gets what the server already counts, perhaps nothing.
+            // A read-only account cannot enable userstat; the statistics may then be empty.
         }
         return new MetricSource("tables", name, () -> read(server, MARIADB));
     }

@@ -47,7 +47,7 @@ record ServiceSource(URI management) {
         return !name.endsWith("_bucket") && FAMILIES.stream().anyMatch(name::startsWith);
     }
 
-    /** The source's name already tells which application it is. */
+    /** Removes the application label, which the source's name makes redundant. */
     private static String withoutApplication(String series) {
         return series.replaceAll("application=\"[^\"]*\",?", "")
                 .replace(",}", "}")

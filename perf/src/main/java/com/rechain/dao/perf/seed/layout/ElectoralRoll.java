@@ -90,8 +90,8 @@ public final class ElectoralRoll {
     }
 
     /**
-     * The delegations from the last members of a space to the first. Every second member delegates
-     * to two others.
+     * The delegations from the last members of a space to the first. Every second delegator splits
+     * the weight between two delegates.
      */
     public static List<Delegation> delegations(SeedLayout layout, int space) {
         List<Delegation> given = new ArrayList<>();

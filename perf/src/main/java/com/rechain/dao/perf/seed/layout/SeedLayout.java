@@ -64,14 +64,12 @@ public final class SeedLayout {
         return space == 0 ? size.users() : members;
     }
 
-    /**
-     * The number of members that delegate their weight before all votes; they are the last ones.
-     */
+    /** The number of members who have delegated before any vote; they are the last members. */
     int delegators(int space) {
         return space % 10 == 1 ? members / 10 : 0;
     }
 
-    /** The account of a member, in ascending order. */
+    /** The account number of a member; members have consecutive accounts. */
     int account(int space, int member) {
         int most = size.users() - members + 1;
         return space == 0 ? member : (int) ((long) (space - 1) * members % most) + member;
@@ -167,7 +165,7 @@ public final class SeedLayout {
         return stage(index).hasVotes() ? SHARES[index % SHARES.length] : 0;
     }
 
-    /** A third more than the most votes in a small space, so that turnout is never complete. */
+    /** The size of a small space: a third above the most votes, so turnout is never complete. */
     private static int members(SeedSize size, int[] votes) {
         int most = 0;
         for (int i = 1; i < votes.length; i++) {

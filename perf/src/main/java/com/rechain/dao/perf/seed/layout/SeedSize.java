@@ -5,11 +5,10 @@ import java.time.Instant;
 
 /**
  * The amount of data to seed.
- *
  * @param largest number of votes on the largest proposal
  * @param seed seed for all random choices
  * @param at the current time for the seeded data; the same values give the same data
- * @param members the least number of members of a small space
+ * @param members the minimum number of members of a small space
  */
 public record SeedSize(
         int users, int proposals, long votes, int largest, long seed, Instant at, int members) {
@@ -18,7 +17,7 @@ public record SeedSize(
     private static final int MAX_PROPOSALS = 1_000_000;
     private static final long MAX_VOTES = 50_000_000;
 
-    /** With spaces as small as the votes allow. */
+    /** Makes the spaces as small as the number of votes allows. */
     public SeedSize(int users, int proposals, long votes, int largest, long seed, Instant at) {
         this(users, proposals, votes, largest, seed, at, MIN_COUNT);
     }

@@ -17,7 +17,7 @@ public final class SeededOutcomes {
         roll = new ElectoralRoll(layout, space);
     }
 
-    /** The voters of a space. Keeps only the last roll, so calls should go space by space. */
+    /** The electoral roll of a space. Caches only the last one, so call it space by space. */
     public ElectoralRoll roll(int wanted) {
         if (wanted != space) {
             roll = new ElectoralRoll(layout, wanted);

@@ -1,10 +1,10 @@
 package com.rechain.dao.perf.seed.layout;
 
-/** Random numbers that depend only on the seed and the question, by SplitMix64. */
+/** Stateless random numbers (SplitMix64) that depend only on the seed and two keys. */
 public record SeededRandom(long seed) {
     private static final long GOLDEN = 0x9E3779B97F4A7C15L;
 
-    /** 64 random bits for the question {@code a}, {@code b}. */
+    /** 64 random bits for the keys {@code a} and {@code b}. */
     public long bits(long a, long b) {
         return mixed(mixed(mixed(seed + GOLDEN) ^ a * GOLDEN) ^ b * 0xD1B54A32D192ED03L);
     }

@@ -18,7 +18,7 @@ final class BallotRows implements AutoCloseable {
     /** Every 50th member gives a reason. */
     private static final int MEMBERS_PER_REASON = 50;
 
-    /** Keeps the random numbers of nonces apart from those of other data. */
+    /** An offset that keeps the random keys of nonces distinct from those of other data. */
     private static final int NONCE = 5_000_000;
 
     private final SeedLayout layout;
@@ -39,7 +39,7 @@ final class BallotRows implements AutoCloseable {
                         "proposal_id, voter_id, revision, choice, weight, reason, nonce, ballot_hash, cast_at, receipt");
     }
 
-    /** Makes {@code others} wait for these rows. */
+    /** Ensures that these rows are inserted before those of {@code others}. */
     void before(RowWriter others) {
         others.after(current).after(revisions);
     }

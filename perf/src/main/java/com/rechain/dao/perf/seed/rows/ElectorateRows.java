@@ -35,7 +35,7 @@ final class ElectorateRows implements AutoCloseable {
         via = new RowWriter(sink, "electorate_flow_via", "proposal_id, via_id, flow_no");
     }
 
-    /** Makes {@code others} wait for these rows. */
+    /** Ensures that these rows are inserted before those of {@code others}. */
     void before(RowWriter others) {
         others.after(electorates).after(entries).after(flows).after(via);
     }

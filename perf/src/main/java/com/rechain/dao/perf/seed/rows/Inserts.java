@@ -25,9 +25,7 @@ public final class Inserts implements RowSink, AutoCloseable {
         this.total = total;
     }
 
-    /**
-     * @param total counts the rows
-     */
+    /** @param total a counter to which the number of inserted rows is added */
     public static Inserts into(PlatformDatabases target, Schema schema, AtomicLong total)
             throws SQLException {
         Connection connection = target.primary(schema);
@@ -37,7 +35,7 @@ public final class Inserts implements RowSink, AutoCloseable {
         return new Inserts(connection, statement, total);
     }
 
-    /** Sets a variable on the connection that rows can refer to. It is not part of the checksum. */
+    /** Sets an SQL session variable for rows to refer to. Its value is not in the checksum. */
     public void variable(String name, String value) {
         Sql.on(connection).update("SET @" + name + " = ?", value);
     }

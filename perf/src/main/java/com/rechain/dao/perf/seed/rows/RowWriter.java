@@ -13,8 +13,8 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Collects rows of a table into inserts of about 512 KiB. Both databases parse literals faster than
- * the driver binds values, and neither needs permission to load files.
+ * Collects rows of a table into INSERT statements of about 512 KiB. MariaDB and MySQL parse
+ * literals faster than the driver binds values, and unlike LOAD DATA this needs no file permission.
  */
 final class RowWriter implements AutoCloseable {
     private static final int FULL = 512 * 1024;
@@ -37,9 +37,7 @@ final class RowWriter implements AutoCloseable {
         sql.append(head);
     }
 
-    /**
-     * Makes sure that rows of {@code parent} are written before the rows here that refer to them.
-     */
+    /** Ensures that the rows of {@code parent} are inserted before this writer's rows. */
     RowWriter after(RowWriter parent) {
         parents.add(parent);
         return this;
@@ -119,7 +117,7 @@ final class RowWriter implements AutoCloseable {
         return this;
     }
 
-    /** Writes a reference to a variable of the connection. */
+    /** Writes a reference to an SQL session variable. */
     RowWriter variable(String name) {
         separate().append('@').append(name);
         return this;

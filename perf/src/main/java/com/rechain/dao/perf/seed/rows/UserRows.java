@@ -12,7 +12,7 @@ import java.util.UUID;
 
 /**
  * Writes the data of user-service: accounts, spaces, members, weights and delegations. All accounts
- * have the password hash that the connection holds as {@code @secret}.
+ * get the password hash in the SQL session variable {@code @secret}.
  */
 public final class UserRows {
     /** These delegations start after the largest vote, so its electorate has none. */
@@ -93,7 +93,7 @@ public final class UserRows {
                 spaces.row().id(layout.ids().space(space)).text(slug(space)).text(name(space));
                 spaces.text("A space for load tests.").text("PUBLIC").text("ACTIVE");
                 spaces.id(layout.accountId(space, 0)).time(founded).time(founded).number(0).end();
-                // Changes until now are already part of electorates.
+                // Mark the roster as settled until now, since the seeded electorates include it.
                 rosters.row().id(layout.ids().space(space)).time(layout.size().at()).end();
             }
         }

@@ -21,9 +21,9 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /**
- * Measures a new instance in the first seconds after it is ready, as an autoscaler adds it, and
- * compares it with a warm one. Does so with a trained AOT cache and a warm-up as in the chart, and
- * without both.
+ * Measures a new instance in the first seconds after it is ready, as when an autoscaler adds it,
+ * and compares it with a warm one. Runs once with an AOT cache and a warm-up, as in the Helm chart,
+ * and once with neither.
  */
 public final class FirstSecondsBenchmark implements Benchmark {
     private static final List<ServiceName> SERVICES =

@@ -1,4 +1,4 @@
-/** Benchmarks of instances that have just started, and about a platform without requests. */
+/** Benchmarks of instances that have just started, and of an idle platform. */
 @NullMarked
 package com.rechain.dao.perf.bench.suite.lifetime;
 

@@ -17,10 +17,10 @@ record BenchMeeting(ApiClient chair, String path, JsonNode items) {
     private static final Duration DEBATE = Duration.ofSeconds(5);
     private static final Map<String, Integer> BALLOT = Map.of("choice", 1);
 
-    /** The web app spreads the requests of 500 phones for a result over this time. */
+    /** The web app spreads the result requests of 500 phones over this time. */
     private static final Duration SPREAD = Duration.ofSeconds(4);
 
-    /** The web app asks again after this time if the stream was ahead of the result. */
+    /** The web app retries after this delay if the result is not available yet. */
     private static final Duration RETRY = Duration.ofMillis(500);
 
     /** The milliseconds that each step of a vote took, and its counted ballots. */
@@ -93,7 +93,7 @@ record BenchMeeting(ApiClient chair, String path, JsonNode items) {
         return "/api/v1/proposals/" + floor.at("/vote/proposalId").asText();
     }
 
-    /** A tenth of the ballots arrive during the countdown. Returns the end. */
+    /** Casts the ballots, a tenth during the closing countdown. Returns the vote's end time. */
     private Instant castAndClose(String proposal, Phones phones) {
         int late = phones.size() / 10;
         phones.put(late, phones.size(), proposal + "/ballot", BALLOT);

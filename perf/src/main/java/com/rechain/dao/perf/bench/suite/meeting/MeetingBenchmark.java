@@ -18,7 +18,7 @@ import java.util.Map;
 import java.util.UUID;
 import java.util.stream.IntStream;
 
-/** Measures how soon 500 phones have an opened vote, and its result. */
+/** Measures how long an opened vote, and later its result, take to reach 500 phones. */
 public final class MeetingBenchmark implements Benchmark {
     private static final Target OPENED =
             Target.of("from Open to the last phone", "ms").atMost(1_000);

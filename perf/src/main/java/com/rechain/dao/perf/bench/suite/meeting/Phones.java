@@ -21,7 +21,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** Members who have joined a meeting, each with its stream on a virtual thread. */
+/** Simulated members in a meeting. Each reads its event stream on a virtual thread. */
 final class Phones implements AutoCloseable {
     private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
     private final ApiClient anonymous;
@@ -29,7 +29,7 @@ final class Phones implements AutoCloseable {
     private volatile @Nullable Step expected;
     private volatile @Nullable Exception failure;
 
-    /** Returns when all streams are open. */
+    /** Joins the meeting with each access token. Returns when all streams are open. */
     Phones(URI gateway, String meeting, List<String> tokens) {
         this.tokens = tokens;
         String floor = meeting + "/floor";
@@ -46,7 +46,7 @@ final class Phones implements AutoCloseable {
         put(0, size(), floor + "/me/presence", Map.of());
     }
 
-    /** A phase of an item's vote that every phone is to get. */
+    /** An event that every phone must receive: an agenda item's vote has entered a phase. */
     final class Step {
         private final CountDownLatch waiting = new CountDownLatch(tokens.size());
         private final CountDownLatch reacting = new CountDownLatch(tokens.size());
@@ -59,7 +59,7 @@ final class Phones implements AutoCloseable {
             this.reaction = reaction;
         }
 
-        /** The instant at which the last phone has got the event. */
+        /** Waits until every phone has the event, and returns the time of the last arrival. */
         Instant awaitEvent() throws InterruptedException {
             await(waiting);
             return Instant.ofEpochMilli(lastMillis.get());
@@ -77,7 +77,7 @@ final class Phones implements AutoCloseable {
             }
         }
 
-        /** Parsing each event 500 times would take the processors from the platform. */
+        /** Matches substrings: parsing each event 500 times would take CPU from the platform. */
         private boolean isIn(String line) {
             int from = line.indexOf("\"vote\":{");
             return from >= 0

@@ -1,4 +1,4 @@
-/** The benchmark of a hall full of phones. */
+/** The benchmark of a meeting in which 500 members vote by phone. */
 @NullMarked
 package com.rechain.dao.perf.bench.suite.meeting;
 

@@ -6,8 +6,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An SMTP server that counts mails by recipient and throws them away, so that it costs little of
- * the processors that it shares with the measured platform. Listens on the loopback interface only.
+ * An SMTP server that counts mails by recipient and discards them, so that it takes little CPU from
+ * the measured platform. Listens on the loopback interface only.
  */
 final class MailSink extends SmtpListener {
     private final Map<String, Integer> received = new ConcurrentHashMap<>();
@@ -20,19 +20,18 @@ final class MailSink extends SmtpListener {
         return sink;
     }
 
-    /** Starts to count anew. */
     synchronized void forget() {
         received.clear();
         first = 0;
         last = 0;
     }
 
-    /** How many addresses with this beginning have received a mail. */
+    /** The number of mail addresses with this prefix that have received a mail. */
     long recipients(String beginning) {
         return received.keySet().stream().filter(address -> address.startsWith(beginning)).count();
     }
 
-    /** How many mails went to an address that had received one before. */
+    /** The number of duplicates: mails to a recipient who had already received one. */
     long doubles() {
         return received.values().stream().mapToLong(count -> count - 1).sum();
     }

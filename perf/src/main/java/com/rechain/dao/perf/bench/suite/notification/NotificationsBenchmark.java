@@ -85,7 +85,7 @@ public final class NotificationsBenchmark implements Benchmark {
 
     private static void count(
             FigureCollector figures, SeededRecipients crowd, UUID vote, MailSink mails) {
-        // As long as a mail is not marked as sent, it can still be sent again.
+        // Also wait until all mails are marked as sent: until then, duplicates can arrive.
         boolean complete =
                 Await.until(
                         MAX_DURATION,

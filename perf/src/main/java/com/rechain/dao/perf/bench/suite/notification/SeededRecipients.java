@@ -6,13 +6,13 @@ import com.rechain.dao.services.Schema;
 import java.util.UUID;
 
 /**
- * Writes a hundred thousand members with confirmed addresses into the database, and counts their
+ * Inserts 100,000 members with confirmed mail addresses into the database, and counts their
  * notifications. Registering them would take hours, because every password is hashed.
  */
 record SeededRecipients(PlatformDatabases stores) {
     static final int SIZE = 100_000;
 
-    /** The beginning of all their handles and addresses. */
+    /** The prefix of their handles and mail addresses. */
     static final String NAME = "crowd-";
 
     private static final String ACCOUNTS =
@@ -49,13 +49,12 @@ record SeededRecipients(PlatformDatabases stores) {
     private static final String WAITING = "SELECT COUNT(*) FROM mail WHERE due_at IS NOT NULL";
 
     /**
-     * The notifications of one vote.
-     *
-     * @param seconds from the start of the vote until the last one was told
+     * The in-app notifications of one vote.
+     * @param seconds time from the start of the vote to the last notification
      */
     record Told(long notifications, long people, double seconds) {}
 
-    /** Makes all of them members of a space. */
+    /** Inserts the accounts and makes them members of the space. */
     void join(UUID spaceId) {
         Sql users = stores.sql(Schema.USERS);
         users.execute(ACCOUNTS);
@@ -72,7 +71,7 @@ record SeededRecipients(PlatformDatabases stores) {
                 .getFirst();
     }
 
-    /** How many mails are not sent, or not marked as sent. */
+    /** The number of mails that are not yet marked as sent. */
     long waitingMails() {
         return stores.sql(Schema.NOTIFICATIONS).number(WAITING);
     }

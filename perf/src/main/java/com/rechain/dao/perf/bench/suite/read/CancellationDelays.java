@@ -17,10 +17,7 @@ import java.util.concurrent.locks.LockSupport;
 import org.HdrHistogram.Histogram;
 import org.HdrHistogram.SynchronizedHistogram;
 
-/**
- * Cancels proposals one after the other, and measures how long each cancellation takes until a
- * reader without a token sees it.
- */
+/** Cancels proposals one by one, and measures how long an anonymous reader takes to see it. */
 final class CancellationDelays implements AutoCloseable {
     private static final long READ_EVERY_NANOS = 5_000_000;
     private static final Duration LIMIT = Duration.ofSeconds(10);
@@ -63,7 +60,7 @@ final class CancellationDelays implements AutoCloseable {
         return started.size();
     }
 
-    /** The number of reads by the reader. */
+    /** The number of requests made while polling for cancellations. */
     long reads() {
         return reads.get();
     }

@@ -18,7 +18,7 @@ import java.util.function.LongFunction;
 
 /** Measures the share of reads that caches answer while some proposals change. */
 public final class HitRateBenchmark implements Benchmark {
-    // Figure.RISING names this figure.
+    // Figure.RISING contains this name; change both together.
     private static final Target HITS = Target.of("reads that met a cache", "%");
     private static final Target LOADS = Target.of("loads of a proposal for a change", "").atMost(1);
     private static final Target STALE = Target.of("p99 of a change to be seen", "ms").atMost(1_000);

@@ -35,7 +35,7 @@ public final class ProxyBenchmark implements Benchmark {
     private static final int OTHER_CORE = 1;
     private static final int CONNECTIONS = 32;
     private static final Duration LOAD_TIME = Duration.ofSeconds(6);
-    // About as long as a page of proposals.
+    // A response of about the size of a page of proposals.
     private static final String ANSWER = "{\"items\":[%s]}".formatted("0,".repeat(1_000) + 0);
 
     @Override

@@ -12,9 +12,8 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 
 /**
- * A list of proposals for which the platform is warmed up.
- *
- * @param body of its response
+ * A request for a list of proposals, after the platform was warmed up with it.
+ * @param body the response body
  */
 record WarmList(Trial trial, PlannedRequest request, String body) {
     static final int PROPOSALS = 40;

@@ -4,8 +4,8 @@ import java.util.Arrays;
 import java.util.Random;
 
 /**
- * Draws random numbers of items by popularity: the k-th most popular with a probability in
- * proportion to 1/k (Zipf's law with exponent 1). The same seed gives the same numbers.
+ * Picks random items by Zipf's law with exponent 1: the probability of the k-th most popular item
+ * is proportional to 1/k. The same seed gives the same sequence.
  */
 final class Zipf {
     private final double[] upTo;
@@ -21,7 +21,7 @@ final class Zipf {
         random = new Random(seed);
     }
 
-    /** The number of an item; 0 is the most popular. */
+    /** Returns the index of a random item; 0 is the most popular. */
     int next() {
         double drawn = random.nextDouble() * upTo[upTo.length - 1];
         int found = Arrays.binarySearch(upTo, drawn);

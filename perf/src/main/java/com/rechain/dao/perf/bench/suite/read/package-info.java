@@ -1,4 +1,4 @@
-/** Benchmarks of requests without a token: health page, lists, caches and connections. */
+/** Benchmarks of anonymous requests: health page, lists, caches and connections. */
 @NullMarked
 package com.rechain.dao.perf.bench.suite.read;
 

@@ -20,7 +20,7 @@ public final class DbConnectionsBenchmark implements Benchmark {
     private static final double TOO_MUCH = 8_000;
     private static final Duration LOAD_TIME = Duration.ofSeconds(10);
 
-    /** The connection that reads the status. */
+    /** The benchmark's own connection, which reads the status and is not counted. */
     private static final int OUR_OWN = 1;
 
     @Override

@@ -17,7 +17,7 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.LongFunction;
 
-/** Measures what the others notice while one account sends as much as it can. */
+/** Measures the latency of other members while one account floods the platform. */
 public final class FloodBenchmark implements Benchmark {
     private static final Target P99 = Target.of("p99 of the others", "ms").ratioAtMost(2);
     private static final Target ADMITTED = Target.of("admitted of the flood", "%");
@@ -51,7 +51,7 @@ public final class FloodBenchmark implements Benchmark {
         List<SignedIn> members = all.subList(0, MEMBERS);
         List<UUID> proposals = space.openProposals(PROPOSALS);
         LongFunction<PlannedRequest> usual = usual(space, members, proposals);
-        // Each member sends the requests of the flood a few times, so that their code is compiled.
+        // Warm-up: each member sends a few flood requests, so that the JIT compiles that code.
         trial.load(
                 "warm-up",
                 10,

@@ -34,10 +34,10 @@ import java.util.stream.Stream;
 public final class ScalingBenchmark implements Benchmark {
     private static final List<Integer> INSTANCES = List.of(4, 2, 1);
 
-    /** So small that four instances leave two cores room for gateway, databases and generator. */
+    /** CPU limit per instance; low enough to leave room for all other processes on two cores. */
     private static final double CORES = 0.15;
 
-    /** Enough to keep an instance busy, and too few to be refused. */
+    /** Enough clients to keep an instance busy without triggering load shedding. */
     private static final int CLIENTS_OF_AN_INSTANCE = 16;
 
     private static final Duration WARM_UP = Duration.ofSeconds(30);
@@ -133,7 +133,7 @@ public final class ScalingBenchmark implements Benchmark {
         }
     }
 
-    /** The successes in a second. */
+    /** Runs a closed-loop load and returns the successful requests per second. */
     private static double rate(
             Trial trial,
             String what,

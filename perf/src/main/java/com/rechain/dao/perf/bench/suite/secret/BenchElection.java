@@ -35,7 +35,7 @@ import java.util.zip.ZipInputStream;
 record BenchElection(PlatformDatabases stores, UUID id, Instant endsAt, List<Voter> voters) {
     static final int VOTERS = 10_000;
 
-    /** A member with a credential, and a ballot that is not sent yet. */
+    /** A member with an access token, a voting credential and a ballot that is not sent yet. */
     record Voter(String token, Credential credential, String ballot) {}
 
     static BenchElection open(PlatformDatabases stores, int voters, Duration length)
@@ -83,7 +83,7 @@ record BenchElection(PlatformDatabases stores, UUID id, Instant endsAt, List<Vot
                         }));
     }
 
-    /** Casts their ballots, four at a time. Returns how many were stored in a second. */
+    /** Casts the voters' ballots, four at a time. Returns the ballots stored per second. */
     double cast(List<Voter> some, LongAdder stored) {
         long began = System.nanoTime();
         ApiClient anonymous = stores.anonymous().withAttempts(5);
@@ -101,7 +101,7 @@ record BenchElection(PlatformDatabases stores, UUID id, Instant endsAt, List<Vot
         return some.size() * 1e9 / (System.nanoTime() - began);
     }
 
-    /** Ballots with two votes, which only the last of their proofs gives away. */
+    /** Invalid ballots that select two options. Only their last proof fails verification. */
     List<PlannedRequest> forged(int count) {
         Election election =
                 Election.parse(
@@ -119,7 +119,7 @@ record BenchElection(PlatformDatabases stores, UUID id, Instant endsAt, List<Vot
                 .toList();
     }
 
-    /** Moves the end to now. Returns the seconds until the result can be read. */
+    /** Ends the vote now, in the database. Returns the seconds until the result is readable. */
     double close() {
         String which = " = UTC_TIMESTAMP(6) WHERE proposal_id = ?";
         long began = System.nanoTime();
@@ -135,7 +135,7 @@ record BenchElection(PlatformDatabases stores, UUID id, Instant endsAt, List<Vot
         return request(voter, voter.ballot);
     }
 
-    /** The number of ballots, once there is a result. */
+    /** Waits for the result and returns the number of counted ballots. */
     long counted() {
         awaitResult();
         return stores.anonymous().get(path("/tally")).orFail().json().required("ballots").asLong();
@@ -145,7 +145,7 @@ record BenchElection(PlatformDatabases stores, UUID id, Instant endsAt, List<Vot
         Space.awaitReadable(stores.anonymous(), path("/result"), Duration.ofMinutes(5));
     }
 
-    /** Saves the file of the archive that belenios-tool reads. */
+    /** Downloads the archive and extracts {@code election.bel}, which belenios-tool reads. */
     Path publicData(Path folder) throws IOException {
         Path file = Files.createDirectories(folder).resolve("election.bel");
         URL archive = stores.gateway().resolve(path("/ballots/export/archive")).toURL();

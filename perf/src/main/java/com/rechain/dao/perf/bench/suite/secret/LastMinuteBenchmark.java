@@ -15,7 +15,7 @@ import java.time.Instant;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.LongAdder;
 
-/** Counts the secret ballots that miss the close when many come just before it. */
+/** Counts the secret ballots that are lost when many arrive just before the vote closes. */
 public final class LastMinuteBenchmark implements Benchmark {
     private static final Target LIMITED = Target.of("secret ballots that got 429", "").atMost(0);
     private static final Target MISSED =

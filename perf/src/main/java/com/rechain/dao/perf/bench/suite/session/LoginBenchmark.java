@@ -20,8 +20,8 @@ import java.util.function.LongFunction;
 import org.HdrHistogram.Histogram;
 
 /**
- * Measures sign-ins, compares them with bare password hashes, and shows how many sign-ins slow down
- * other requests.
+ * Compares sign-ins with bare password hashing, and measures how much a flood of sign-ins slows
+ * down other requests.
  */
 public final class LoginBenchmark implements Benchmark {
     private static final Target P50 = Target.of("p50 at 10/s", "ms").ratioAtMost(1.3);
@@ -110,7 +110,7 @@ public final class LoginBenchmark implements Benchmark {
         ResponseStatistics login = flooded.result().kind("login");
         checkStatuses(figures, login);
         long done = login.statuses().getOrDefault(200, 0L);
-        // The bare hashes have no queue at the end, so late responses count with their time.
+        // Include the time to drain the queue, because the bare hashes have no such queue.
         double seconds = flooded.result().took().toNanos() / 1e9;
         figures.add(
                 THROUGHPUT, done / seconds, hashes.getTotalCount() / (double) HASHING.toSeconds());

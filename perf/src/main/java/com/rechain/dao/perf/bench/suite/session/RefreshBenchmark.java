@@ -37,8 +37,8 @@ public final class RefreshBenchmark implements Benchmark {
     }
 
     /**
-     * Sessions that wait for their next refresh. Each has at most one open request, because a token
-     * that is used twice counts as stolen.
+     * Sessions that wait for their next refresh. Each has at most one request in flight, because a
+     * refresh token that is used twice counts as stolen.
      */
     private static final class Sessions {
         private final Deque<String> cookies = new ArrayDeque<>();
@@ -54,7 +54,7 @@ public final class RefreshBenchmark implements Benchmark {
                     .andThen(response -> keep(cookie, response));
         }
 
-        /** After a 503 the old token is still valid. */
+        /** Queues the session again. After a 503 the old refresh token is still valid. */
         void keep(String cookie, Response response) {
             if (response.status() == 200) {
                 keep(response.header("Set-Cookie"));

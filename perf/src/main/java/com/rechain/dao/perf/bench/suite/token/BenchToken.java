@@ -12,9 +12,9 @@ import java.util.function.Function;
 import java.util.stream.Gatherers;
 import java.util.stream.IntStream;
 
-/** A token of which two holders in five delegate. One holder in a hundred is a delegate. */
+/** An ERC-20 token for benchmarks: 40 % of its holders delegate, and 1 % are delegates. */
 record BenchToken(DemoToken contract, int holders) {
-    /** Anvil hashes and copies its whole state for each block, so these are larger than usual. */
+    /** Anvil hashes and copies its whole state for each block, so use few, large blocks. */
     private static final int HOLDERS_PER_BLOCK = 8_000;
 
     private static final String GAS = "0x" + Long.toHexString(1_000_000_000);
@@ -35,7 +35,7 @@ record BenchToken(DemoToken contract, int holders) {
         return holders / 5 * 2;
     }
 
-    /** Calls a function with the first {@code count} holders and a value for each. */
+    /** Sends transactions that pass the first {@code count} holders and a value for each. */
     private void send(String function, int count, Function<Integer, ?> value) {
         String sender = Signer.demo(0).address();
         for (List<Integer> some :

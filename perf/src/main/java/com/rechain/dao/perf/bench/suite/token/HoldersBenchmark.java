@@ -21,7 +21,7 @@ import java.util.Locale;
 import java.util.UUID;
 import java.util.function.BooleanSupplier;
 
-/** Measures how time and memory of freezing grow with the holders of a token. */
+/** Measures how the time and memory to freeze an electorate grow with the token holders. */
 public final class HoldersBenchmark implements Benchmark {
     private static final int FEW = 10_000;
     private static final int MANY = 100_000;
@@ -137,7 +137,7 @@ public final class HoldersBenchmark implements Benchmark {
                     token.holders(),
                     seconds,
                     cpu.breakdown(1e6));
-            // The work that follows the opening must not slow the next vote down.
+            // Wait for the background work after the opening, so it cannot slow the next vote.
             await(() -> sql.number(LISTED, vote) == 1, POLL, () -> {});
             return new Times(seconds, cpu.microsPer(1) / 1e6);
         }

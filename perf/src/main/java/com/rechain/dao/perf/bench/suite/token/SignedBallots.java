@@ -15,8 +15,9 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * Ballots that are signed ahead of a load, in the order of ordinary ones: each holder votes once on
- * each proposal, then changes the ballots. A revision is signed once the one before is stored.
+ * Signs ballots before a load starts, in the same order as ordinary ballots: each token holder
+ * votes once per proposal, then changes those ballots. A revision is signed only after the previous
+ * one is stored.
  */
 final class SignedBallots {
     private static final Map<String, String> HEADERS = Map.of("Content-Type", "application/json");
@@ -27,9 +28,7 @@ final class SignedBallots {
     private final ApiClient anyone;
     private final List<Signer> holders;
 
-    /**
-     * @param typedData one for each option
-     */
+    /** @param typedData the EIP-712 data to sign, one per option */
     private record Vote(String path, List<JsonNode> typedData) {}
 
     private record Ballot(Vote vote, int holder, int revision) {}
@@ -40,7 +39,7 @@ final class SignedBallots {
         this.holders = holders;
     }
 
-    /** Makes sure that this many are signed. Opens votes if the present ones have too few. */
+    /** Ensures that this many signed ballots are ready, opening more votes if needed. */
     void prepare(long ballots) {
         if (signed.size() >= ballots) {
             return;

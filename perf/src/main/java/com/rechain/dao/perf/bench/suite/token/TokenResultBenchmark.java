@@ -28,13 +28,13 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** Compares the wait for the result of a secret token vote with that of an open one. */
+/** Compares the time to the result of a secret token vote with that of an open vote. */
 public final class TokenResultBenchmark implements Benchmark {
     private static final Target RESULT =
             Target.of("from the end to the result", "s").ratioAtMost(2);
     private static final int VOTERS = 1_000;
 
-    /** The supply is just below the limit of 10¹¹, with no decimal that a vote could drop. */
+    /** The supply is just below the limit of 10¹¹ and has no decimals that a vote could drop. */
     private static final int TOKENS_EACH = 99_900_000;
 
     private record Holder(Signer wallet, int option, ApiClient api) {}

@@ -1,4 +1,4 @@
-/** The rows of token communities, which run against a local chain. */
+/** Benchmarks of ERC-20 token communities, which run against a local chain. */
 @NullMarked
 package com.rechain.dao.perf.bench.suite.token;
 

@@ -10,14 +10,14 @@ import java.util.function.LongFunction;
 import java.util.stream.LongStream;
 
 /**
- * Uploads of one kind of picture to a space. Its members take turns, because each has a quota, and
- * each picture is a new file.
+ * Uploads one kind of picture to a space, as a distinct file each time. Members take turns, because
+ * each has an upload quota.
  */
 final class PictureUploads {
     private static final int PICTURES = 3;
     private static final String TYPE = "image/jpeg";
 
-    /** The service may refuse a picture for a second, and the web app sends it again then. */
+    /** The service may refuse an upload briefly; the web app then retries too. */
     private static final int ATTEMPTS = 10;
 
     private final String path;

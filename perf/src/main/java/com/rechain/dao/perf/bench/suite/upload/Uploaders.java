@@ -8,11 +8,11 @@ import java.util.concurrent.Future;
 import java.util.stream.IntStream;
 
 /**
- * Threads that each upload one picture after the other. With more of them than the service decodes
- * at the same time, it is never idle.
+ * Threads that upload pictures without a pause. With more threads than media-service has decoding
+ * slots, the service is never idle.
  */
 final class Uploaders implements AutoCloseable {
-    // Virtual threads would not take turns if an upload returns without waiting.
+    // Platform threads: virtual ones would starve each other if an upload never blocks.
     private final ExecutorService threads = Executors.newCachedThreadPool();
     private final long started = System.nanoTime();
     private final Runnable upload;
@@ -33,8 +33,7 @@ final class Uploaders implements AutoCloseable {
     }
 
     /**
-     * Waits for the pictures that are being uploaded; returns how many there were per second.
-     *
+     * Stops after the uploads in flight and returns the uploads per second.
      * @throws ExecutionException when an upload failed
      */
     double stop() throws ExecutionException, InterruptedException {
@@ -54,7 +53,7 @@ final class Uploaders implements AutoCloseable {
 
     private long uploadMany() {
         long count = 0;
-        // At least once: a thread may begin after it was told to stop.
+        // Upload at least once: the thread may start after stop() was called.
         do {
             upload.run();
             count++;

@@ -19,10 +19,7 @@ import java.util.Locale;
 import java.util.Optional;
 import org.HdrHistogram.Histogram;
 
-/**
- * Measures uploads of photographs, compares them with ImageMagick, and shows how many uploads slow
- * down votes.
- */
+/** Compares photo uploads with ImageMagick, and measures how much they slow down votes. */
 public final class UploadsBenchmark implements Benchmark {
     private static final Target SHRUNKEN =
             Target.of("p99 of a picture from the web app", "ms").ratioAtMost(0.6);
@@ -34,16 +31,16 @@ public final class UploadsBenchmark implements Benchmark {
     private static final int MEMBERS = 100;
     private static final int PROPOSALS = 100;
     private static final int PICTURES = 30;
-    // With the goal met, no picture has to wait for the one before.
+    // Slow enough that uploads do not overlap if the goal is met.
     private static final double SHRUNKEN_RATE = 1;
     private static final double ORIGINAL_RATE = 0.5;
     // Twice as many as media-service decodes at the same time.
     private static final int UPLOADERS = 4;
-    // Slow machines hold it too, and have time left for pictures.
+    // Low enough that slow machines sustain it and have CPU left for pictures.
     private static final int VOTE_RATE = 250;
     private static final Duration LOAD_TIME = Duration.ofSeconds(20);
     private static final Duration WARM_UP = Duration.ofSeconds(10);
-    // Start slowly: a cold service would be overloaded at once.
+    // The first warm-up rates. They are low because a cold service is easily overloaded.
     private static final int[] COLD = {50, 150};
 
     @Override
@@ -80,7 +77,7 @@ public final class UploadsBenchmark implements Benchmark {
             trial.load("warm-up", rate, WARM_UP, ballots::next);
         }
         trial.warmUp(VOTE_RATE, WARM_UP, ballots::next);
-        // Otherwise the first round would measure the compilers of the code for uploads.
+        // Warm up with uploads too, or the first round would measure JIT compilation.
         try (Uploaders uploaders = Uploaders.start(UPLOADERS, shrunken::send)) {
             trial.warmUp(VOTE_RATE, WARM_UP, ballots::next);
             uploaders.stop();

@@ -16,11 +16,10 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Makes requests from the lines of a script, for one person on one page.
- *
+ * Builds requests from the lines of a visit script, for one person on one page.
  * @param space the space of the page
  * @param proposal the proposal of the page
- * @param cards the votes in its lists
+ * @param cards ids of the proposals in the page's lists
  */
 record BrowserRequests(Person person, Visitors.Group space, UUID proposal, List<UUID> cards) {
     static final String REFRESH = "/api/v1/auth/refresh";

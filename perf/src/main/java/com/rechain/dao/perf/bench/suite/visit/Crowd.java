@@ -12,17 +12,17 @@ import java.util.List;
 import java.util.UUID;
 import java.util.function.LongFunction;
 
-/** The people on a platform. Their connections and streams stay open from one load to the next. */
+/** Simulates people who browse the platform. Connections stay open between loads. */
 final class Crowd implements AutoCloseable {
     static final Duration ROUND = Duration.ofSeconds(20);
     static final int FIRST = 300;
 
     private static final Duration EVENING = Duration.ofMinutes(1);
 
-    /** How long people still try after the evening's minute. */
+    /** How long to wait for responses and retries after the evening load ends. */
     private static final Duration PATIENCE = Duration.ofMinutes(1);
 
-    /** A quarter of the pages has a stream, so that a fifth of the people is watching. */
+    /** How long a stream stays open. A quarter of pages open one, so 20 % of people have one. */
     private static final Duration WATCHED = Duration.ofSeconds(24);
 
     private static final Duration STRETCH = Duration.ofSeconds(10);
@@ -38,7 +38,7 @@ final class Crowd implements AutoCloseable {
     private int connected;
     private long opened;
 
-    /** Fills {@code platform}, which must be that of {@code trial}. */
+    /** Seeds {@code platform}, which must be the platform of {@code trial}. */
     Crowd(Trial trial, TemporaryPlatform platform, VisitScript script)
             throws SQLException, InterruptedException {
         this.trial = trial;
@@ -63,8 +63,8 @@ final class Crowd implements AutoCloseable {
     }
 
     /**
-     * Lets more and more people come, as long as the machine bears them, and at most {@code most}.
-     * Returns how many it then bears.
+     * Ramps the number of people up to {@code most} while the machine keeps up. Returns an estimate
+     * of how many people it can serve.
      */
     int warmUp(int first, int most, Duration time) {
         long end = System.nanoTime() + time.toNanos();
@@ -72,7 +72,7 @@ final class Crowd implements AutoCloseable {
         double bearable;
         do {
             Round round = visit("warm-up", people, STRETCH);
-            // The compilers give way to requests.
+            // Discount half of the JIT compilers' CPU time, because they yield to requests.
             bearable = people * BUSY / (round.load().busy() * (1 - round.load().compiling() / 2));
             double next =
                     round.outcomes().highestP95() > OVERLOADED_MILLIS
@@ -83,12 +83,12 @@ final class Crowd implements AutoCloseable {
         return (int) bearable;
     }
 
-    /** Lets so many people open pages. For more than there are, they open them more often. */
+    /** Runs the load of {@code count} people. If fewer exist, each opens pages more often. */
     Round visit(String what, int count, Duration time) {
         return visit(what, count, time, _ -> List.of());
     }
 
-    /** The same with further requests beside the n-th page. */
+    /** Runs the load, and sends the requests of {@code beside} along with the n-th page. */
     Round visit(String what, int count, Duration time, LongFunction<List<PlannedRequest>> beside) {
         List<Person> people = people(count);
         if (people.size() > connected) {
@@ -108,7 +108,7 @@ final class Crowd implements AutoCloseable {
                 });
     }
 
-    /** The minute in which all people follow the mail about a new vote, on new connections. */
+    /** Runs a one-minute peak: all people open a new vote from its mail, on new connections. */
     Round evening() {
         leave();
         List<Person> people = people(Visitors.PEOPLE);

@@ -11,7 +11,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** Measures 5,000 people with a browser: as usual, on the evening of a big vote, and too many. */
+/** Measures 5,000 people with browsers: at normal load, at a vote's peak, and in overload. */
 public final class CrowdBenchmark implements Benchmark {
     private static final Duration WARM_UP = Duration.ofMinutes(10).minus(VisitCost.PAUSE);
     private static final Duration RECOVERY = Duration.ofSeconds(10);
@@ -126,7 +126,7 @@ public final class CrowdBenchmark implements Benchmark {
         figures.add(ERRORS_AFTER, after.errorCount());
     }
 
-    /** The most people who get their pages without an error, nearly all within a second. */
+    /** Searches for the most people who are served without errors and with p95 below 1 s. */
     private static int borne(Crowd crowd) {
         int people = Visitors.PEOPLE;
         Round _ = crowd.visit("arriving", people, RECOVERY);

@@ -10,7 +10,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 
-/** Holds a crowd on one platform, round after round, and changes it as the lines of input say. */
+/** Keeps a crowd's load running on one platform; commands on standard input change it. */
 public final class HeldCrowd implements Benchmark {
     private static final String COMMANDS =
             """
@@ -26,9 +26,7 @@ public final class HeldCrowd implements Benchmark {
     private final boolean isReleased;
     private int people = Crowd.FIRST;
 
-    /**
-     * @param isReleased whether the platform is the release, and not today's build
-     */
+    /** @param isReleased true to run the released build instead of the current one */
     public HeldCrowd(boolean isReleased) {
         this.isReleased = isReleased;
     }

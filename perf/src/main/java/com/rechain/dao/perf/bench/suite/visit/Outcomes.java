@@ -4,7 +4,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.HdrHistogram.Histogram;
 
-/** What the people of one load have got: the times of their steps, and the errors. */
+/** The latencies of the steps of one load of visits, and its errors. */
 final class Outcomes {
     static final String VOTE = "vote";
     static final int UNAVAILABLE = 503;
@@ -28,7 +28,7 @@ final class Outcomes {
         failedSteps.merge(step, 1, Integer::sum);
     }
 
-    /** Counts a response that was no success; its status is 0 if none came. */
+    /** Counts a failed request; the status is 0 if there was no response. */
     void error(int status, String route, long nanos) {
         errors.merge(status + " " + route, 1, Integer::sum);
         if (status == UNAVAILABLE || status == TOO_MANY) {
@@ -47,7 +47,7 @@ final class Outcomes {
         return repeated.values().stream().mapToInt(Integer::intValue).sum();
     }
 
-    /** What has gone wrong, by route; empty if nothing has. */
+    /** Describes errors, refusals and retries by route; empty if there were none. */
     String troubles() {
         return (errors.isEmpty() ? "" : "; errors " + errors)
                 + (slowestRefusals.isEmpty()
@@ -63,12 +63,12 @@ final class Outcomes {
         return p95;
     }
 
-    /** That of the slowest step; infinite if none was served. */
+    /** The p95 of the slowest step; infinite if no step was served. */
     double highestP95() {
         return p95().values().stream().max(Double::compare).orElse(Double.POSITIVE_INFINITY);
     }
 
-    /** By status and route. */
+    /** Error counts by status and route. */
     Map<String, Integer> errors() {
         return errors;
     }
@@ -77,7 +77,7 @@ final class Outcomes {
         return errors.values().stream().mapToInt(Integer::intValue).sum();
     }
 
-    /** The errors that were no refusal: timeouts, lost connections and faults. */
+    /** The number of errors other than 429 and 503: timeouts, lost connections and faults. */
     int otherErrors() {
         return otherErrors;
     }

@@ -23,7 +23,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 
-/** Measures the owner's table of targets, on a platform with all its people. */
+/** Measures the project owner's performance targets while all simulated people are active. */
 final class OwnersTargets {
     private static final Target HEALTH = Target.of("API health check: p95", "ms").atMost(50);
     private static final Target LOGIN = Target.of("user login: p95", "ms").atMost(200);
@@ -62,7 +62,7 @@ final class OwnersTargets {
         members = space.members(20);
     }
 
-    /** Response times, hit rate, error rate and memory, in a minute with all people. */
+    /** Measures response times, hit rate, error rate and memory during a minute of full load. */
     void underTheCrowd() throws IOException, InterruptedException {
         List<Person> people = crowd.people(Visitors.PEOPLE);
         Round _ = crowd.visit("first probes", Visitors.PEOPLE, Crowd.ROUND, n -> probes(n, people));
@@ -96,7 +96,7 @@ final class OwnersTargets {
         figures.note("all processes take %,d MiB".formatted(bytes >> 20));
     }
 
-    /** The highest rate of lists and ballots, and the most connections since the start. */
+    /** Measures the highest rate of lists and ballots, and the peak of database connections. */
     void atTheLimit() throws Exception {
         crowd.leave();
         List<Person> people = crowd.people(Visitors.PEOPLE);
@@ -127,7 +127,7 @@ final class OwnersTargets {
                                 .sum());
     }
 
-    /** What is sent beside the n-th page: each kind once a second, and fewer uploads. */
+    /** The probes to send with the n-th page: each kind once a second, uploads less often. */
     private List<PlannedRequest> probes(long n, List<Person> people) {
         long second = n / PAGES_OF_A_SECOND;
         SignedIn member = members.get((int) (second % members.size()));

@@ -14,7 +14,7 @@ import java.util.Objects;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/** Divides what each process has done during a round by its pages. */
+/** Computes the cost per page of each process during a round. */
 final class PageCosts {
 
     /** media-service has no part in visits. */
@@ -26,7 +26,7 @@ final class PageCosts {
     private final TemporaryPlatform platform;
     private final Map<ServiceName, PrometheusMetrics> before;
 
-    /** Call it before the round. */
+    /** Takes the baseline metrics, so call it before the round. */
     PageCosts(TemporaryPlatform platform) throws IOException, InterruptedException {
         this.platform = platform;
         before = metrics();

@@ -51,7 +51,7 @@ final class Person {
         return this;
     }
 
-    /** Keeps the tokens of a response to a refresh, if it has any. */
+    /** Stores the access token and the cookie from a refresh response, if it succeeded. */
     void refreshed(String setCookie, String body) {
         Matcher found = TOKEN.matcher(body);
         if (found.find()) {

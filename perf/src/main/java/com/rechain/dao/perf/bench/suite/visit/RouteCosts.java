@@ -17,11 +17,9 @@ import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
-/**
- * Measures the CPU time of one request after the other, by process, for members of private spaces.
- */
+/** Measures each route's CPU time per request and process, as members of private spaces. */
 final class RouteCosts {
-    /** The read with which the others are compared. */
+    /** The baseline route, with which the other routes are compared. */
     static final String LIST = "GET /api/v1/proposals?spaceId={space}&sort=newest";
 
     static final String PUBLISHING = "POST /api/v1/proposals, and publish";
@@ -48,14 +46,14 @@ final class RouteCosts {
     private final CpuTime idlePerSecond;
     private int turn;
 
-    /** Microseconds for one request, by process. */
+    /** CPU microseconds per request, by process. */
     record Cost(Map<String, Double> micros) {
         double all() {
             return micros.values().stream().mapToDouble(Double::doubleValue).sum();
         }
     }
 
-    /** Begins by measuring what the platform uses without requests. */
+    /** Measures the platform's idle CPU use first, to subtract it from each route's cost. */
     RouteCosts(Platform platform, List<Person> crowd, OpenLoop generator)
             throws InterruptedException {
         this.platform = platform;
@@ -74,7 +72,7 @@ final class RouteCosts {
         idlePerSecond = new CpuTime(idle);
     }
 
-    /** The costs of the routes of {@code script}, and of some that other visits need. */
+    /** Measures the routes of {@code script}, and a few common routes that it does not use. */
     Map<String, Cost> measure(VisitScript script) throws InterruptedException {
         for (String route :
                 Stream.of(List.of(LIST), script.routes(), BESIDE_VISITS)

@@ -11,7 +11,7 @@ import java.util.Objects;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Shows the costs of routes by process, next to those of the release. */
+/** Shows the CPU cost of each route by process, next to its cost in the last release. */
 final class RouteTable {
     private static final List<String> PROCESSES =
             List.of(
@@ -27,7 +27,7 @@ final class RouteTable {
 
     private RouteTable() {}
 
-    /** A table in microseconds. It has the routes of both, because the apps differ. */
+    /** A table in microseconds, with the routes of both builds, since their web apps differ. */
     static Table of(Map<String, Cost> today, Map<String, Cost> released) {
         Table table =
                 new Table(

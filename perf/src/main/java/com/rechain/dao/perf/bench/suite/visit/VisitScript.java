@@ -11,14 +11,14 @@ import java.util.Objects;
 
 /**
  * The requests that the web app sends at each step of a visit, from a file in {@code perf/visits}.
- * A step has waves: the requests of a wave leave together, when the wave before it is answered.
+ * A step consists of waves: the requests of a wave are sent together, once the previous wave is
+ * answered.
  */
 record VisitScript(Map<String, List<List<Line>>> steps) {
     /**
      * One request.
-     *
-     * @param when "once" if only a newly loaded app sends it, "later" if only others do, or empty
-     * @param path with placeholders such as {@code {proposal}}
+     * @param when "once" if it is sent only in a new tab, "later" if never in one, or empty
+     * @param path the path, with placeholders such as {@code {proposal}}
      */
     record Line(String when, String method, String path) {
         /** Reads {@code [once|later] METHOD path}. */
@@ -62,7 +62,7 @@ record VisitScript(Map<String, List<List<Line>>> steps) {
                 .toList();
     }
 
-    /** Each request once. */
+    /** The distinct routes of all steps. */
     List<String> routes() {
         return steps.values().stream()
                 .flatMap(List::stream)

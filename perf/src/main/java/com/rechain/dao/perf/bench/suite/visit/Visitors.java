@@ -25,9 +25,8 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * The people of the visits, and what they look at. All are members of one large space, and each of
- * one of five smaller ones with a hundred proposals. All of these but the first are private.
- *
+ * The simulated people and their spaces. Each person is a member of one large space and of one of
+ * five smaller spaces with 100 proposals. Four of the smaller spaces are private.
  * @param everyone the large space
  */
 record Visitors(List<Person> people, Group everyone) {
@@ -81,7 +80,7 @@ record Visitors(List<Person> people, Group everyone) {
                     .update("UPDATE space_visibility" + secret.formatted("space_id"), group.id());
         }
         List<Person> people = new ArrayList<>();
-        // Neighbours in the list are in different spaces.
+        // Consecutive people belong to different spaces.
         for (int n = 0; n < PEOPLE; n++) {
             Group group = groups.get(1 + n % SPACES);
             UUID id = group.members().get(n / SPACES);
@@ -90,7 +89,7 @@ record Visitors(List<Person> people, Group everyone) {
         return new Visitors(people, groups.getFirst());
     }
 
-    /** The first {@code count} people, who are signed in now if they were not. */
+    /** Returns the first {@code count} people, signing in any that have no access token yet. */
     List<Person> signedIn(ApiClient anonymous, int count) {
         List<Person> crowd = people.subList(0, count);
         ApiClient patient = anonymous.withAttempts(5);
@@ -98,7 +97,7 @@ record Visitors(List<Person> people, Group everyone) {
         return crowd;
     }
 
-    /** Opens a vote for everyone, of which all are notified. */
+    /** Opens a vote in the large space and waits until the last person is notified. */
     UUID callVote(ApiClient anonymous) {
         ApiClient owner = anonymous.as(signedIn(anonymous, 1).getFirst().token()).withAttempts(5);
         UUID id = Space.publish(owner, BrowserRequests.draft(everyone.id()));

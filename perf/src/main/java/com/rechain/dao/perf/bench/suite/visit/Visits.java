@@ -14,12 +14,12 @@ import java.util.concurrent.ThreadLocalRandom;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Lets people open pages, and times each from its first request to its last response. */
+/** Simulates page views, and times each from its first request to its last response. */
 final class Visits {
 
     static final List<String> PAGES = List.of("start", "space", "proposal", "result");
 
-    /** After so many pages the app is loaded anew: ten minutes, the life of an access token. */
+    /** The app is reloaded after this many pages: ten minutes, an access token's lifetime. */
     private static final int PAGES_OF_A_TAB = 20;
 
     private static final int VOTES_PER_COMMENT = 25;
@@ -38,22 +38,22 @@ final class Visits {
         this.outcomes = outcomes;
     }
 
-    /** The pages that so many people open in a second. */
+    /** The pages per second that this many people open. */
     static double rate(int people) {
         return (double) people / VisitCost.PAUSE.toSeconds();
     }
 
-    /** Lets people send a refused request again until it is served, as the web app does. */
+    /** Retries requests that get a 503 until they succeed, as the web app does. */
     void repeatRefusals() {
         repeats = true;
     }
 
-    /** The first request of the n-th page that somebody opens. The others follow by themselves. */
+    /** Starts the n-th page view and returns a request to send. Responses trigger the rest. */
     PlannedRequest page(long n) {
         int number = (int) (n % people.size());
         Person person = people.get(number);
         Visitors.Group space = person.space();
-        // Each person is at another place of the visit.
+        // Offset each person, so that they are at different pages of the visit.
         long place = person.openPage() + number + number / PAGES_OF_A_TAB;
         String page = PAGES.get((int) (place % PAGES.size()));
         List<UUID> votes = page.equals("result") ? space.closed() : space.open();
@@ -67,7 +67,7 @@ final class Visits {
         return new Step(steps, requests, place % PAGES_OF_A_TAB < PAGES.size()).begin();
     }
 
-    /** The same for the person {@code n}, who follows the link in a mail and votes. */
+    /** Like {@link #page}, for person {@code n}, who opens a link from a mail and votes. */
     PlannedRequest fromMail(long n, Visitors.Group space, UUID proposal) {
         BrowserRequests requests =
                 new BrowserRequests(people.get((int) n), space, proposal, List.of());
@@ -90,14 +90,14 @@ final class Visits {
         return code.find() ? " " + code.group(1) : "";
     }
 
-    /** A page that lacks a part counts as refused. */
+    /** The response's status, or 503 if it is a page with a missing part. */
     private static int statusOf(Response response) {
         String body = response.body();
         boolean lacksAPart = body.endsWith("\"]}") && body.contains("\"missing\":[\"");
         return lacksAPart ? Outcomes.UNAVAILABLE : response.status();
     }
 
-    /** The first of some steps that one person takes in a row. */
+    /** Runs the first of a person's remaining steps, and starts the next if it succeeds. */
     private final class Step {
         private final List<String> steps;
         private final BrowserRequests requests;
@@ -114,7 +114,7 @@ final class Visits {
             waves = new ArrayDeque<>(script.waves(steps.getFirst(), isNewTab));
         }
 
-        /** Sends the next wave but for its last request, which the caller sends. */
+        /** Sends the next wave, but returns its last request for the caller to send. */
         PlannedRequest begin() {
             List<Line> wave = waves.removeFirst();
             unanswered = wave.size();

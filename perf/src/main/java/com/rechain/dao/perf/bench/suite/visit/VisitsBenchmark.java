@@ -20,9 +20,9 @@ import java.util.function.ToDoubleFunction;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Measures what a page and each request cost, next to the last release. */
+/** Measures the CPU cost of a page and of each route, compared with the last release. */
 public final class VisitsBenchmark implements Benchmark {
-    /** As many as the release bears on two slow cores. */
+    /** The most that the last release can serve on two slow cores. */
     private static final int PEOPLE = 1_500;
 
     private static final Duration WARM_UP = Duration.ofMinutes(5);
@@ -100,7 +100,7 @@ public final class VisitsBenchmark implements Benchmark {
         }
     }
 
-    /** A round of today, and the same round of the release if that was measured. */
+    /** A round of the current build, and the same round of the release if that was measured. */
     private record Pair(FigureCollector figures, Round today, @Nullable Round released) {
         void add(Target target, ToDoubleFunction<Round> figure) {
             if (counts(target, today) && (released == null || counts(target, released))) {

@@ -5,8 +5,8 @@ import static java.nio.charset.StandardCharsets.US_ASCII;
 import java.nio.ByteBuffer;
 
 /**
- * Parses the number of ballots from the latest event of a tally stream. The bytes can come in any
- * pieces, and are not kept.
+ * Parses the number of ballots from the latest event of a tally stream. Accepts the bytes in chunks
+ * of any size and does not buffer them.
  */
 final class BallotCountParser {
     private static final byte[] FIELD = "\"ballots\":".getBytes(US_ASCII);

@@ -16,12 +16,11 @@ import java.time.Instant;
 import java.util.HexFormat;
 
 /**
- * Hands a seeded open vote to the sequencer and ends it, so that it gets a whole archive.
- *
+ * Adds a seeded open vote to the ballot log and ends it, so that it has a complete archive.
  * @param end a past time after the last ballot
  */
 record SeededLog(PlatformDatabases stores, SeededProposal vote, Instant end) {
-    /** The hash of a {@link BallotLabel}, so that a million ballots need not leave the database. */
+    /** SQL for the hash of a {@link BallotLabel}, so that the ballots stay in the database. */
     private static final String LABEL =
             """
             UNHEX(SHA2(CONCAT('{"ballotHash":"', LOWER(HEX(ballot_hash)), '","kind":"BALLOT","proposalId":"%s","revision":"', revision,
@@ -31,7 +30,7 @@ record SeededLog(PlatformDatabases stores, SeededProposal vote, Instant end) {
 
     private static final Duration MAX_WAIT = Duration.ofMinutes(15);
 
-    /** Returns when the log has the vote and all its ballots. */
+    /** Queues the vote and all its ballots, and waits until the sequencer has logged them. */
     void fill() {
         Reply shown = stores.anonymous().get(path("")).orFail();
         queue(
@@ -65,10 +64,7 @@ record SeededLog(PlatformDatabases stores, SeededProposal vote, Instant end) {
         }
     }
 
-    /**
-     * Moves the end of the box to that of the log. Returns the seconds until the result can be
-     * read.
-     */
+    /** Sets the ballot box's end to {@code end}. Returns the seconds until there is a result. */
     double close() {
         Instant now = Instant.now();
         stores.sql(Schema.VOTING)

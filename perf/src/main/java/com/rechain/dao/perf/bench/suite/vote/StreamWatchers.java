@@ -19,9 +19,8 @@ import java.util.concurrent.atomic.AtomicLongArray;
 import org.HdrHistogram.Histogram;
 
 /**
- * Many clients that watch one vote. For each client and each ballot it notes how long the ballot
- * took to arrive there. All streams are read by the thread that calls; another one casts the
- * ballots.
+ * Many clients that watch one vote's stream. Records how long each ballot takes to reach each
+ * client. The calling thread reads all streams, while another thread casts the ballots.
  */
 final class StreamWatchers implements AutoCloseable {
     private static final int CONNECTING = 200;
@@ -34,7 +33,7 @@ final class StreamWatchers implements AutoCloseable {
     private final List<InetSocketAddress> gateways;
     private final byte[] request;
 
-    /** When each ballot was sent, from 1; the first event has none. */
+    /** The send time of each ballot, indexed from 1; the first event has no ballot. */
     private final AtomicLongArray sentAt;
 
     /** In microseconds. */
@@ -76,7 +75,7 @@ final class StreamWatchers implements AutoCloseable {
         }
     }
 
-    /** Notes that the ballot {@code number} is sent now, counted from 1. Any thread may call it. */
+    /** Records that ballot {@code number} (counted from 1) is being sent. Thread-safe. */
     void expect(int number) {
         sentAt.set(number, System.nanoTime());
     }
@@ -95,7 +94,7 @@ final class StreamWatchers implements AutoCloseable {
         return lost;
     }
 
-    /** The time that a share of all ballots took to all clients, in milliseconds. */
+    /** The delay from ballot to client at the quantile {@code share}, in milliseconds. */
     double delayMillis(double share) {
         return delays.getValueAtPercentile(100 * share) / 1e3;
     }
@@ -159,7 +158,7 @@ final class StreamWatchers implements AutoCloseable {
         try {
             channel.close();
         } catch (IOException _) {
-            // It is not used again.
+            // Harmless: the channel is not used again.
         }
     }
 

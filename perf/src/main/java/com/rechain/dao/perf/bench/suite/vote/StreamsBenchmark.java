@@ -22,7 +22,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.stream.IntStream;
 
-/** Measures how late 10,000 people who watch a vote see each ballot, and what they cost. */
+/** Measures the delay and the memory cost of streaming a vote's ballots to 10,000 people. */
 public final class StreamsBenchmark implements Benchmark {
     private static final Target LOST = Target.of("streams lost", "").atMost(0);
     private static final Target P50 = Target.of("p50 from ballot to client", "ms");
@@ -32,7 +32,7 @@ public final class StreamsBenchmark implements Benchmark {
             Target.of("voting-service's memory for a stream", "KiB");
 
     private static final int STREAMS = 10_000;
-    // A stream takes two connections of a gateway, and many systems allow a process 20,000.
+    // Each stream uses two sockets of a gateway, and many systems limit a process to 20,000.
     private static final int GATEWAYS = 2;
     private static final int BALLOTS = 60;
     private static final Duration PAUSE = Duration.ofMillis(250);
@@ -75,7 +75,7 @@ public final class StreamsBenchmark implements Benchmark {
         });
     }
 
-    /** The delays that the clients saw, and the memory of both processes at its end. */
+    /** The delays that the clients saw, and the memory of both services after the vote. */
     private record Seen(int lost, double p50, double p99, long gateway, long service) {}
 
     private static FleetSettings roomForAll(FleetSettings settings) {

@@ -91,7 +91,7 @@ public final class TallyReadBenchmark implements Benchmark {
         return PlannedRequest.get("/api/v1/proposals/" + proposal + "/tally");
     }
 
-    /** Tallies are read from the primary, so the million ballots are not replicated. */
+    /** Inserts the ballots without replicating them; tallies are read from the primary. */
     private static void fill(TemporaryPlatform platform, UUID proposal) throws SQLException {
         System.out.printf("  writing %,d ballots%n", BALLOTS);
         try (Connection connection = connect(platform.backing().primary())) {

@@ -22,12 +22,12 @@ public final class VotesBenchmark implements Benchmark {
             Target.of("CPU for a vote 10 s after a start", "times the warm").atMost(2);
     private static final Duration FIRST_SECONDS = Duration.ofSeconds(10);
 
-    // Low enough to leave processor time: full cores would cap the cost of a fresh vote.
+    // Low enough to leave idle CPU: saturated cores would cap the measured cost of a vote.
     private static final int FRESH_RATE = 100;
 
     private static final int MEMBERS = 300;
 
-    /** All members are told of each. With many more, that would go on during the rounds. */
+    /** Few, because each notifies all members, which must finish before the rounds begin. */
     private static final int PROPOSALS = 30;
 
     private static final Duration RAW = Duration.ofSeconds(3);
@@ -64,11 +64,11 @@ public final class VotesBenchmark implements Benchmark {
         fresh(trial, platform, votes.ballots());
     }
 
-    /** Compares new services without a warm-up with the warm ones, compilers included. */
+    /** Compares the CPU cost of a vote after a restart with the warm cost, including the JIT. */
     private static void fresh(Trial trial, TemporaryPlatform platform, BallotRequests ballots) {
         Function<String, MeasuredLoad> load =
                 what -> trial.load(what, FRESH_RATE, FIRST_SECONDS, ballots::next);
-        // Until the replica has applied the raw commits.
+        // Gives the replica time to apply the raw commits.
         MeasuredLoad _ = load.apply("settling");
         MeasuredLoad warm = load.apply("warm");
         platform.restart(UnaryOperator.identity());

@@ -9,9 +9,8 @@ import java.time.Duration;
 import java.util.List;
 
 /**
- * Ballots for which the platform is warmed up, and the search for their highest rate.
- *
- * @param rate of the steady load, where the search begins too
+ * Ballot requests that the platform is warmed up for, and the search for their top rate.
+ * @param rate the rate of the steady load, and the start of the search
  */
 record WarmVotes(Trial trial, BallotRequests ballots, int rate, MaxRateSearch search) {
     private static final double MAX_MILLIS = 100;
