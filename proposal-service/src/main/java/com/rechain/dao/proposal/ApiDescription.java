@@ -13,7 +13,7 @@ import org.jboss.jandex.IndexView;
 /** Adds to the OpenAPI document what all services share, and the errors of this service. */
 @OpenApiFilter(stages = OpenApiFilter.RunStage.BUILD)
 public class ApiDescription implements OASFilter {
-    // This service has released the schema of roles under another name than user-service.
+    // The name under which this service published the role schema; user-service uses another.
     private static final String RELEASED_ROLE = "SpaceRole";
 
     private final ServiceDescription description;

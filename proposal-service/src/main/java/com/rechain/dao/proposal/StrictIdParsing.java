@@ -9,7 +9,7 @@ import jakarta.inject.Singleton;
 
 /**
  * Configures Jackson to refuse an empty string where an id is expected, instead of reading it as
- * null. Otherwise, a reply with an empty {@code parentId} would be stored as a comment of its own.
+ * null. Otherwise, a reply with an empty {@code parentId} would be stored as a top-level comment.
  */
 @Singleton
 public class StrictIdParsing implements ObjectMapperCustomizer {

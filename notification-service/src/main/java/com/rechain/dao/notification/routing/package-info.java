@@ -1,8 +1,8 @@
 /**
- * Decides who is told. {@code intake} has the handlers of events, which store news for a few people
- * at once. News for many, such as the start of a vote, becomes an {@code announcement} that is
- * worked through page by page. In {@code reminder}, an admin starts one. {@code meeting} writes to
- * the whole register of a space.
+ * Decides who is notified. {@code intake} has the event handlers, which notify a few people
+ * directly. News for many people, such as the start of a vote, becomes an {@code announcement},
+ * which is delivered page by page. {@code reminder} lets admins start one. {@code meeting} mails
+ * all members and invitees of a space.
  */
 @NullMarked
 package com.rechain.dao.notification.routing;

@@ -12,8 +12,8 @@ import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Exports how old the last good backup of the platform is, for an alert. The backup program notes
- * its moment in the schema of this service. Without any backup, the age counts from the
+ * Exports the age of the last successful backup as a metric, for an alert. The backup program
+ * writes its time into this service's schema. Without any backup, the age counts from the
  * installation.
  */
 @ApplicationScoped
@@ -39,7 +39,7 @@ class BackupAge {
                         .orElseThrow();
     }
 
-    /** The age, or NaN as long as it is not known. */
+    /** The age in seconds; NaN until it has been read. */
     double seconds() {
         Instant moment = last;
         return moment == null

@@ -1,6 +1,6 @@
 /**
- * Duties of running the platform that notify no member: exporting and erasing personal data,
- * deleting old rows, and the metric of the last backup's age.
+ * Maintenance that sends no notifications: exporting and erasing personal data, deleting old rows,
+ * and the metric of the last backup's age.
  */
 @NullMarked
 package com.rechain.dao.notification.upkeep;

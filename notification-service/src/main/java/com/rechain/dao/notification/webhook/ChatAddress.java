@@ -2,7 +2,7 @@ package com.rechain.dao.notification.webhook;
 
 import java.util.stream.IntStream;
 
-/** Keeps the secret part of a chat's address, its path and query, out of responses. */
+/** Masks the secret part of a chat's webhook URL (its path and query) in API responses. */
 public final class ChatAddress {
     private static final String MASK = "/***";
     private static final int SHOWN = 4;
@@ -10,12 +10,12 @@ public final class ChatAddress {
     /** A shorter secret is masked completely. */
     private static final int LONG_SECRET = 40;
 
-    /** A response that has so many consecutive characters of the secret quotes it. */
+    /** A response counts as leaking the secret if it has this many of its characters in a row. */
     private static final int QUOTE = 10;
 
     private ChatAddress() {}
 
-    /** The host and the last characters, by which admins tell two chats apart. */
+    /** Masks the URL except for its host and last characters, which identify the chat. */
     static String masked(String url) {
         String secret = secret(url);
         String end =
@@ -29,7 +29,7 @@ public final class ChatAddress {
         return secret(url).startsWith(MASK);
     }
 
-    /** The detail of an attempt; only its status if the response quotes the address. */
+    /** Returns an attempt's detail, cut to the HTTP status if it quotes the URL's secret. */
     public static String withoutSecret(String detail, String url) {
         String secret = secret(url);
         int length = Math.clamp(secret.length(), 2, QUOTE);

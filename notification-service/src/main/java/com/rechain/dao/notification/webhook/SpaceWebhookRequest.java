@@ -65,12 +65,12 @@ public record SpaceWebhookRequest(
                 before.createdAt());
     }
 
-    /** The secret address to store; null if the stored one stays, or if it is no chat. */
+    /** The secret chat URL to store; null if it is unchanged, or if the webhook is no chat. */
     @Nullable String newChatUrl(WebhookView before) {
         return formatAfter(before).isChat() && !keepsChatUrl(before) ? url : null;
     }
 
-    /** The rule for chats that the request breaks, if any. */
+    /** Checks the rules for chats: a new URL must not be masked, and no membership events. */
     Optional<FieldError> chatError(WebhookView before) {
         boolean isChat = formatAfter(before).isChat();
         if ((isChat || before.format().isChat())
@@ -97,7 +97,7 @@ public record SpaceWebhookRequest(
         return Objects.requireNonNullElse(format, before.format());
     }
 
-    /** The rule that the webhook breaks, if any. */
+    /** Checks the event types and the URL. {@code plainHost} accepts hosts that need no TLS. */
     Optional<FieldError> error(Predicate<String> plainHost) {
         Set<String> unknown = new TreeSet<>(events);
         unknown.removeAll(WebhookEvents.ALL);

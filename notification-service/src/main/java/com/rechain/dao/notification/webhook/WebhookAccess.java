@@ -16,7 +16,7 @@ public class WebhookAccess {
         this.admins = admins;
     }
 
-    /** Why {@code userId} may not manage the webhooks of the space; empty if they may. */
+    /** Returns the error for a user who may not manage the space's webhooks; otherwise empty. */
     public Optional<Problem> refusal(UUID spaceId, UUID userId) {
         return admins.refusal(
                 spaceId,

@@ -2,7 +2,7 @@ package com.rechain.dao.notification.webhook;
 
 import java.util.Set;
 
-/** The events that a webhook can be told of. Their payloads are in {@code contracts/events}. */
+/** The events that a webhook can subscribe to. Their payloads are in {@code contracts/events}. */
 public final class WebhookEvents {
     /** The message that a chat gets when its webhook is saved. It cannot be chosen. */
     public static final String TEST = "webhook.test.v1";

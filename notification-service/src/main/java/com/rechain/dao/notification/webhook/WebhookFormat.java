@@ -6,7 +6,7 @@ public enum WebhookFormat {
     DISCORD,
     SLACK;
 
-    /** Whether people read the messages. Anyone who knows the address of a chat can post there. */
+    /** Whether the target is a chat. Its URL is secret, because anyone with it can post there. */
     public boolean isChat() {
         return this != JSON;
     }

@@ -5,19 +5,19 @@ import java.util.UUID;
 
 /** The result of changing the webhooks of a space. */
 sealed interface WebhookOutcome {
-    /** It is stored. */
+    /** The webhook is stored. */
     record Stored(WebhookView webhook) implements WebhookOutcome {}
 
     /** The space has no such webhook. */
     record NoSuchWebhook(UUID id) implements WebhookOutcome {}
 
-    /** It has changed since the caller read it. */
+    /** The webhook has changed since the caller read it. */
     record Stale() implements WebhookOutcome {}
 
-    /** It breaks a rule. */
+    /** The request is invalid. */
     record Malformed(FieldError error) implements WebhookOutcome {}
 
-    /** The space has as many as it may have. */
+    /** The space has reached its limit of webhooks. */
     record TooMany(int most) implements WebhookOutcome {}
 
     /** This platform sends no webhooks. */

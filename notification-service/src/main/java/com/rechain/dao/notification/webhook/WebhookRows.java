@@ -12,7 +12,7 @@ import java.util.TreeSet;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
-/** The SQL of webhooks. */
+/** SQL for the {@code webhook} table. */
 final class WebhookRows {
     private static final String COLUMNS =
             "SELECT id, space_id, url, format, locale, events, active, gone, version, created_by, created_at FROM webhook";
@@ -70,8 +70,7 @@ final class WebhookRows {
 
     /**
      * Stores the next version. Returns false if the webhook has changed meanwhile.
-     *
-     * @param chatUrl with null, a chat keeps its address and the pause that it has asked for
+     * @param chatUrl the new secret URL; with null, a chat keeps its URL and any Retry-After pause
      */
     static boolean change(Connection connection, WebhookView webhook, @Nullable String chatUrl)
             throws SQLException {

@@ -3,7 +3,7 @@ package com.rechain.dao.proposal.calendar;
 import java.util.UUID;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
 
-/** A new secret address of a calendar. It is shown only once. */
+/** A new secret calendar URL. It is shown only once. */
 @Schema(name = "CalendarAddress")
 public record CalendarAddressView(
         UUID spaceId,

@@ -15,7 +15,7 @@ import java.util.Base64;
 import java.util.Optional;
 import java.util.UUID;
 
-/** Makes the secret addresses of calendars, and finds out whose they are. */
+/** Creates the keys of secret calendar URLs, and looks up the member behind a key. */
 @ApplicationScoped
 public class CalendarAddresses {
     private static final int KEY_BYTES = 24;
@@ -38,10 +38,10 @@ public class CalendarAddresses {
         this.clock = clock;
     }
 
-    /** The member for whom an address was made, and when. */
+    /** The member for whom a calendar URL was created, and when. */
     record Holder(UUID spaceId, UUID userId, Instant since) {}
 
-    /** Makes a new key. An earlier one of the same member no longer works. */
+    /** Creates a new key, which replaces the member's previous key for this space. */
     String renew(UUID spaceId, UUID userId) {
         byte[] bytes = new byte[KEY_BYTES];
         random.nextBytes(bytes);

@@ -12,7 +12,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.UUID;
 
-/** Reads the votes of a space for its calendar: the coming ones, and those of the last months. */
+/** Reads the votes and meetings for a space's calendar: upcoming ones and the last 90 days. */
 @ApplicationScoped
 public class CalendarReads {
     private static final Duration PAST = Duration.ofDays(90);

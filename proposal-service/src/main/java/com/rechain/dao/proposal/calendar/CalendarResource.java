@@ -41,7 +41,7 @@ import org.eclipse.microprofile.openapi.annotations.responses.APIResponse;
 import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 import org.jspecify.annotations.Nullable;
 
-/** The HTTP routes to the calendar of a space, and to a member's secret address of it. */
+/** The HTTP routes for the calendar of a space, and for a member's secret URL to it. */
 @Path("/api/v1/proposals/calendar")
 @Tag(name = "proposals")
 @RunOnVirtualThread

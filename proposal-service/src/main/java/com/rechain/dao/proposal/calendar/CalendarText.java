@@ -11,7 +11,7 @@ import java.util.List;
 
 /** Writes votes and meetings as an iCalendar object (RFC 5545). */
 public final class CalendarText {
-    // Of a line, in bytes, without its end.
+    // The maximum length of a line in bytes, without the line break.
     private static final int LONGEST_LINE = 75;
     private static final DateTimeFormatter TIME =
             DateTimeFormatter.ofPattern("uuuuMMdd'T'HHmmss'Z'").withZone(ZoneOffset.UTC);
@@ -24,7 +24,7 @@ public final class CalendarText {
         line("PRODID", "-//REChain DAO//Votes//EN");
     }
 
-    /** One meeting after its notice, to import into a calendar. */
+    /** The iCalendar object of one meeting whose notice has been sent. */
     public static String of(Meeting meeting, String publicUrl) {
         CalendarText calendar = new CalendarText();
         calendar.meeting(CalendarMeeting.of(meeting), publicUrl.replaceAll("/+$", ""));
@@ -33,9 +33,8 @@ public final class CalendarText {
     }
 
     /**
-     * The calendar of a space with this name.
-     *
-     * @param publicUrl where people reach the web app, without a slash at the end
+     * The calendar of a space.
+     * @param publicUrl the base URL of the web app, without a trailing slash
      */
     static String of(
             String space,
@@ -44,7 +43,7 @@ public final class CalendarText {
             String publicUrl) {
         CalendarText calendar = new CalendarText();
 
-        // Most apps know only the older name of this property.
+        // Write both names of this property: most apps know only X-WR-CALNAME.
         calendar.line("NAME", escaped(space));
         calendar.line("X-WR-CALNAME", escaped(space));
         calendar.line("REFRESH-INTERVAL;VALUE=DURATION", "PT1H");
@@ -55,7 +54,7 @@ public final class CalendarText {
         return calendar.text.toString();
     }
 
-    /** A calendar must have a component, also while there are no votes. */
+    /** Adds a UTC time zone, because even a calendar without votes must have a component. */
     private void timeZone() {
         line("BEGIN", "VTIMEZONE");
         line("TZID", "UTC");
@@ -69,7 +68,7 @@ public final class CalendarText {
 
     private void vote(CalendarVote vote, String url) {
         begin(vote, url);
-        // A vote that lasts for days does not make a person busy.
+        // Do not mark the time as busy, because a vote can last for days.
         line("TRANSP", "TRANSPARENT");
         line("END", "VEVENT");
     }
@@ -93,7 +92,7 @@ public final class CalendarText {
         line("DTEND", time(vote.endsAt()));
         line("SUMMARY", escaped(vote.title()));
         line("URL", url);
-        // Some apps do not show the URL.
+        // Repeat the URL here, because some apps do not show the URL property.
         line("DESCRIPTION", escaped(url));
         line("STATUS", vote.canceled() ? "CANCELLED" : "CONFIRMED");
     }

@@ -4,9 +4,8 @@ import java.time.Instant;
 import java.util.UUID;
 
 /**
- * A vote in a calendar, or the part that a meeting has in common with one.
- *
- * @param version rises with each change, so that calendar apps replace what they have
+ * A calendar entry for a vote. Meetings use it for their common fields too.
+ * @param version increases with each change, so that calendar apps replace their copy
  */
 record CalendarVote(
         UUID id,

@@ -15,7 +15,7 @@ public sealed interface CommentOutcome {
     /** The text of the comment was removed. */
     record TakenDown(UUID id) implements CommentOutcome {}
 
-    /** The request breaks a rule. Nothing was stored. */
+    /** The request is invalid. Nothing was stored. */
     record Malformed(FieldError error) implements CommentOutcome {}
 
     /** The proposal has no such comment. */
@@ -24,6 +24,6 @@ public sealed interface CommentOutcome {
     /** The caller is neither the author of the comment nor a moderator of the space. */
     record NotAllowed() implements CommentOutcome {}
 
-    /** The discussion, the caller or the comment is in a state that does not allow it. */
+    /** The state of the discussion, the caller or the comment does not allow the change. */
     record Refused(Problem problem) implements CommentOutcome {}
 }

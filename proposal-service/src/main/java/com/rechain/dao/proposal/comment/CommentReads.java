@@ -42,19 +42,19 @@ public class CommentReads {
     private static final String TAG = "comments";
     private static final int WARMED = 50;
 
-    /** The usual size of a page, and that which the web app asks for. */
+    /** The default page size, and the size that the web app requests. */
     private static final Set<Integer> CACHED_SIZES = Set.of(PageLimit.DEFAULT, 50);
 
     private record Key(UUID proposalId, int limit) {
         static Key parse(String text) {
             String[] parts = text.split(" ", 2);
-            // Earlier versions have only the id.
+            // Keys written by earlier releases have only the id.
             return new Key(
                     UUID.fromString(parts[0]),
                     parts.length > 1 ? Integer.parseInt(parts[1]) : PageLimit.DEFAULT);
         }
 
-        /** What {@link #parse} reads. */
+        /** Formats the key for {@link #parse}. */
         @Override
         public String toString() {
             return proposalId + " " + limit;

@@ -169,7 +169,7 @@ public class CommentResource {
             @Nullable CommentRequest request) {
         UUID userId = caller.require().userId();
         CommentRequest given = request == null ? new CommentRequest(null, null) : request;
-        // A published proposal stays published, so only a miss is looked up on the primary.
+        // A published proposal stays published, so check the primary only if none is found.
         Optional<UUID> space = proposals.spaceIfPublished(id);
         if (space.isPresent()) {
             return AccessResponses.whenVisible(

@@ -44,7 +44,7 @@ public final class CommentRows {
         return Sql.of(FIND).with(id, proposalId).first(connection, CommentRows::read);
     }
 
-    /** The same, locked until the transaction ends. */
+    /** Like {@link #find}, and locks the comment until the transaction ends. */
     public static Optional<StoredComment> lock(Connection connection, UUID proposalId, UUID id)
             throws SQLException {
         return Sql.of(FIND + " FOR UPDATE")
@@ -52,7 +52,7 @@ public final class CommentRows {
                 .first(connection, CommentRows::read);
     }
 
-    /** Replaces the text, and keeps the present one. */
+    /** Replaces the text, and saves the old one as a revision. */
     public static int edit(Connection connection, StoredComment comment, String body, Instant now)
             throws SQLException {
         keep(connection, comment);

@@ -59,8 +59,7 @@ public class CommentService {
     /**
      * {@code comment.added.v1}. It does not contain the text, so that other services have no copy
      * after the comment is taken down.
-     *
-     * @param parentAuthorId who wrote the comment that this one replies to
+     * @param parentAuthorId the author of the comment that this one replies to
      * @param mentions the handles of people whom it mentions
      */
     public record CommentAdded(
@@ -132,7 +131,7 @@ public class CommentService {
             return new CommentOutcome.NotAllowed();
         }
         if (comment.deletedAt() == null) {
-            // Authors may remove their own words for good, but not to hide them from moderators.
+            // Authors may erase their own text, unless it is hidden or has been reported.
             boolean kept = !own || comment.hiddenAt() != null || isReported(comment);
             primary.call(connection ->
                     CommentRows.takeDown(connection, comment, callerId, kept, clock.instant()));

@@ -24,7 +24,7 @@ public record CommentView(
                 @Nullable Instant hiddenAt,
         @Schema(nullable = true, description = "Why it is hidden.") @Nullable String hideReason) {
 
-    /** The entity tag that an edit must name. */
+    /** The ETag that an edit must send in {@code If-Match}. */
     public String etag() {
         return "\"" + revision + "\"";
     }

@@ -16,30 +16,30 @@ import org.commonmark.node.Text;
 import org.commonmark.parser.Parser;
 
 /**
- * Finds the people whom a comment mentions, such as {@code @anna}, in the text that its readers
- * see. Code, links, pictures and addresses mention no one.
+ * Finds the mentions in a comment's visible text, such as {@code @anna}. Code, links, images, URLs
+ * and mail addresses are ignored.
  */
 public final class Mentions {
     private static final int MAX_MENTIONS = 20;
     private static final Parser MARKDOWN = Parser.builder().build();
-    // Web addresses, also without a scheme, and the domains of e-mail addresses.
+    // URLs, with or without a scheme, and the domains of mail addresses.
     private static final Pattern ADDRESS =
             Pattern.compile(
                     "(?i)(?:(?:https?|ftp)://|www\\.|[a-z0-9]\\.[a-z]{2,24}/)[^\\s<]*"
                             + "|(?<=[\\p{L}\\p{N}.+-])@[a-z0-9-]+\\.[a-z]{2}");
-    // Other scripts, such as Chinese and Arabic, need no blank next to a name.
+    // Word characters. Scripts such as Chinese and Arabic may touch a mention without a space.
     private static final String WORD = "\\p{IsLatin}\\p{IsGreek}\\p{IsCyrillic}\\p{N}_@";
     private static final Pattern MENTION =
             Pattern.compile("(?<![" + WORD + "])@([A-Za-z0-9_-]{3,32})(?![" + WORD + "\\p{M}-])");
 
     private Mentions() {}
 
-    /** Their handles in lower case, each once. People with these handles may not exist. */
+    /** The mentioned handles, in lower case and distinct. They may not belong to any account. */
     public static List<String> in(String markdown) {
         if (markdown.indexOf('@') < 0) {
             return List.of();
         }
-        // The @ keeps what stands right before an address from being a mention.
+        // Replace each URL with "@ ", so that the text just before it cannot match as a mention.
         return MENTION.matcher(ADDRESS.matcher(prose(markdown)).replaceAll("@ "))
                 .results()
                 .map(mention -> mention.group(1).toLowerCase(Locale.ROOT))
@@ -48,9 +48,7 @@ public final class Mentions {
                 .toList();
     }
 
-    /**
-     * The text without markup. It has no recursion, because quotes can be nested thousands deep.
-     */
+    /** The text without markup. Avoids recursion, because quotes can be nested thousands deep. */
     private static String prose(String markdown) {
         StringBuilder prose = new StringBuilder();
         Deque<Node> left = new ArrayDeque<>(List.of(MARKDOWN.parse(markdown)));

@@ -6,9 +6,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A comment as it is stored.
- *
- * @param body its text, also if it is hidden; null if it was taken down
- * @param revision counts its texts, from 1
+ * @param body its text, even if it is hidden; null if it was taken down
+ * @param revision the version of the text, from 1
  */
 public record StoredComment(
         UUID id,
@@ -23,7 +22,7 @@ public record StoredComment(
         @Nullable Instant hiddenAt,
         @Nullable String hideReason) {
 
-    /** When its present text was written. */
+    /** When the current text was written. */
     public Instant writtenAt() {
         return editedAt == null ? createdAt : editedAt;
     }

@@ -12,7 +12,7 @@ import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.core.MediaType;
 import org.eclipse.microprofile.openapi.annotations.Operation;
 
-/** Tells media-service which files proposals and comments refer to. */
+/** The route by which media-service checks which files are still referred to. */
 @Path("/internal/file-references")
 @InternalOnly
 @Produces(MediaType.APPLICATION_JSON)

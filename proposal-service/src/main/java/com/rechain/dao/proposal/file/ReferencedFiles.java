@@ -21,9 +21,8 @@ import java.util.UUID;
 import java.util.stream.Collectors;
 
 /**
- * Stores which files a proposal or a comment refers to, in any of its wordings. A proposal is named
- * by its own id as subject, a comment by the comment's. Files are named by the hashes of their
- * keys.
+ * Stores which files a proposal or a comment refers to, in any of its revisions. The "subject" id
+ * is the id of that proposal or comment. Files are identified by the hashes of their keys.
  */
 @ApplicationScoped
 public class ReferencedFiles {
@@ -33,8 +32,8 @@ public class ReferencedFiles {
             "INSERT INTO file_reference (proposal_id, subject_id, file_hash) VALUES (?, ?, ?)";
     private static final String FORGET =
             "DELETE FROM file_reference WHERE proposal_id = ? AND subject_id = ?";
-    // Texts of other spaces do not count, and neither do drafts. Otherwise people could use them to
-    // keep a file in view.
+    // Ignores references from other spaces and from drafts. Otherwise people could use them to keep
+    // a hidden comment's file visible.
     private static final String ONLY_OF =
             """
             SELECT r.file_hash FROM file_reference r
@@ -60,7 +59,7 @@ public class ReferencedFiles {
     private static final String IN_MEETINGS =
             "SELECT DISTINCT file_hash FROM meeting_file WHERE file_hash IN ";
 
-    /** The author of the votes of rehearsals, which the log of moderation must not name. */
+    /** The author id of rehearsal votes. The moderation log must not name these votes. */
     private static final UUID REHEARSAL = new UUID(0, 0);
 
     private final Primary primary;
@@ -133,7 +132,7 @@ public class ReferencedFiles {
                         .list(connection, row -> Columns.id(row, 1)));
     }
 
-    /** Those of the requested files that are in use. */
+    /** Filters the requested files to the ones in use. */
     FileUseView among(FileUseRequest request) {
         return primary.call(connection -> {
             Set<String> used = new TreeSet<>(FileUseView.of(connection, request).used());

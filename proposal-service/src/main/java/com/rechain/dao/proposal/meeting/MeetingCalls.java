@@ -22,7 +22,7 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** Admits the caller of a route of meetings, and builds the response. */
+/** Shared steps of the meeting routes: checks the caller's access, and builds the response. */
 @ApplicationScoped
 public class MeetingCalls {
 
@@ -47,7 +47,7 @@ public class MeetingCalls {
         this.caller = caller;
     }
 
-    /** A member, and the meeting as it was before its lock. */
+    /** The calling member, and the meeting as it was read before locking. */
     public record Call(Participant by, Meeting meeting) {}
 
     /**
@@ -64,8 +64,8 @@ public class MeetingCalls {
     }
 
     /**
-     * Refuses callers who may not see a meeting: its space decides, only admins see a draft, and
-     * only members a rehearsal.
+     * Throws 404 if the caller may not see the meeting. Visibility follows the space, but only
+     * admins see a draft, and only members see a rehearsal.
      */
     public void requireVisible(Meeting meeting) {
         if (!seesSpace(meeting.spaceId())
@@ -94,14 +94,14 @@ public class MeetingCalls {
                 .isPresent();
     }
 
-    /** Admits a member who sees the meeting. */
+    /** Loads the meeting, and requires the caller to be a member who may see it. */
     public Call admit(UUID id) {
         Meeting meeting = meetings.require(id);
         requireVisible(meeting);
         return new Call(member(meeting.spaceId()), meeting);
     }
 
-    /** The same for a request that adds text, which a closed space refuses. */
+    /** Like {@link #admit}, but also refuses a closed space. For requests that add text. */
     public Call admitToOpen(UUID id) {
         Call call = admit(id);
         spaces.closed(call.meeting().spaceId()).ifPresent(Refusals::refuse);
@@ -113,7 +113,7 @@ public class MeetingCalls {
         return ok(meetings.change(id, useCase));
     }
 
-    /** The same, unless {@code If-Match} names another version. */
+    /** Applies a use case and responds with the meeting, unless {@code If-Match} is stale. */
     public Response change(UUID id, @Nullable String ifMatch, Consumer<MeetingChange> useCase) {
         return change(
                 id,
@@ -123,7 +123,7 @@ public class MeetingCalls {
                 });
     }
 
-    /** Responds once for an {@code Idempotency-Key}, and repeats that response afterwards. */
+    /** Runs the action once per {@code Idempotency-Key}, and replays its response afterwards. */
     public Response once(
             UUID scopeId,
             @Nullable String key,

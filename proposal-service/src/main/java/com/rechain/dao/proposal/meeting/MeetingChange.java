@@ -24,7 +24,7 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** A meeting while one use case changes it. */
+/** A mutable working copy of a meeting, which one use case edits. */
 public final class MeetingChange {
 
     private final Meeting before;
@@ -202,10 +202,7 @@ public final class MeetingChange {
         notes = next;
     }
 
-    /**
-     * Says that phones need not load the meeting again, because the stream tells them of this
-     * change.
-     */
+    /** Keeps the text version, so clients do not reload: the event stream carries this change. */
     public void keepTextVersion() {
         onlyVotes = true;
     }

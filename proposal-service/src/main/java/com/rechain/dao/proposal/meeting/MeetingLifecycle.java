@@ -65,10 +65,7 @@ public class MeetingLifecycle {
         return rows.findOnPrimary(id).orElseThrow(() -> Refusals.noMeeting(id));
     }
 
-    /**
-     * Stores a draft. Their number is limited, because members cannot turn off the mail of a
-     * notice.
-     */
+    /** Stores a draft. New meetings per day are limited, because members cannot mute notices. */
     @Transactional
     public Meeting create(Meeting draft) {
         Instant now = clock.instant();
@@ -113,7 +110,7 @@ public class MeetingLifecycle {
     /** The payload of {@code rehearsal.deleted.v1}. */
     record RehearsalDeleted(UUID meetingId) {}
 
-    /** Deletes a rehearsal whose proposals are deleted, and tells voting-service. */
+    /** Deletes a rehearsal whose proposals are already deleted, and notifies voting-service. */
     @Transactional
     public void deleteRehearsal(Meeting rehearsal) {
         rows.delete(rehearsal.id());
@@ -160,7 +157,7 @@ public class MeetingLifecycle {
                 .orElse(null);
     }
 
-    /** A rehearsal has none, so that no consumer acts on it. */
+    /** The steps that this change added. Empty for a rehearsal, so that no consumer acts on it. */
     private static Stream<StepKind> newSteps(Meeting before, Meeting after) {
         return after.isRehearsal()
                 ? Stream.empty()

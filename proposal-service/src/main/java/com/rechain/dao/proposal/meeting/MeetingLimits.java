@@ -10,8 +10,8 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * Bounds the size of a meeting, which every phone loads whole. Members have less room than
- * officers, so that they cannot use it up before the meeting.
+ * Limits the size of a meeting, because every client loads all of it. Members have lower limits
+ * than officers, so that they cannot fill the meeting before it begins.
  */
 public final class MeetingLimits {
 
@@ -23,15 +23,15 @@ public final class MeetingLimits {
 
     public static final int EXCLUDED = 200;
 
-    /** Of each. Every one is mailed to all members. */
+    /** The limit for corrections, and separately for addenda. Each is mailed to all members. */
     public static final int CORRECTIONS_OR_ADDENDA = 10;
 
-    /** With each end and resumption, the meeting grows. */
+    /** Limited because each end and each resumption adds a step to the meeting. */
     public static final int RESUMPTIONS = 50;
 
     private MeetingLimits() {}
 
-    /** How much a meeting may hold after a change. */
+    /** The size limits: for the notice, for a member's change, and for an officer's change. */
     public enum Room {
         NOTICE(0, 300_000),
         MEMBERS(100, 600_000),
@@ -63,7 +63,7 @@ public final class MeetingLimits {
         }
     }
 
-    /** Requires room for one more step of a kind. */
+    /** Refuses if one more step of this kind would exceed the limit. */
     public static void requireRoom(Meeting meeting, StepKind kind, int most, String limit) {
         long taken = meeting.steps().stream().filter(step -> step.kind() == kind).count();
         requireAtMost(most, (int) taken + 1, limit);

@@ -19,7 +19,7 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Stream;
 
-/** The SQL of stored meetings, and of the index of the people whom they name. */
+/** SQL for stored meetings, and for the index of the people named in them. */
 @ApplicationScoped
 public class MeetingRows {
 

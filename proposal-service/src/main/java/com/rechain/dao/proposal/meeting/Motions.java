@@ -32,7 +32,7 @@ public final class Motions {
         return new MeetingRules(rules.system().code(), rules.toJson(), rules.hash());
     }
 
-    /** The wording without its window, which only a vote has. */
+    /** Builds a proposal's wording with a placeholder voting window; only a vote has a real one. */
     public static Wording wording(MeetingText text, MeetingRules voting) {
         return new Wording(
                 text.title(),

@@ -6,10 +6,10 @@ import com.rechain.dao.platform.problem.PlatformProblem;
 import java.util.UUID;
 
 /**
- * A member who acts in a meeting. Offices can change, so they are checked under the meeting's lock.
- *
- * @param signedIn false for the holder of a link or a letter's code, who never acts as officer or
- *     admin
+ * A member who acts in a meeting. Officers can change, so roles are checked under the meeting's
+ * lock. A "leader" is the chair or the secretary.
+ * @param signedIn false if the member uses a personal link or a letter's code, and so cannot act as
+ * officer or admin
  */
 public record Participant(UUID id, SpaceRole role, boolean signedIn) {
 

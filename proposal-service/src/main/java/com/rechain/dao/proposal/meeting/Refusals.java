@@ -14,7 +14,7 @@ import java.util.Objects;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
-/** The problems that several use cases of meetings share. */
+/** Throws the errors that several meeting use cases share. */
 public final class Refusals {
 
     private Refusals() {}
@@ -62,19 +62,19 @@ public final class Refusals {
         return value;
     }
 
-    /** A public reason, as it is stored. */
+    /** Cleans and validates a public reason. */
     public static String reason(@Nullable String given) {
         return requiredText("reason", given);
     }
 
-    /** A text of up to 5,000 characters, as it is stored. */
+    /** Cleans and validates a required text of up to 5,000 characters. */
     public static String requiredText(String field, @Nullable String given) {
         String text = RequiredText.clean(given);
         requireValid(RequiredText.check(field, text).stream().toList());
         return Objects.requireNonNull(text);
     }
 
-    /** Refuses to act on another text than the one that the caller has read. */
+    /** Refuses if the text has changed since the caller read it. */
     public static void requireSeen(MeetingText text, String seenHash) {
         if (!text.hash().equals(seenHash)) {
             refuse(
@@ -90,7 +90,7 @@ public final class Refusals {
                         "There is no meeting " + id + ", or you may not see it."));
     }
 
-    /** The errors of a part of the request, with the path to that part before their fields. */
+    /** Prefixes the errors' field names with the path of a nested part of the request. */
     public static List<FieldError> within(String path, List<FieldError> errors) {
         return errors.stream()
                 .map(error -> new FieldError(path + error.field(), error.rule(), error.message()))

@@ -56,9 +56,7 @@ public final class StepOrder {
         refuse(order.minutes());
     }
 
-    /**
-     * Only voting-service knows whether a postal vote has stayed encrypted, and checks that itself.
-     */
+    /** Replays an item's votes. Postal results count as sealed; voting-service checks that. */
     private void replay(MeetingItem item, boolean isPostal) {
         Ending ofResult = isPostal ? Ending.SEALED : Ending.DECIDED;
         item.allVotes()

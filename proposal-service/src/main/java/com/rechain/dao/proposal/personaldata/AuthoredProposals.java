@@ -16,11 +16,11 @@ import java.time.Clock;
 import java.time.Instant;
 import java.util.UUID;
 
-/** The proposals and drafts of a person, each with all wordings that it had. They come first. */
+/** Exports a person's proposals and drafts with all their wordings, first in the export. */
 @Priority(1)
 @ApplicationScoped
 class AuthoredProposals implements PersonalData {
-    // The index alone finds the page. A wording can be long, so there are few in one.
+    // The subquery pages on the index alone. Pages are small, because wordings can be long.
     private static final String PROPOSALS =
             """
             SELECT p.* FROM proposal p JOIN (

@@ -8,9 +8,8 @@ import jakarta.enterprise.context.ApplicationScoped;
 import java.util.UUID;
 
 /**
- * Deletes what only the holder of a closed account could use: drafts and secret addresses of
- * calendars. Mutes go too, because their reasons are about the person. What others can read stays,
- * without a name.
+ * Deletes the private data of a closed account: drafts and secret calendar URLs. Mutes are deleted
+ * too, because their reasons are about the person. Public content stays, without a name.
  */
 @ApplicationScoped
 class ClosedAccounts implements PersonalDataRemoval {

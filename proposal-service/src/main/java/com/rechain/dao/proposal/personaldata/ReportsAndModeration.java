@@ -12,7 +12,7 @@ import java.time.Instant;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
-/** The comments that a person has reported, and what moderators did about their own. */
+/** Exports the reports that a person has filed, and the moderation actions that affect them. */
 @ApplicationScoped
 class ReportsAndModeration implements PersonalData {
     private static final String REPORTS =

@@ -11,7 +11,7 @@ import java.io.IOException;
 import java.time.Instant;
 import java.util.UUID;
 
-/** The proposals that a person has signed, and the spaces whose calendar they subscribe to. */
+/** Exports the proposals that a person has signed, and their calendar subscriptions. */
 @ApplicationScoped
 class SignaturesAndCalendars implements PersonalData {
     private static final String SIGNATURES =
@@ -19,7 +19,7 @@ class SignaturesAndCalendars implements PersonalData {
             SELECT proposal_id, signed_at FROM proposal_signature
             WHERE user_id = ? AND proposal_id > ? ORDER BY proposal_id LIMIT 500\
             """;
-    // The address is secret, and only its hash is stored.
+    // The secret URL cannot be exported, because only its hash is stored.
     private static final String CALENDARS =
             """
             SELECT space_id, created_at FROM calendar_address

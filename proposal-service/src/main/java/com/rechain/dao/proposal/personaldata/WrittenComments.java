@@ -13,7 +13,7 @@ import java.time.Instant;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
-/** The comments of a person, also hidden ones, each with its earlier texts. */
+/** Exports a person's comments, including hidden ones, with their earlier revisions. */
 @ApplicationScoped
 class WrittenComments implements PersonalData {
     private static final String COMMENTS =

@@ -6,11 +6,9 @@ import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The reservation of a proposal by the instance that carries out its actions, so that no other
- * instance does the same.
- *
+ * A lease on a proposal's execution, so that only one instance runs its actions.
  * @param dueAt when the scheduler checks the proposal next; null for never
- * @param leasedUntil when the reservation ends; null if there is none
+ * @param leasedUntil when the lease ends; null if there is none
  */
 @Embeddable
 public record ExecutionLease(
@@ -18,12 +16,12 @@ public record ExecutionLease(
         @Column(name = "leased_until") @Nullable Instant leasedUntil) {
     static final ExecutionLease NONE = new ExecutionLease(null, null);
 
-    /** Whether an instance has reserved the execution at {@code now}. */
+    /** Whether an instance holds the lease at {@code now}. */
     public boolean isHeldAt(Instant now) {
         return leasedUntil != null && now.isBefore(leasedUntil);
     }
 
-    /** Whether the present lease is the one that ends at {@code until}. */
+    /** Whether the current lease is the one that ends at {@code until}. */
     public boolean isHeldUntil(Instant until) {
         return until.equals(leasedUntil);
     }

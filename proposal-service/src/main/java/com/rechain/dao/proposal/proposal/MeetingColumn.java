@@ -10,7 +10,7 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import org.jspecify.annotations.Nullable;
 
-/** Stores the place of a proposal in its meeting as JSON in the column {@code meeting}. */
+/** Stores a proposal's {@link MeetingPart} as JSON in the column {@code meeting}. */
 public final class MeetingColumn {
 
     private static final ObjectMapper JSON =

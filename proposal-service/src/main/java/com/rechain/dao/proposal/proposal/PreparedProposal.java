@@ -83,7 +83,7 @@ public abstract class PreparedProposal {
     @Column(name = "weight_unit")
     private @Nullable String weightUnit;
 
-    /** The words of the first wording. {@link WordIndex} stores those of later ones. */
+    /** The search words of the first wording. {@link WordIndex} stores those of later ones. */
     @Column(updatable = false)
     @SuppressWarnings("unused") // for Hibernate
     private @Nullable String words;
@@ -115,16 +115,16 @@ public abstract class PreparedProposal {
         updatedAt = now;
     }
 
-    /** Sets how its amounts and the weights of its vote are read. The amounts do not change. */
+    /** Sets the decimals and unit of the proposal's amounts and weights, without converting. */
     public void setScale(WeightScale scale) {
         weightDecimals = scale.decimals();
         weightUnit = scale.unit();
     }
 
     /**
-     * Converts the amounts of a draft to another scale. Its meaning stays, so this is no revision.
-     *
-     * @return the field that the scale cannot hold, in which case nothing has changed
+     * Converts a draft's amounts to another scale. The meaning is the same, so no revision is
+     * added.
+     * @return the field that does not fit the scale, in which case nothing has changed
      */
     public Optional<String> convertTo(WeightScale scale) {
         require(ProposalStatus.DRAFT);
@@ -142,13 +142,13 @@ public abstract class PreparedProposal {
         return new WeightScale(weightDecimals, weightUnit);
     }
 
-    /** Freezes the rules, the actions and {@code agreed}. The vote begins at {@code start}. */
+    /** Freezes the rules, actions and space settings. The vote begins at {@code start}. */
     public void publish(Rules frozen, @Nullable FrozenSettings agreed, Instant start, Instant now) {
         freeze(frozen, agreed, now);
         open(start, now);
     }
 
-    /** Freezes the rules, the actions and {@code agreed}, so that other members can sign. */
+    /** Freezes the rules, actions and space settings, and starts collecting signatures. */
     public void askForSignatures(Rules frozen, FrozenSettings agreed, Instant now) {
         freeze(frozen, agreed, now);
         status = ProposalStatus.SIGNING;
@@ -257,7 +257,7 @@ public abstract class PreparedProposal {
         return new Revisions(revision, publishedRevision, version);
     }
 
-    /** What the space had decided when the proposal was published; null before. */
+    /** The space's settings as frozen at publishing; null before that. */
     @Nullable FrozenSettings terms() {
         return terms;
     }

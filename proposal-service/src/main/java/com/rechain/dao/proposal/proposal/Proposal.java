@@ -69,10 +69,10 @@ public class Proposal extends PreparedProposal {
 
     @Embedded private @Nullable MovedEnd movedEnd;
 
-    /** As {@link Withdrawals} stores them. */
+    /** The withdrawn candidates, in the stored format of {@link Withdrawals}. */
     private @Nullable String withdrawn;
 
-    /** As {@link MeetingColumn} stores it. */
+    /** The proposal's part in a meeting, as JSON (see {@link MeetingColumn}); may be null. */
     @Column(updatable = false)
     private @Nullable String meeting;
 
@@ -86,13 +86,10 @@ public class Proposal extends PreparedProposal {
     /** The facts about a proposal that never change. */
     public record Identity(UUID id, UUID spaceId, long number, UUID authorId) {
 
-        /**
-         * The author of the votes of a rehearsal. Every index of a list has the author, and so can
-         * skip them.
-         */
+        /** The author id of rehearsal votes. List indexes include the author, to skip them. */
         public static final UUID REHEARSAL = new UUID(0, 0);
 
-        /** Its number is far beyond those of the space, which so keep their order without a gap. */
+        /** Uses a very high number, so that the space's own numbering gets no gap. */
         public static Identity ofRehearsal(UUID id, UUID spaceId) {
             return new Identity(
                     id,
@@ -115,7 +112,7 @@ public class Proposal extends PreparedProposal {
         return vote;
     }
 
-    /** The draft of the runoff after this proposal. The two are linked to each other. */
+    /** Creates the draft of this proposal's runoff, and links the two. */
     public Proposal runoff(UUID runoffId, long runoffNumber, Runoff second, Instant now) {
         if (outcome != ProposalOutcome.SUCCEEDED) {
             require(ProposalStatus.CONCLUDED);
@@ -210,7 +207,7 @@ public class Proposal extends PreparedProposal {
         checkAgainAt(null, now);
     }
 
-    /** Reserves the execution of the actions for the caller until {@code until}. */
+    /** Leases the execution of the actions to the caller until {@code until}. */
     public void lease(Instant until, Instant now) {
         requirePending();
         lease = new ExecutionLease(until, until);
@@ -265,7 +262,7 @@ public class Proposal extends PreparedProposal {
         return milestones(startedAt, cancellation, concludedAt);
     }
 
-    /** How far its signing and its actions are. */
+    /** The progress of its signatures and its actions. */
     public SigningAndExecution enactment() {
         return enactment(executedAt, veto);
     }

@@ -23,7 +23,7 @@ import java.util.UUID;
 @ApplicationScoped
 public class ProposalRepository implements PanacheRepositoryBase<Proposal, UUID> {
     private static final String LOCK = "SELECT p.* FROM proposal p WHERE p.id = :id FOR UPDATE";
-    // The index alone finds the rows. Rows that another instance has locked are skipped.
+    // Filters on the index alone. Rows that another instance has locked are skipped.
     private static final String LOCK_DUE_STARTS =
             """
             SELECT p.* FROM proposal p
@@ -120,12 +120,12 @@ public class ProposalRepository implements PanacheRepositoryBase<Proposal, UUID>
         return rows.stream().map(Proposal.class::cast).findFirst();
     }
 
-    /** Finds a row if {@link #lockDueStarts} would. */
+    /** Builds a query that returns a row if {@link #lockDueStarts} would find one. */
     public static List<Sql> anyDueStart(Instant now) {
         return List.of(Sql.of(ANY_DUE_START).with(now, now));
     }
 
-    /** Finds a row if {@link #lockDueExecutions} would. */
+    /** Builds a query that returns a row if {@link #lockDueExecutions} would find one. */
     public static List<Sql> anyDueExecution(Instant now) {
         return List.of(Sql.of(ANY_DUE_EXECUTION).with(now));
     }
@@ -185,8 +185,8 @@ public class ProposalRepository implements PanacheRepositoryBase<Proposal, UUID>
     }
 
     /**
-     * Locks the publishing of {@code authorId} in the space until the transaction ends. Until then,
-     * the author's proposals can be counted and the count stays correct.
+     * Serializes the author's publishing in the space until the transaction ends, so that a count
+     * of the author's proposals stays correct.
      */
     public void lockAuthor(UUID spaceId, UUID authorId) {
         entities.createNativeQuery(LOCK_AUTHOR)
@@ -195,7 +195,7 @@ public class ProposalRepository implements PanacheRepositoryBase<Proposal, UUID>
                 .executeUpdate();
     }
 
-    /** Locks the publishing of everyone in the space until the transaction ends. */
+    /** Serializes all publishing in the space until the transaction ends. */
     public void lockSpace(UUID spaceId) {
         entities.createNativeQuery(LOCK_SPACE)
                 .setParameter("space", Ids.toBytes(spaceId))

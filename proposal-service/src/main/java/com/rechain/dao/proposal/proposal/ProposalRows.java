@@ -36,7 +36,7 @@ public final class ProposalRows {
         return Sql.of(FIND).with(id).first(connection, ProposalRows::read);
     }
 
-    /** The proposal in the present row of a query result, which must have all columns. */
+    /** The proposal in the current row of a query result, which must have all columns. */
     public static ProposalRow read(ResultSet row) throws SQLException {
         return new ProposalRow(
                 identity(row),

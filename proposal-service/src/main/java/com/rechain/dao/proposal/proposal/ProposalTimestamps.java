@@ -3,7 +3,7 @@ package com.rechain.dao.proposal.proposal;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
-/** When a proposal was created, published, started and so on; null for what has not happened. */
+/** When a proposal was created, published, started and so on; null for steps not reached. */
 public record ProposalTimestamps(
         Instant createdAt,
         Instant updatedAt,

@@ -1,6 +1,6 @@
 /**
- * The proposal itself: its entity, its repository, and its fields as immutable values. The packages
- * below contain what is done with proposals.
+ * The proposal itself: its entity, its repository, and its fields as immutable values. The
+ * subpackages contain the use cases.
  */
 @NullMarked
 package com.rechain.dao.proposal.proposal;

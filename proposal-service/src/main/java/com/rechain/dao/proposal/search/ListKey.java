@@ -28,7 +28,7 @@ record ListKey(
         return new ProposalFilter(spaceId, state, stage, null, false, null, null, sort, 20, null);
     }
 
-    /** The text that {@link #parse} reads. */
+    /** Formats the key for {@link #parse}. */
     @Override
     public String toString() {
         return (spaceId == null ? ALL : spaceId.toString())

@@ -79,12 +79,12 @@ public class ProposalReads {
         return viewer == null ? new ReadOutcome.Hidden() : unpublished(id, viewer);
     }
 
-    /** The proposal {@code id} if it is published, whoever may see it. */
+    /** The proposal {@code id} if it is published. Does not check access. */
     Optional<PreparedResponse> published(UUID id) {
         return proposals.find(id);
     }
 
-    /** The space of the proposal {@code id} if it is published, whoever may see it. */
+    /** The space of the proposal {@code id} if it is published. Does not check access. */
     public Optional<UUID> spaceIfPublished(UUID id) {
         return proposals.find(id).map(PreparedResponse::scope);
     }

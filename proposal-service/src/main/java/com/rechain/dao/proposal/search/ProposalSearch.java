@@ -123,9 +123,8 @@ public class ProposalSearch {
 
     /**
      * One page as it was read.
-     *
      * @param validUntil when the state of a proposal may change without an event
-     * @param outdated whether the first page came from a database that was further ahead
+     * @param outdated whether this database lags behind the one that served the first page
      */
     private record Found(Page<ProposalSummary> page, Instant validUntil, boolean outdated) {}
 

@@ -14,10 +14,10 @@ sealed interface ReadOutcome {
     /** A response for this caller only. */
     record Personal(PreparedResponse response) implements ReadOutcome {}
 
-    /** It does not exist, or the caller may not see it. */
+    /** The proposal or space does not exist, or the caller may not see it. */
     record Hidden() implements ReadOutcome {}
 
-    /** It depends on a membership that cannot be checked now. */
+    /** The caller's membership cannot be checked right now. */
     record Unknown() implements ReadOutcome {}
 
     /** The response, if every member of its space gets the same. */

@@ -38,7 +38,7 @@ public class VersionReads {
         return reads.read(connection -> read(connection, row, viewer, limit, cursor));
     }
 
-    /** The same, read by {@code connection}. */
+    /** Like {@link #page}, on the given connection. */
     static Page<VersionView> read(
             Connection connection,
             ProposalRow row,

@@ -5,8 +5,7 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The facts about a space of user-service that this service stores.
- *
+ * This service's copy of a space from user-service.
  * @param version the version of its settings; 0 until the first event about a change has arrived
  * @param closedReason why operators of the platform have closed it; null if it is open
  */
@@ -16,5 +15,5 @@ public record SpaceReference(
         String name,
         SpaceVisibility visibility,
         long version,
-        // Instances of the version before do not know this field, and share cache entries.
+        // Omitted if null: the previous release shares the cache and lacks this field.
         @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable String closedReason) {}

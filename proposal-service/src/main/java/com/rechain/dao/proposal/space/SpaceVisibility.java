@@ -4,7 +4,7 @@ package com.rechain.dao.proposal.space;
 public enum SpaceVisibility {
     /** Everyone. Its proposals are in the lists over all spaces. */
     PUBLIC,
-    /** Everyone who has its address. Its proposals are only in its own lists. */
+    /** Everyone who has its URL. Its proposals are only in its own lists. */
     UNLISTED,
     /** Its members only. */
     PRIVATE

@@ -25,12 +25,12 @@ public class EventBackfill {
     private static final int TRIES = 5;
     private static final long FIRST_PAUSE_MILLIS = 100;
     private static final long LONGEST_PAUSE_MILLIS = 2_000;
-    // These events tell everything about a space or proposal themselves.
+    // These two events describe their space or proposal fully, so they need no import.
     private static final String SPACE_CREATED = "space.created.v1";
     private static final String PROPOSAL_PUBLISHED = "proposal.published.v1";
-    // Only this service sends mails, so those requested before its first start still wait.
+    // Mail requests from before the installation are applied too: no other service sends mail.
     private static final String MAIL_REQUESTED = "mail.requested.v1";
-    // An older release of the other service answers 404, until it is replaced too.
+    // Statuses of a temporary outage. An older release answers 404 until it is upgraded.
     private static final Set<Integer> PASSING = Set.of(404, 429, 502, 503, 504);
 
     private final Installation installation;
@@ -49,13 +49,13 @@ public class EventBackfill {
         this.payloads = payloads;
     }
 
-    /** The fields that tell what an event is about. */
+    /** The payload fields that identify an event's space and proposal. */
     record Subject(@Nullable UUID spaceId, @Nullable UUID proposalId) {}
 
     /**
-     * Whether an event has to be applied. An event from before the installation has not: what it
-     * changed is read from the other services. Blocks while one of them is down, so that the order
-     * of events is kept.
+     * Imports the event's space and proposal if needed, and returns whether to apply the event.
+     * Events from before the installation are skipped, because the import covers their changes.
+     * Blocks while another service is down, so that events stay in order.
      */
     public boolean isNews(ConsumerRecord<String, String> record) throws InterruptedException {
         Event event;

@@ -19,7 +19,7 @@ import java.util.UUID;
 import org.eclipse.microprofile.rest.client.inject.RestClient;
 import org.jspecify.annotations.Nullable;
 
-/** Reads proposals that were published before this service was installed. */
+/** Imports proposals that were published before this service was installed. */
 @ApplicationScoped
 public class ProposalBackfill {
     private static final int PAGE = 1_000;
@@ -36,8 +36,8 @@ public class ProposalBackfill {
     }
 
     /**
-     * Makes sure that the proposal is known here, unless it is not published. Must not be called in
-     * a transaction. Throws if proposal-service does not respond.
+     * Imports the proposal if it is published and not stored yet. Must not be called in a
+     * transaction. Throws if proposal-service does not respond.
      */
     public void learn(UUID proposalId) {
         if (!proposals.isStored(proposalId)) {
@@ -46,10 +46,9 @@ public class ProposalBackfill {
     }
 
     /**
-     * Reads the next page of votes that are running. Instances may do this at the same time, and
-     * repeat a page after a crash.
-     *
-     * @return whether there are more
+     * Imports the next page of running votes. It is safe for several instances to do this at once,
+     * or to repeat a page after a crash.
+     * @return whether more pages remain
      */
     boolean readRunning() {
         VotesRead read = installation.votesRead();

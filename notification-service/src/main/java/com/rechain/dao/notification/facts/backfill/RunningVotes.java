@@ -5,8 +5,8 @@ import io.quarkus.scheduler.Scheduled;
 import jakarta.enterprise.context.ApplicationScoped;
 
 /**
- * Reads the votes that were running when this service was installed, so that their voters are
- * reminded. Nothing waits for it: it continues until everything is read, in every instance.
+ * Imports the votes that were running when this service was installed, so that their voters get
+ * reminders. Every instance runs this in the background until all of them are imported.
  */
 @ApplicationScoped
 public class RunningVotes {

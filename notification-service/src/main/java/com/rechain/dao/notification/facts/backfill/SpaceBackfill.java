@@ -31,7 +31,7 @@ import org.eclipse.microprofile.rest.client.inject.RestClient;
 public class SpaceBackfill {
     private static final int PAGE = 5_000;
 
-    /** Spaces that are known to be complete. A space stays so. */
+    /** Caches the ids of fully imported spaces. A space never becomes incomplete again. */
     private final Cache<UUID, Boolean> complete = Caffeine.newBuilder().maximumSize(10_000).build();
 
     private final ElectorateApi users;
@@ -57,8 +57,8 @@ public class SpaceBackfill {
     }
 
     /**
-     * Makes sure that the space is known here, unless it does not exist. Must not be called in a
-     * transaction. Throws if user-service does not respond.
+     * Imports the space if it exists and is not imported yet. Must not be called in a transaction.
+     * Throws if user-service does not respond.
      */
     public void learn(UUID spaceId) {
         if (complete.getIfPresent(spaceId) != null || spaces.isComplete(spaceId)) {
@@ -74,7 +74,7 @@ public class SpaceBackfill {
     }
 
     private void store(SpaceName space, List<Member> roster, List<Delegation> given) {
-        // Another instance may have been faster, and events may have changed the space since then.
+        // Skip if another instance imported the space first: events may have changed it since.
         if (!spaces.lock(space)) {
             members.add(space.id(), roster);
             delegations.add(space.id(), given);
@@ -103,7 +103,7 @@ public class SpaceBackfill {
         return all;
     }
 
-    /** The delegations as they were at the installation: events tell every change since then. */
+    /** Fetches the delegations as of the installation. Later changes arrive as events. */
     private List<Delegation> delegations(UUID spaceId) {
         String at = installation.instant().toString();
         List<Delegation> all = new ArrayList<>();

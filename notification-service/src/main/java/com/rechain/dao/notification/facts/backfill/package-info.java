@@ -1,8 +1,9 @@
 /**
- * Imports data from before this service was installed. Its tables are empty then, and Kafka keeps
- * events for some days only, so the other services are asked: for the votes that are running at the
- * installation ({@link com.rechain.dao.notification.facts.backfill.RunningVotes}), and for a space
- * or proposal as soon as an event or an announcement needs it. People are not told of any of it.
+ * Imports data from before this service was installed. At that point its tables are empty, and
+ * Kafka keeps events for only a few days, so the data comes from the other services. {@link
+ * com.rechain.dao.notification.facts.backfill.RunningVotes} imports the running votes; any other
+ * space or proposal is imported when an event or an announcement needs it. Imports cause no
+ * notifications.
  */
 @NullMarked
 package com.rechain.dao.notification.facts.backfill;

@@ -11,7 +11,7 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Predicate;
 
-/** Decides whether a user is an admin or owner of a space, as user-service says. */
+/** Asks user-service whether a user is an admin or owner of a space. */
 @ApplicationScoped
 public class AdminCheck {
     private final UserServiceClient users;
@@ -21,17 +21,16 @@ public class AdminCheck {
     }
 
     /**
-     * Why {@code userId} may not act as an admin of the space; empty if they may.
-     *
-     * @param forbidden the answer to callers who see the space
-     * @param notFound the answer to callers who must not learn that it exists
+     * Returns the error for a user who is not an admin of the space; empty for an admin.
+     * @param forbidden the error for callers who can see the space
+     * @param notFound the error for callers who must not learn that the space exists
      */
     public Optional<Problem> refusal(
             UUID spaceId, UUID userId, Problem forbidden, Problem notFound) {
         return refusal(spaceId, userId, SpaceRole::isOwnerOrAdmin, forbidden, notFound);
     }
 
-    /** The same for other roles. */
+    /** Returns the error for a user whose role is not {@code allowed}; otherwise empty. */
     public Optional<Problem> refusal(
             UUID spaceId,
             UUID userId,

@@ -17,7 +17,7 @@ import org.eclipse.microprofile.rest.client.inject.RegisterRestClient;
 @RegisterRestClient(configKey = "voting-service")
 @RegisterClientHeaders(InternalSecretHeaders.class)
 public interface AuditorLinkApi {
-    /** Returns if the link with this secret covers the meeting; otherwise 404. */
+    /** Succeeds if the link with this secret covers the meeting; otherwise fails with 404. */
     @GET
     void require(
             @PathParam("meetingId") UUID meetingId, @HeaderParam("Auditor-Link") String secret);

@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 @RegisterRestClient(configKey = "voting-service")
 @RegisterClientHeaders(InternalSecretHeaders.class)
 public interface MeetingBallotsApi {
-    /** Every ballot in the names of up to 1,000 members. */
+    /** Returns every ballot cast by or for the given members (up to 1,000). */
     @POST
     @Consumes(MediaType.APPLICATION_JSON)
     List<NamedBallot> ballots(@PathParam("meetingId") UUID meetingId, IdsRequest request);

@@ -61,7 +61,7 @@ public record VoteResult(
     @JsonIgnoreProperties(ignoreUnknown = true)
     public record EmptySeats(String reason, int seats) {}
 
-    /** A rule that has kept options from winning. */
+    /** A rule that prevented the listed options from winning. */
     @JsonIgnoreProperties(ignoreUnknown = true)
     public record Ground(String rule, List<Integer> options) {}
 

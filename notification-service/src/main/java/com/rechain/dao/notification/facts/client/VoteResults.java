@@ -7,7 +7,7 @@ import java.util.Optional;
 import java.util.UUID;
 import org.eclipse.microprofile.rest.client.inject.RestClient;
 
-/** Asks voting-service for results. It throws if there is no response: the mails wait. */
+/** Fetches results from voting-service. Throws if it does not respond; the mails are retried. */
 @ApplicationScoped
 public class VoteResults {
     private final VotingServiceApi votes;
@@ -16,7 +16,7 @@ public class VoteResults {
         this.votes = votes;
     }
 
-    /** The certified result; empty if there is none, or if voting-service is too old to tell. */
+    /** The certified result; empty if there is none, or if voting-service lacks the route. */
     public Optional<ResultResponse> find(UUID proposalId) {
         try {
             return Optional.of(votes.result(proposalId));

@@ -81,11 +81,11 @@ public interface VotingServiceApi {
     @JsonIgnoreProperties(ignoreUnknown = true)
     record UnclaimedInvitee(UUID id, UUID invitationId) {}
 
-    /** The people and the weight that can vote, and those that have. */
+    /** The number and weight of the eligible voters, and of the ballots cast so far. */
     @JsonIgnoreProperties(ignoreUnknown = true)
     record TurnoutResponse(long voters, String totalWeight, long ballots, String castWeight) {}
 
-    /** A certified result, with the rule that decided it, and how its numbers are read. */
+    /** A certified result, the rule that decided it, and the scales of its numbers. */
     @JsonIgnoreProperties(ignoreUnknown = true)
     record ResultResponse(
             String decidedBy,

@@ -49,7 +49,7 @@ public class Delegations {
     /** A delegation in a space, for any scope. */
     public record Edge(UUID spaceId, UUID delegatorId, UUID delegateId) {}
 
-    /** Filters one or more delegations to the existing ones. May add others of the same people. */
+    /** Looks up which of these (one or more) delegations exist. May return others too. */
     public List<Edge> among(List<Edge> edges) {
         Object[] spaces = edges.stream().map(Edge::spaceId).distinct().toArray();
         Object[] delegators = edges.stream().map(Edge::delegatorId).distinct().toArray();
@@ -97,8 +97,7 @@ public class Delegations {
 
     /**
      * Removes the delegations from and to a member who has left.
-     *
-     * @return the delegates who had weight of this member
+     * @return the member's former delegates
      */
     public Set<UUID> end(UUID spaceId, UUID memberId) {
         return primary.call(connection -> {

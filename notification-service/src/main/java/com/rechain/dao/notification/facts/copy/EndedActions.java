@@ -6,7 +6,7 @@ import jakarta.enterprise.context.ApplicationScoped;
 import java.util.List;
 import java.util.UUID;
 
-/** The proposals whose actions were carried out, were vetoed or have expired. */
+/** Tracks the proposals whose actions were executed, were vetoed or have expired. */
 @ApplicationScoped
 public class EndedActions {
     private static final String END = "UPDATE proposal SET actions_ended = TRUE WHERE id = ?";

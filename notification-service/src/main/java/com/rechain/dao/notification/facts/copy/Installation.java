@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 public class Installation {
     private static final String READ_UNTIL =
             "SELECT votes_read_until, votes_read FROM installation WHERE id = 1";
-    // Another instance can be further.
+    // Only moves the cursor forward, because another instance may be ahead.
     private static final String ADVANCE =
             """
             UPDATE installation SET votes_read_until = ?
@@ -32,10 +32,9 @@ public class Installation {
     }
 
     /**
-     * How far the votes have been read that were running at the installation.
-     *
-     * @param until the id of the last one; null before the first page
-     * @param complete whether there are no more
+     * The progress of importing the votes that were running at the installation.
+     * @param until the id of the last imported vote; null before the first page
+     * @param complete whether all of them are imported
      */
     public record VotesRead(@Nullable UUID until, boolean complete) {}
 
@@ -49,7 +48,7 @@ public class Installation {
         return since;
     }
 
-    /** Whether something that happened at {@code instant} is news. */
+    /** Whether {@code instant} is at or after the installation. */
     public boolean isNews(Instant instant) {
         return !instant.isBefore(instant());
     }
@@ -66,7 +65,7 @@ public class Installation {
                 .orElseThrow();
     }
 
-    /** Notes that the votes are read up to the one with the id {@code last}. */
+    /** Records that the votes are imported up to the id {@code last}. */
     public void advanceVotes(UUID last) {
         primary.call(connection -> Sql.of(ADVANCE).with(last, last).update(connection));
     }

@@ -6,8 +6,8 @@ import jakarta.enterprise.context.ApplicationScoped;
 import java.util.UUID;
 
 /**
- * The names under which people outside a space last saw it. Their notifications and mails keep that
- * name, because a private space does not exist for them.
+ * Stores the name that a space had when a non-member last saw it. That person's notifications and
+ * mails keep this name, because non-members must not see changes to a private space.
  */
 @ApplicationScoped
 public class KnownSpaceNames {
@@ -22,18 +22,18 @@ public class KnownSpaceNames {
         this.primary = primary;
     }
 
-    /** Keeps the present name for a person who is outside from now on, unless one is kept. */
+    /** Saves the space's current name for a non-member, unless a name is already saved. */
     public void keep(UUID spaceId, UUID accountId) {
         primary.call(connection -> Sql.of(KEEP).with(accountId, spaceId).update(connection));
     }
 
-    /** Keeps the present name for a person outside who has just learned it. */
+    /** Replaces the saved name with the current one, which the non-member has just been shown. */
     public void renew(UUID spaceId, UUID accountId) {
         forget(spaceId, accountId);
         keep(spaceId, accountId);
     }
 
-    /** A member always sees the present name. */
+    /** Deletes the saved name, because a member always sees the current name. */
     public void forget(UUID spaceId, UUID accountId) {
         primary.call(connection -> Sql.of(FORGET).with(accountId, spaceId).update(connection));
     }

@@ -14,8 +14,8 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The members of spaces and their roles, in the current transaction. Of spaces that are older than
- * this service, plain members may be missing.
+ * Stores the members of spaces and their roles, using the current transaction. For a space that is
+ * older than this service, members without a special role may be missing.
  */
 @ApplicationScoped
 public class Members {
@@ -63,7 +63,7 @@ public class Members {
         }
     }
 
-    /** The present members of the space, sorted by id. */
+    /** One page of the space's current members, sorted by id. */
     public List<UUID> active(UUID spaceId, @Nullable UUID after, int limit) {
         UUID from = after == null ? Ids.BEFORE_ALL : after;
         return primary.call(

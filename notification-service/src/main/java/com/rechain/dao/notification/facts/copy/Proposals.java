@@ -22,7 +22,7 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** The published proposals, with the times of their votes. */
+/** Stores the published proposals, with their voting and reminder times. */
 @ApplicationScoped
 public class Proposals {
 
@@ -63,7 +63,7 @@ public class Proposals {
 
     private static final String ANY_DUE = "SELECT 1 FROM proposal WHERE remind_at <= ?";
 
-    /** Proposals that are known to be stored. None is ever deleted. */
+    /** Caches the ids of stored proposals. Proposals are never deleted. */
     private final Cache<UUID, Boolean> stored = Caffeine.newBuilder().maximumSize(10_000).build();
 
     private final Primary primary;
@@ -118,7 +118,7 @@ public class Proposals {
                 proposal.id());
     }
 
-    /** Records that the end of the vote has moved, and with it the reminder. */
+    /** Stores the vote's new end, and reschedules its reminder. */
     public void moveEnd(KnownProposal proposal, Instant endsAt) {
         Instant startedAt = proposal.startedAt();
         Instant remindAt =
@@ -132,8 +132,8 @@ public class Proposals {
     }
 
     /**
-     * Proposals whose reminder is due now. The caller decides in the same transaction whether they
-     * still need one; they are returned again only if a later reminder is planned.
+     * Claims the proposals whose reminder is due, and schedules their next reminder, if any. The
+     * caller decides in the same transaction whether to send this one.
      */
     public List<KnownProposal> takeDueReminders(Instant now, int limit) {
         return primary.call(connection -> {
@@ -164,7 +164,7 @@ public class Proposals {
                 Sql.of(REMINDED_AT).with(id).first(connection, row -> Columns.instant(row, 1)));
     }
 
-    /** Finds a row if a reminder is due. */
+    /** Builds a query that returns a row if any reminder is due. */
     public static List<Sql> anyDueReminder(Instant now) {
         return List.of(Sql.of(ANY_DUE).with(now));
     }
@@ -177,7 +177,7 @@ public class Proposals {
         return stored.getIfPresent(id) != null;
     }
 
-    /** Records that the proposal is committed. */
+    /** Caches that the proposal is stored. Call this only after the commit. */
     public void noteStored(UUID id) {
         stored.put(id, true);
     }

@@ -15,10 +15,9 @@ public final class ReminderTime {
     private ReminderTime() {}
 
     /**
-     * The time when a third of the vote is left, or a day if that is less. Null if that would be
-     * right after the opening, as in votes of less than half an hour.
-     *
-     * @param announcedAt when people were told that the vote has begun
+     * Returns the time when a third of the voting period is left, but at most a day. Returns null
+     * if that is right after the opening, as in votes of less than half an hour.
+     * @param announcedAt when people were notified that voting has begun
      */
     public static @Nullable Instant of(Instant startedAt, Instant endsAt, Instant announcedAt) {
         Duration third =
@@ -28,8 +27,8 @@ public final class ReminderTime {
     }
 
     /**
-     * The first time at which anyone is reminded. People who read reminders in their daily summary
-     * need a whole day, or the vote could be over before their next summary.
+     * The earliest reminder time. Readers of the daily summary are reminded a whole day before the
+     * end, or the vote could be over before their next summary.
      */
     static @Nullable Instant first(Instant startedAt, Instant endsAt, Instant announcedAt) {
         Instant others = of(startedAt, endsAt, announcedAt);
@@ -41,7 +40,7 @@ public final class ReminderTime {
         return isEarlier ? summaries : others;
     }
 
-    /** The reminder time for people who read no summary; empty if that is not after {@code now}. */
+    /** The regular (not daily summary) reminder time; empty unless it is after {@code now}. */
     public static Optional<Instant> ahead(KnownProposal proposal, Instant now) {
         return Optional.ofNullable(proposal.startedAt())
                 .map(startedAt -> of(startedAt, proposal.endsAt(), startedAt))

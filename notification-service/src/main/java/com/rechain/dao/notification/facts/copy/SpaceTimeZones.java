@@ -11,7 +11,7 @@ import java.util.UUID;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** The time zones in which the votes of spaces end, for those spaces that have chosen one. */
+/** Stores the time zone in which a space's votes end, if the space has chosen one. */
 @ApplicationScoped
 public class SpaceTimeZones {
     private static final String ADD =
@@ -27,7 +27,7 @@ public class SpaceTimeZones {
         this.primary = primary;
     }
 
-    /** Stores the time zone of a space, unless that of a newer version is stored. */
+    /** Stores the time zone of a space, unless a newer version is already stored. */
     public void store(UUID spaceId, long version, @Nullable String timeZone) {
         primary.call(connection -> {
             Sql.of(ADD).with(spaceId, version, timeZone).update(connection);
@@ -35,7 +35,7 @@ public class SpaceTimeZones {
         });
     }
 
-    /** The time zones of those of the spaces that have one, by the id of the space. */
+    /** Returns the time zones by space id. Spaces without a time zone are left out. */
     public Map<UUID, String> timeZones(Collection<UUID> spaceIds) {
         if (spaceIds.isEmpty()) {
             return Map.of();

@@ -15,8 +15,9 @@ import java.util.Map;
 import java.util.UUID;
 
 /**
- * The spaces with their names. A space that is older than this service is complete here when {@link
- * com.rechain.dao.notification.facts.backfill.SpaceBackfill} has read its members and delegations.
+ * Stores spaces and their names. A space that is older than this service becomes "complete" when
+ * {@link com.rechain.dao.notification.facts.backfill.SpaceBackfill} has imported its members and
+ * delegations.
  */
 @ApplicationScoped
 public class Spaces {
@@ -47,13 +48,13 @@ public class Spaces {
         });
     }
 
-    /** Stores a space that was just founded. Events will tell everything about it. */
+    /** Stores a newly founded space as complete: events will supply all of its data. */
     public void found(SpaceName space) {
         store(space, 0);
         complete(space.id());
     }
 
-    /** Whether everything is known of the space that happened before this service was installed. */
+    /** Whether the space needs no backfill: it is new, or its older data has been imported. */
     public boolean isComplete(UUID id) {
         return isComplete(IS_COMPLETE, id);
     }
@@ -72,7 +73,7 @@ public class Spaces {
         primary.call(connection -> Sql.of(COMPLETE).with(id).update(connection));
     }
 
-    /** The names of those spaces that are known, by id. Must not be called in a transaction. */
+    /** Returns names by id, fetching missing ones from user-service. Call outside a transaction. */
     public Map<UUID, SpaceName> names(Collection<UUID> ids) {
         Map<UUID, SpaceName> names = new HashMap<>();
         if (ids.isEmpty()) {
@@ -95,7 +96,7 @@ public class Spaces {
                 Sql.of(sql).with(id).first(connection, row -> row.getBoolean(1)).orElse(false));
     }
 
-    /** The names of those spaces that are stored, from a primary or a replica. */
+    /** Reads the names of the stored spaces among the ids, from a primary or a replica. */
     public static List<SpaceName> names(Connection connection, Collection<UUID> ids)
             throws SQLException {
         return ids.isEmpty()

@@ -10,14 +10,14 @@ import static com.rechain.dao.notification.facts.kind.VoteMessage.WITHDRAWAL;
 
 import java.util.Set;
 
-/** The table of what is sent about each kind of vote, and in which words. */
+/** Lists, for each kind of vote, which messages are sent and which phrases they use. */
 public enum VoteKind {
     ORDINARY("news.", OPENING, REMINDER, RESULT, WITHDRAWAL, END_TIME, BALLOT_LINK),
-    /** Only wallets can vote, so a link cannot. A follower may vote with any wallet. */
+    /** Has no ballot link, because only wallets can vote. A follower may use any wallet. */
     TOKEN("token.", OPENING, OPENING_WITHOUT_BALLOT_CHECK, REMINDER, RESULT, WITHDRAWAL, END_TIME),
     /** The meeting's own mails announce the opening, the reminder and the results. */
     POSTAL_MEETING("news.", WITHDRAWAL, END_TIME, BALLOT_LINK),
-    /** The chair also announces withdrawals, and decides when the vote ends. */
+    /** The chair announces withdrawals in the meeting, and decides when the vote ends. */
     LIVE_MEETING("news.", BALLOT_LINK);
 
     private final String phrasePrefix;

@@ -6,7 +6,7 @@ public enum VoteMessage {
     OPENING,
     /** The opening goes to the whole audience, not only to voters without a ballot. */
     OPENING_WITHOUT_BALLOT_CHECK,
-    /** The planned reminder, and those that admins ask for. */
+    /** The scheduled reminder, and reminders that admins request. */
     REMINDER,
     /** The vote has a result, or was canceled. */
     RESULT,

@@ -5,13 +5,13 @@ import com.rechain.dao.notification.facts.kind.VoteKind;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
-/** The people who are told about a vote, page by page. Throws if a service does not respond. */
+/** Pages the people to notify about a vote. Throws if a service does not respond. */
 public interface Audience {
     boolean appliesTo(VoteKind kind);
 
     RecipientPage all(KnownProposal proposal, @Nullable UUID after, int limit);
 
-    /** The people who can vote, have not, and are not represented by a delegate's ballot. */
+    /** Eligible voters who have not voted and are not represented by a delegate's ballot. */
     RecipientPage missing(KnownProposal proposal, @Nullable UUID after, int limit);
 
     /** Like {@link #missing}, but always fails with 404 or 409 until the electorate is frozen. */

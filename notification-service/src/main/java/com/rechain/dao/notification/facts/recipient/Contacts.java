@@ -15,8 +15,8 @@ import java.util.UUID;
 import org.eclipse.microprofile.rest.client.inject.RestClient;
 
 /**
- * Asks user-service how to reach people, for mails that are about to be sent. It throws if there is
- * no response: the mails wait and are tried again.
+ * Fetches contact details and links from user-service for mails that are about to be sent. Throws
+ * if user-service does not respond; the mails are then retried.
  */
 @ApplicationScoped
 public class Contacts {
@@ -26,7 +26,7 @@ public class Contacts {
         this.users = users;
     }
 
-    /** The contacts of those accounts that exist, by id. */
+    /** Returns the contacts by account id. Unknown accounts are left out. */
     public Map<UUID, Contact> of(Collection<UUID> accountIds) {
         Map<UUID, Contact> contacts = new HashMap<>();
         BulkCalls.of(accountIds, some -> users.contacts(new IdsRequest(some)).contacts())
@@ -35,8 +35,8 @@ public class Contacts {
     }
 
     /**
-     * The paths of the personal links of up to 1,000 people to their ballots, by account. People
-     * who get none are missing, and all are if user-service is too old to make them.
+     * Returns the paths of personal ballot links for up to 1,000 accounts. Accounts that get no
+     * link are left out. The map is empty if user-service is too old to create such links.
      */
     public Map<UUID, String> ballotLinks(UUID spaceId, UUID proposalId, List<UUID> accountIds) {
         try {
@@ -48,7 +48,7 @@ public class Contacts {
         }
     }
 
-    /** The paths of personal links to a meeting, by account. People who get none are missing. */
+    /** The paths of personal meeting links, by account. Accounts without one are left out. */
     public Map<UUID, String> meetingLinks(UUID spaceId, UUID meetingId, List<UUID> accountIds) {
         Map<UUID, String> paths = new HashMap<>();
         BulkCalls.of(
@@ -63,7 +63,7 @@ public class Contacts {
         return paths;
     }
 
-    /** Each of these links, by id. */
+    /** Returns the current state of each link, by id. Unknown links count as closed. */
     public Map<UUID, MailLink> links(Collection<UUID> ids) {
         Map<UUID, MailLink> links = new HashMap<>();
         ids.forEach(id -> links.put(id, new MailLink.Closed()));

@@ -76,7 +76,7 @@ public class Electorates implements Audience {
         }
     }
 
-    /** The people behind frozen invitations, by invitation. */
+    /** Returns the contacts of the invitees in a frozen electorate, by invitation id. */
     public Map<UUID, InviteeContact> invitees(UUID spaceId, List<UUID> invitationIds) {
         List<InviteeContact> found =
                 BulkCalls.of(

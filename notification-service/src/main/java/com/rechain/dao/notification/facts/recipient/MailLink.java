@@ -8,10 +8,9 @@ import org.jspecify.annotations.Nullable;
 public sealed interface MailLink {
     /**
      * The link can still be used.
-     *
-     * @param path its path on the platform
-     * @param code digits that do the same on another device; only a link to sign in has them
-     * @param invitee only a link to an invitation has one
+     * @param path its URL path on the platform
+     * @param code a numeric code for use on another device; null except for sign-in links
+     * @param invitee null except for invitation links
      */
     record Open(String path, @Nullable String code, @Nullable MailInvitee invitee)
             implements MailLink {

@@ -9,9 +9,7 @@ import java.util.List;
 import java.util.UUID;
 import org.eclipse.microprofile.rest.client.inject.RestClient;
 
-/**
- * Finds the people whom a comment mentions. It throws if there is no response: they are told later.
- */
+/** Finds the members whom a comment mentions. Throws if user-service is down; callers retry. */
 @ApplicationScoped
 public class MentionedPeople {
     private final PeopleApi people;
@@ -22,7 +20,7 @@ public class MentionedPeople {
         this.users = users;
     }
 
-    /** The members of the space with these handles. Others may not even know that it exists. */
+    /** Resolves handles to members of the space. Non-members may not even know that it exists. */
     public List<UUID> in(UUID spaceId, List<String> handles) {
         return handles.stream()
                 .flatMap(handle -> people.find(handle).items().stream())

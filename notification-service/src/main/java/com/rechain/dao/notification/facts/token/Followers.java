@@ -16,7 +16,7 @@ import org.eclipse.microprofile.rest.client.inject.RestClient;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Pages the followers of a token space. They are told of its votes in place of the electorate,
+ * Pages the followers of a token space. They are notified of its votes instead of the electorate,
  * which can have a million token holders without an account.
  */
 @ApplicationScoped
@@ -42,7 +42,7 @@ class Followers implements Audience {
         return page(members.active(proposal.spaceId(), after, limit + 1), limit, null);
     }
 
-    /** A lookup of followers does not fail before the electorate is frozen; the turnout does. */
+    /** Requests the turnout first: unlike the lookup, it fails until the electorate is frozen. */
     @Override
     public RecipientPage missingOnceFrozen(
             KnownProposal proposal, @Nullable UUID after, int limit) {

@@ -51,7 +51,7 @@ public class InvitationCheck {
         this.reports = reports;
     }
 
-    /** Tells an account of an invitation, as its holder prefers it. */
+    /** Notifies an account of an invitation, according to the account's preferences. */
     @Transactional
     public void tell(NotificationEvent invitation, UUID accountId) {
         UUID spaceId = Objects.requireNonNull(invitation.spaceId());
@@ -65,7 +65,7 @@ public class InvitationCheck {
         }
     }
 
-    /** When the readers of the invitations among these links want to get them by mail. */
+    /** Returns a lookup of each invitee's mail timing. Also applies unsubscribed addresses. */
     public Function<MailInvitee, Timing> timings(Collection<MailLink> links) {
         Set<UUID> unsubscribed = applyUnsubscribedAddresses(links);
         ChosenPreferences chosen =
@@ -83,9 +83,8 @@ public class InvitationCheck {
     }
 
     /**
-     * Holds back the mail of an invitation by address, unless it is wanted at once. It is reported
-     * to the inviter, or moves into the reader's daily summary.
-     *
+     * Holds back an invitation to a mail address, unless the reader wants it at once. A held mail
+     * moves into the reader's daily summary, or is reported to the inviter as unsubscribed.
      * @return why it is not sent; empty if it is to be sent
      */
     public Optional<String> holdBack(ClaimedMail mail, MailInvitee reader, Timing timing) {

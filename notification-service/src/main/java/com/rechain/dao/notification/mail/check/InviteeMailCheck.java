@@ -26,8 +26,8 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
- * Decides whether an invitee gets the news of a vote: it is still true, the person's invitation can
- * be accepted, and the person has turned off neither invitations nor this kind of mail.
+ * Decides whether an invitee gets a mail about a vote. The news must still be true, the invitation
+ * must be open, and the invitee must have turned off neither invitations nor this kind of mail.
  */
 @ApplicationScoped
 public class InviteeMailCheck {
@@ -64,7 +64,7 @@ public class InviteeMailCheck {
             Function<MailInvitee, Timing> invitationTimings,
             ChosenPreferences chosen) {}
 
-    /** The news of each mail to an invitee in this batch; empty if it is not to be sent. */
+    /** Returns a lookup of the content of each invitee mail; empty if it is not to be sent. */
     public Function<ClaimedMail, Optional<InviteeNews>> newsOf(List<ClaimedMail> mails) {
         Function<UUID, VoteFacts> votes = BatchLookup.byId(id -> facts(id, mails));
         return mail -> checked(mail, votes.apply(proposalId(mail)));

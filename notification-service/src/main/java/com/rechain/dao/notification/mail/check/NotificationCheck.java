@@ -63,7 +63,7 @@ public class NotificationCheck {
         return facts.preferences().get().of(one.accountId(), news.kind(), news.spaceId()).mail();
     }
 
-    /** Each vote is asked for once, and only a person's latest request to join is open. */
+    /** Keeps one request to vote per proposal, and only each person's latest request to join. */
     static List<Notification> withoutRepeats(List<Notification> all) {
         Map<Object, Notification> once = new LinkedHashMap<>();
         for (Notification one : all) {

@@ -21,8 +21,7 @@ import java.util.function.Supplier;
 /**
  * The current facts about the notifications in a batch of mails. Each lookup runs when the first
  * mail needs it, and throws if a service does not respond.
- *
- * @param missingVoters by proposal, the readers who can vote and have not
+ * @param missingVoters by proposal, the eligible readers who have not voted
  * @param endedActions the proposals whose actions cannot be started again
  */
 public record PresentFacts(
@@ -41,7 +40,7 @@ public record PresentFacts(
                 standings.get().get(who), "user-service has left out a reader");
     }
 
-    /** Whether the comment of this news exists and meets the condition. */
+    /** Whether the event's comment exists and meets the condition. */
     boolean comment(NotificationEvent news, Predicate<CommentState> condition) {
         CommentState comment = comments.get().get(Objects.requireNonNull(news.commentId()));
         return comment != null && condition.test(comment);

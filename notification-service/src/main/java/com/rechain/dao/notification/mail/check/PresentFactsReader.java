@@ -113,7 +113,7 @@ public class PresentFactsReader {
                                     news.kind() == kind
                                             && !news.isWithdrawal()
                                             && proposalId.equals(news.proposalId()));
-            // A represented member still learns of the vote, and can overrule the delegate.
+            // Represented members are notified of the opening too: they can overrule the delegate.
             boolean withRepresented = kind == NotificationKind.VOTE_OPENED;
             missing.addAll(
                     BulkCalls.of(

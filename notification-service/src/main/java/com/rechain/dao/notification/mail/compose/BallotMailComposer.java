@@ -57,7 +57,7 @@ class BallotMailComposer implements BatchComposer {
         this.clocks = clocks;
     }
 
-    /** A proposal with the name and the time zone of its space, and the personal paths by voter. */
+    /** A proposal, its space's name and time zone, and the paths of ballot links by voter. */
     record Vote(
             KnownProposal proposal,
             @Nullable String space,

@@ -6,7 +6,7 @@ import java.util.function.Function;
 
 /** Composes all mails of one kind in a batch, so that they share their lookups. */
 public interface BatchComposer {
-    /** The {@link ClaimedMail#kind} of its mails. */
+    /** The {@link ClaimedMail#kind} that this composer handles. */
     String mailKind();
 
     /** Returns the function that writes each of these mails. */

@@ -7,6 +7,6 @@ public sealed interface ComposeOutcome {
     /** The mail can be sent. */
     record Ready(RenderedMail rendered) implements ComposeOutcome {}
 
-    /** There is no reason to send the mail any more, or no address. */
+    /** The mail is dropped: it is outdated or unwanted, or there is no mail address. */
     record Useless(String why) implements ComposeOutcome {}
 }

@@ -22,10 +22,7 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
-/**
- * Writes the news of a vote to invitees: the mail that members get, with the link of their
- * invitation.
- */
+/** Composes mails about a vote for invitees: the members' mail, with an invitation link. */
 @ApplicationScoped
 class InviteeMailComposer implements BatchComposer {
     private final InviteeMailCheck check;
@@ -72,7 +69,7 @@ class InviteeMailComposer implements BatchComposer {
                                         "Its news is no longer true, or no longer wanted"));
     }
 
-    /** This notification is not stored. The invitation stands in for the account. */
+    /** Builds a temporary notification, with the invitation's id as its account id. */
     private Notification notification(ClaimedMail mail) {
         return new Notification(
                 mail.id(),

@@ -36,8 +36,8 @@ public class MailComposer {
     }
 
     /**
-     * Returns the function that writes each of these mails. Facts that many of them need are read
-     * once, and together. If that fails, so does writing those mails.
+     * Returns the function that composes each of these mails. Shared facts are loaded once for the
+     * batch. If loading fails, the function throws for the mails that need those facts.
      */
     public Function<ClaimedMail, ComposeOutcome> writerOf(List<ClaimedMail> mails) {
         Supplier<MailFacts> news =

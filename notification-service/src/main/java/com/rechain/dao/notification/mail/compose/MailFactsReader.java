@@ -71,7 +71,7 @@ class MailFactsReader {
                 BatchLookup.byId(proposalId -> ballotPaths(proposalId, all)));
     }
 
-    /** One call for all readers who get a link to the proposal. A batch has at most 1,000. */
+    /** Fetches all readers' ballot links in one call. A batch has at most 1,000 readers. */
     private Map<UUID, String> ballotPaths(UUID proposalId, List<Notification> all) {
         List<Notification> asking =
                 all.stream()

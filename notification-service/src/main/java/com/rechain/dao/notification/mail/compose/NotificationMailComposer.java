@@ -31,7 +31,7 @@ import org.jspecify.annotations.Nullable;
 class NotificationMailComposer {
     private static final int MAX_ITEMS = 50;
 
-    /** The subject of a summary takes titles up to this length, and always the first. */
+    /** A summary's subject lists titles up to this length, but always the first title. */
     private static final int MAX_SUBJECT = 100;
 
     private final Phrases phrases;

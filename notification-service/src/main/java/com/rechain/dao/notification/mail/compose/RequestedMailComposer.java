@@ -35,8 +35,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes the mails that user-service asks for, such as one to confirm an address. Their link is
- * asked for only now, so that it is stored in one place, and a link that was used or revoked
+ * Composes the mails that user-service requests, such as one to confirm a mail address. The link is
+ * fetched just before sending, so only user-service stores it, and a link that was used or revoked
  * meanwhile is not mailed.
  */
 @ApplicationScoped
@@ -44,7 +44,8 @@ public class RequestedMailComposer {
     private static final String INVITATION = "ACCEPT_INVITATION";
 
     /**
-     * Nothing happens unless the reader acts. All other mails but invitations are security notices.
+     * Mails that have no effect unless the reader acts. Except for invitations, all other kinds are
+     * security notices.
      */
     private static final Set<String> SAFE_TO_IGNORE =
             Set.of("CONFIRM_ADDRESS", "CHANGE_ADDRESS", "RESET_PASSWORD", "SIGN_IN");
@@ -140,7 +141,7 @@ public class RequestedMailComposer {
         values.putIfAbsent("space", phrases.text(language, "space"));
         values.putIfAbsent("invitedBy", phrases.text(language, "someone"));
         String title = phrases.text(language, key(mail, "title"), values);
-        // A wallet's account has no password to renew.
+        // A wallet account has no password to reset, so some mails have a separate text for it.
         String walletText = "wallet." + mail.kind() + ".text";
         boolean forWallet = mail.isForWallet() && phrases.has(walletText);
         String text = forWallet ? walletText : key(mail, "text");
@@ -193,7 +194,7 @@ public class RequestedMailComposer {
             String end = times.text(expiresAt, language, mail.values().get("timeZone"));
             return phrases.text(language, "mail.until", Map.of("end", end));
         }
-        // A code lasts minutes, and the time zone of its reader is often unknown.
+        // Show a duration: a code expires in minutes, and the reader's time zone is often unknown.
         long minutes = Duration.between(clock.instant(), expiresAt).plusSeconds(30).toMinutes();
         return phrases.text(
                 language,

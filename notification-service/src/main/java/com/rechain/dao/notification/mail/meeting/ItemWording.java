@@ -27,16 +27,15 @@ import org.commonmark.node.Text;
 import org.commonmark.parser.Parser;
 
 /**
- * The Markdown of an item as the plain text of a notice.
- *
- * @param isCut whether the text goes on after these lines
- * @param documents the name of each attached file, also beyond the cut. A private file has no
- *     lasting address
+ * An agenda item's Markdown, converted to plain text for the meeting notice.
+ * @param isCut whether the text was truncated
+ * @param documents the names of the attached files, even those after the cut. They are not linked,
+ * because a private file has no permanent URL
  */
 public record ItemWording(List<String> lines, boolean isCut, List<String> documents) {
     private static final Parser MARKDOWN = Parser.builder().build();
 
-    /** Of all items together. Mail programs hide the end of a much longer mail. */
+    /** The limit for all items together. Mail clients clip much longer mails. */
     private static final int MAX_CHARACTERS = 30_000;
 
     private static final int MAX_DOCUMENTS = 20;
@@ -50,7 +49,7 @@ public record ItemWording(List<String> lines, boolean isCut, List<String> docume
                                 MeetingItem::id, item -> of(item.firstText().body(), room)));
     }
 
-    /** It has no recursion, because quotes can be nested thousands deep. */
+    /** Walks the tree without recursion, because quotes can be nested thousands deep. */
     public static ItemWording of(String markdown, int room) {
         StringBuilder text = new StringBuilder();
         List<String> documents = new ArrayList<>();
@@ -97,7 +96,7 @@ public record ItemWording(List<String> lines, boolean isCut, List<String> docume
         };
     }
 
-    /** A motion may refer to the numbers of its paragraphs. */
+    /** The item's bullet or number. Numbers are kept, because a motion may refer to them. */
     private static String markOf(ListItem item) {
         if (!(item.getParent() instanceof OrderedList list)) {
             return "• ";

@@ -10,13 +10,12 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The data that a batch of mails about one meeting shows.
- *
- * @param timeZone the zone of the space, or else that of the first officer who has one
+ * The data shown in a batch of mails about one meeting.
+ * @param timeZone the space's time zone; if it has none, the first one set by an officer
  * @param calendar the meeting as an iCalendar object; null if these mails have none
- * @param results by proposal; empty but for the closing mail, like the next two
- * @param ballots by the member in whose name they were cast
- * @param holders the proxy holders whom the ballots name, and the other sides of proxies
+ * @param results by proposal; filled only for the results mail
+ * @param ballots by the member in whose name they were cast; only for the results mail
+ * @param holders the proxy holders named in the ballots, and the other parties of proxies
  * @param wordings by item; empty unless these mails have the agenda
  */
 public record MeetingFacts(

@@ -10,11 +10,10 @@ import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A queued mail about a meeting. Its address, link and text are looked up when it is sent.
- *
- * @param recipientId an account, or the invitation of an invitee
+ * A queued mail about a meeting. Its mail address, link and text are looked up at send time.
+ * @param recipientId an account id, or an invitation id if {@code invited} is true
  * @param at when it was queued, or when the link or the code was used
- * @param otherId the other side of a proxy
+ * @param otherId the other party of a proxy; null in mails that are not about a proxy
  */
 public record MeetingMail(
         MeetingMailKind kind,
@@ -29,7 +28,7 @@ public record MeetingMail(
         this(kind, meetingId, recipientId, invited, at, null);
     }
 
-    /** Reads what {@link #values} has written. */
+    /** Parses the map that {@link #values} returns. */
     public static MeetingMail of(Map<String, String> values) {
         UnaryOperator<String> value = name -> Objects.requireNonNull(values.get(name), name);
         return new MeetingMail(

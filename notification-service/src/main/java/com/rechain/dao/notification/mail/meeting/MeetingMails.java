@@ -66,10 +66,7 @@ public class MeetingMails implements MailOutcomeListener {
         }
     }
 
-    /**
-     * Queues a single mail. It is not urgent: a full hall must not delay the mails that sign people
-     * in.
-     */
+    /** Queues a non-urgent mail, so that a large meeting cannot delay sign-in mails. */
     @Transactional(Transactional.TxType.MANDATORY)
     public void add(UUID eventId, MeetingMail mail) {
         primary.call(Sql.of(ADD).rows(List.of(mail), one -> row(eventId, one))::update);
@@ -91,7 +88,7 @@ public class MeetingMails implements MailOutcomeListener {
                 now);
     }
 
-    /** Stores the outcomes of notices. Other mails cost no statement. */
+    /** Stores the delivery state of notices. Runs no SQL for other mails. */
     @Override
     public void onOutcomes(Connection connection, List<MailOutcome> outcomes, Instant now)
             throws SQLException {
@@ -120,7 +117,7 @@ public class MeetingMails implements MailOutcomeListener {
         }
     }
 
-    /** The state of a notice after a try; empty if it stays the same. */
+    /** The state of a notice after a send attempt; empty if it does not change. */
     public static Optional<NoticeState> state(MailOutcome outcome, boolean mailEnabled) {
         if (!mailEnabled) {
             return Optional.of(NoticeState.TURNED_OFF);

@@ -10,11 +10,11 @@ import java.time.Instant;
 import java.util.List;
 import java.util.UUID;
 
-/** The SQL of the proof of notice. */
+/** SQL for the delivery state of each person's meeting notice (the proof of notice). */
 public final class NoticeRows {
     private static final String ADD =
             "INSERT IGNORE INTO meeting_notice (meeting_id, recipient_id, state, changed_at) VALUES ";
-    // A try whose lease has ended may report after the one that succeeded.
+    // Never overwrites SENT: an attempt with an expired lease may report its result late.
     private static final String CHANGE =
             "UPDATE meeting_notice SET state = ?, changed_at = ? WHERE meeting_id = ? AND state <> 'SENT' AND recipient_id IN ";
     private static final String COUNT =
@@ -59,9 +59,7 @@ public final class NoticeRows {
                 .update(connection);
     }
 
-    /**
-     * @param isQueuing whether pages of the register are still to come
-     */
+    /** Summarizes the delivery; {@code isQueuing} is true while notices are still being queued. */
     public static NoticeDeliveryView delivery(
             Connection connection, UUID meetingId, boolean isQueuing) throws SQLException {
         return Sql.of(COUNT)

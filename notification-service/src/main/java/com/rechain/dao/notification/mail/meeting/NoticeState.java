@@ -1,21 +1,19 @@
 package com.rechain.dao.notification.mail.meeting;
 
-/** The fate of one person's notice. */
+/** The delivery state of one person's meeting notice. */
 public enum NoticeState {
     WAITING,
     /** The SMTP server has accepted it. */
     SENT,
     NO_ADDRESS,
-    /** Several tries have failed, and more follow. */
+    /** Several attempts have failed, and more will follow. */
     DELAYED,
     REFUSED,
     GIVEN_UP,
-    /**
-     * The person had left or lost the address, or the meeting was over, before it could be sent.
-     */
+    /** Not sent: the person had left or had no mail address any more, or the meeting was over. */
     DROPPED,
-    /** The platform sends no mail. */
+    /** Sending mail is turned off on this platform. */
     TURNED_OFF,
-    /** The person was added or invited after the notice. It is never stored. */
+    /** The person was added or invited after the notice. This state is computed, not stored. */
     ADDED_LATER
 }

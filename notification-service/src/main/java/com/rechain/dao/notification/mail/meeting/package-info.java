@@ -1,7 +1,7 @@
 /**
- * The kinds of mails about a general meeting, and the proof of its notice. {@code routing.meeting}
- * queues these mails for the whole register. They are no notifications, because most of them are
- * sent whatever the preferences are.
+ * Defines the mails about a general meeting, and tracks the delivery of its notice. {@code
+ * routing.meeting} queues them for all members and invitees. They are not notifications, because
+ * most of them are sent regardless of the reader's preferences.
  */
 @NullMarked
 package com.rechain.dao.notification.mail.meeting;

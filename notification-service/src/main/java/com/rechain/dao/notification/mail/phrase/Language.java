@@ -37,7 +37,7 @@ public enum Language {
         return locale;
     }
 
-    /** A number with the same digits as dates have. */
+    /** Formats a number with Latin digits, which dates use too. */
     public String number(BigDecimal value, int maxDecimals) {
         NumberFormat format = NumberFormat.getInstance(withLatinDigits());
         format.setMaximumFractionDigits(maxDecimals);

@@ -25,8 +25,7 @@ import java.util.regex.Pattern;
 @ApplicationScoped
 public class Phrases {
     private static final Pattern PLACE = Pattern.compile("\\{(\\w+)}");
-    // These marks keep a value of the other direction together, and the text around it in order
-    // (UAX #9).
+    // Unicode bidi isolates (UAX #9). They stop a value from reordering the text around it.
     private static final String ISOLATE = "\u2068";
     private static final String END_OF_ISOLATE = "\u2069";
 
@@ -66,8 +65,8 @@ public class Phrases {
     }
 
     /**
-     * Translates the sentence with which the platform cancels a vote that has failed. Events have
-     * it in English. Empty for any other reason.
+     * Translates the English reason that the platform gives when it cancels a failed vote. Returns
+     * empty for any other reason.
      */
     public Optional<String> failure(Language language, String reason) {
         return Optional.ofNullable(failureKeys.get(reason)).map(key -> text(language, key));
@@ -82,7 +81,7 @@ public class Phrases {
         return found;
     }
 
-    /** The value, marked so that it keeps its own direction inside a text. */
+    /** Wraps the value in bidi isolates if it may differ in direction from the text around it. */
     public static String isolated(Language language, String value) {
         char[] characters = value.toCharArray();
         boolean mixed =

@@ -4,7 +4,7 @@ import io.quarkus.qute.Engine;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.util.Map;
 
-/** Fills the templates of mails and pages. Those in HTML escape all values. */
+/** Renders the templates of mails and pages. HTML templates escape all values. */
 @ApplicationScoped
 public class Templates {
     private final Engine engine;
@@ -14,9 +14,8 @@ public class Templates {
     }
 
     /**
-     * The template {@code file} filled with {@code values}.
-     *
-     * @param root the name by which the template calls the values
+     * Renders the template {@code file} with {@code values}.
+     * @param root the variable name under which the template accesses the values
      */
     public String fill(String file, String root, Map<String, Object> values) {
         return engine.getTemplate(file).data(root, values).render();

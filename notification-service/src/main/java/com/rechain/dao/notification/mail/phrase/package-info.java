@@ -1,4 +1,4 @@
-/** The texts of mails and pages, in the languages that the platform speaks. */
+/** The texts of mails and pages, in all supported languages. */
 @NullMarked
 package com.rechain.dao.notification.mail.phrase;
 

@@ -6,16 +6,15 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A mail that the caller has to send. No other instance does so until the lease ends.
- *
+ * A mail that this instance has leased for sending. Others skip it until the lease ends.
  * @param kind {@link #NOTIFICATIONS}, {@link #LINK_BALLOT}, or the kind of a mail that user-service
- *     asked for
- * @param address null if it goes to the address that the account has confirmed
- * @param tries how often it was tried, with this time
- * @param expiresAt until when its link can be used; null if it has none
+ * requested
+ * @param address null if it goes to the account's confirmed mail address
+ * @param tries the number of attempts, including this one
+ * @param expiresAt when its link expires; null if it has none
  * @param claimedUntil identifies the lease. If another lease has replaced it, the result is ignored
- * @param causedPause whether an earlier try has paused the queue
- * @param delayReported whether the inviter was told that a pause delays it
+ * @param causedPause whether an earlier attempt paused the queue
+ * @param delayReported whether a delay by a paused queue was reported to the inviter
  */
 public record ClaimedMail(
         UUID id,
@@ -62,7 +61,7 @@ public record ClaimedMail(
         return kind.equals(NOTIFICATIONS);
     }
 
-    /** Whether the account is a wallet. Only their ids are UUIDs of version 8. */
+    /** Whether the account is a wallet account. Only those have version 8 UUIDs. */
     public boolean isForWallet() {
         return accountId != null && accountId.version() == 8;
     }

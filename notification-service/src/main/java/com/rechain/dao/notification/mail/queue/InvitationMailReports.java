@@ -23,17 +23,17 @@ import java.util.stream.Collectors;
 import org.eclipse.microprofile.rest.client.inject.RestClient;
 
 /**
- * Tells user-service which mails with invitations were not delivered, so that inviters see it. A
- * report is stored with the result of its mail, and deleted when user-service has it.
+ * Reports undelivered invitation mails to user-service, so that inviters can see them. A report is
+ * stored together with the mail's result, and deleted once user-service has received it.
  */
 @ApplicationScoped
 public class InvitationMailReports {
 
-    /** Shorter delays are not reported. */
+    /** A delay is reported only after this many attempts. */
     static final int DELAYED_AFTER_TRIES = 3;
 
     private static final String ADD = "INSERT IGNORE INTO invitation_mail_report (state, link_id) ";
-    // An invitation by address has a mail of its own. That of an account is a notification.
+    // An invitation is a separate mail if sent to a mail address, or else a notification.
     private static final List<String> LINKS_OF_MAILS =
             List.of(
                     "SELECT ?, link_id FROM mail WHERE kind = 'ACCEPT_INVITATION' AND link_id IS NOT NULL AND id IN ",
@@ -74,7 +74,7 @@ public class InvitationMailReports {
                 Sql.of(ADD).add("VALUES ('UNSUBSCRIBED', ?)", linkId).update(connection));
     }
 
-    /** Stores the reports about these outcomes. Mails that were sent at once cost nothing. */
+    /** Stores reports about these outcomes. Runs no SQL for mails sent without delay. */
     void add(Connection connection, List<MailOutcome> outcomes) throws SQLException {
         Map<String, List<UUID>> mails = new TreeMap<>();
         for (MailOutcome outcome : outcomes) {
@@ -88,7 +88,7 @@ public class InvitationMailReports {
         }
     }
 
-    /** Reports the invitations that wait, once a pause has lasted for so many failures. */
+    /** Reports waiting invitations as delayed, once a paused queue has failed often enough. */
     void addPaused(Connection connection, int failures, Instant now) throws SQLException {
         if (failures < DELAYED_AFTER_TRIES) {
             return;
@@ -126,7 +126,7 @@ public class InvitationMailReports {
         return reported ? Optional.of(outcome.name()) : Optional.empty();
     }
 
-    /** Two instances may send the same report. user-service takes them twice and in any order. */
+    /** Two instances may send the same report. user-service accepts duplicates in any order. */
     @Scheduled(
             identity = "report undelivered invitations",
             every = "5s",

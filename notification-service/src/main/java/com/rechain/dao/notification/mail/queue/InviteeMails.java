@@ -22,8 +22,8 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Queues the news of a vote for invitees who have not joined. Such a mail names the frozen
- * invitation. Its address and link are looked up when it is written.
+ * Queues mails about a vote for invitees who have not joined. Each mail stores only the
+ * invitation's id; the mail address and link are looked up when it is composed.
  */
 @ApplicationScoped
 public class InviteeMails {
@@ -43,7 +43,7 @@ public class InviteeMails {
         this.clock = clock;
     }
 
-    /** Queues a mail for each invitee who can be reached. A repetition changes nothing. */
+    /** Queues a mail for each invitee who has an invitation link. Idempotent. */
     @Transactional(Transactional.TxType.MANDATORY)
     public void add(NotificationEvent news, Collection<InviteeContact> invitees) {
         List<UUID> reached =

@@ -17,10 +17,9 @@ public record MailOutcome(ClaimedMail mail, String name, String remark, @Nullabl
     private static final int LONGEST_REMARK = 300;
 
     /**
-     * A mail that failed for too long is given up.
-     *
-     * @param othersPass whether the server takes other mail freely. If not, a rejection can be a
-     *     limit of the account, and the mail is kept
+     * Computes the outcome of an attempt. A mail that has failed for too long is given up.
+     * @param othersPass whether the server accepts other mail without throttling. If not, a
+     * rejection may be due to a sending limit of the SMTP account, and the mail is kept
      */
     static MailOutcome of(AttemptedMail tried, boolean othersPass, MailConfig config, Instant now) {
         ClaimedMail mail = tried.mail();
@@ -59,7 +58,7 @@ public record MailOutcome(ClaimedMail mail, String name, String remark, @Nullabl
         return !pausesQueue() && !name.equals("POSTPONED");
     }
 
-    /** Counts only the pauses between its own tries, not the time that it waited in the queue. */
+    /** Sums only the backoff between the mail's own attempts, not its time in the queue. */
     private static boolean hadItsTries(
             ClaimedMail mail, ExponentialBackoff pause, MailConfig config) {
         Duration tried = Duration.ZERO;

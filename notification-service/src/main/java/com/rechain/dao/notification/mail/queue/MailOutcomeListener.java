@@ -5,7 +5,7 @@ import java.sql.SQLException;
 import java.time.Instant;
 import java.util.List;
 
-/** Stores more about attempts to send mails, in the transaction that stores their outcomes. */
+/** Is notified of send outcomes, inside the transaction that stores them. */
 public interface MailOutcomeListener {
     void onOutcomes(Connection connection, List<MailOutcome> outcomes, Instant now)
             throws SQLException;

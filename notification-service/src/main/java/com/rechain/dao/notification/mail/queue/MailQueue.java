@@ -20,8 +20,8 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.jboss.logging.Logger;
 
 /**
- * The mails that wait to be sent. An instance claims some of them for a while. If it crashes, they
- * are due again after that.
+ * The queue of unsent mails. An instance leases the mails that it sends. If it crashes, they become
+ * due again when the lease expires.
  */
 @ApplicationScoped
 public class MailQueue {
@@ -64,7 +64,7 @@ public class MailQueue {
         metrics.gauge("dao.mail.oldest.age.seconds", oldestAgeSeconds);
     }
 
-    /** Finds a row if a mail is due. */
+    /** Builds a query that returns a row if any mail is due. */
     public static Sql anyDue(Instant now) {
         return Sql.of(ANY_DUE).with(now);
     }
@@ -90,8 +90,8 @@ public class MailQueue {
     }
 
     /**
-     * Claims up to {@code most} mails that are due, as far as the rate and a pause allow. Mails
-     * that a person waits for come first.
+     * Leases due mails, as many as the rate limit allows and one at a time during a pause. Urgent
+     * mails, such as sign-in links, come first.
      */
     @Transactional
     public List<ClaimedMail> claim(int most) {
@@ -107,8 +107,8 @@ public class MailQueue {
     }
 
     /**
-     * The mail with a lease that outlasts the next wait for the SMTP server; empty if it was
-     * claimed again meanwhile. Writes only if the lease is about to end.
+     * Extends the mail's lease if it could expire during the next wait for the SMTP server. Returns
+     * empty if the mail has been claimed again meanwhile.
      */
     public Optional<ClaimedMail> keepLease(ClaimedMail mail) {
         Instant needed = clock.instant().plus(config.timeout().multipliedBy(2));
@@ -121,7 +121,7 @@ public class MailQueue {
                 : Optional.empty();
     }
 
-    /** Stores the results of some tries. A mail that failed for too long is given up. */
+    /** Stores the results of send attempts, and gives up mails that have failed for too long. */
     public void recordResults(List<AttemptedMail> tried) {
         Instant now = clock.instant();
         primary.transact(
@@ -144,7 +144,7 @@ public class MailQueue {
                 .forEach(this::report);
     }
 
-    /** Asks the database only if a rejected mail is overdue. */
+    /** Whether the server accepts other mail. False unless a rejected mail is overdue. */
     private boolean othersPass(Connection connection, List<AttemptedMail> tried, Instant now)
             throws SQLException {
         return tried.stream()
@@ -154,7 +154,7 @@ public class MailQueue {
                 && rows.sentFreelySince(connection, now.minus(config.giveUpAfter().dividedBy(2)));
     }
 
-    /** The end of a lease, cut to the column's precision, because a lease is found by its end. */
+    /** The end of a lease. It identifies the lease, so it is cut to the column's precision. */
     private Instant leaseEnd(Instant start) {
         return start.plus(config.lease()).truncatedTo(ChronoUnit.MICROS);
     }

@@ -12,7 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jboss.logging.Logger;
 
-/** Applies the rate and the pause of the queue, which all instances share in one row. */
+/** Enforces the queue's rate limit and pause. All instances share them in one database row. */
 @ApplicationScoped
 class MailRateLimit {
     private static final Logger LOG = Logger.getLogger(MailRateLimit.class);
@@ -25,7 +25,7 @@ class MailRateLimit {
     private final MailRows rows;
     private final MailConfig config;
 
-    /** Whether this instance may have a probe under way. */
+    /** Whether the queue was paused at the last claim, so that a probe may be in flight. */
     private volatile boolean sawPause;
 
     MailRateLimit(MailRows rows, MailConfig config) {
@@ -45,7 +45,7 @@ class MailRateLimit {
         return read(connection, READ).isPaused();
     }
 
-    /** Locks as many due mails as may be sent now, and no more than {@code most}. */
+    /** Locks as many due mails as may be sent now, up to the given maximum. */
     List<ClaimedMail> admit(Connection connection, int most, Instant now, Instant until)
             throws SQLException {
         int rate = config.perMinute();
@@ -73,7 +73,7 @@ class MailRateLimit {
         return mails;
     }
 
-    /** Begins, prolongs or ends the pause, as these results demand. */
+    /** Starts, extends or ends the pause according to these results. */
     Verdict judge(Connection connection, List<AttemptedMail> tried, Instant now)
             throws SQLException {
         if (!sawPause
@@ -94,7 +94,10 @@ class MailRateLimit {
         return new Verdict(judged, state.failures() > before.failures() ? state.failures() : 0);
     }
 
-    /** If the server took another mail since this one paused the queue, the account is in order. */
+    /**
+     * Treats a mail that pauses the queue for a second time as rejected: the server accepted other
+     * mail in between, so the SMTP account is not the cause.
+     */
     private static AttemptedMail blameMail(AttemptedMail tried) {
         return tried.result() instanceof SendResult.Paused(String why, boolean mayBeThisMail)
                         && mayBeThisMail

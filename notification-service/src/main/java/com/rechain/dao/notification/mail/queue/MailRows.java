@@ -18,7 +18,7 @@ import java.util.Map;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
-/** The SQL of mails. */
+/** SQL for the {@code mail} table. */
 @ApplicationScoped
 class MailRows {
     private static final String REQUEST =
@@ -48,7 +48,7 @@ class MailRows {
     private static final String EXTEND = "UPDATE mail SET due_at = ? WHERE id = ? AND due_at = ?";
     private static final String CLAIM =
             "UPDATE mail SET due_at = ?, tries = tries + 1 WHERE id IN ";
-    // Personal data is not needed any more.
+    // Also clears the mail address and details: this personal data is no longer needed.
     private static final String END =
             """
             UPDATE mail SET state = ?, remark = ?, due_at = NULL, ended_at = ?, address = NULL, details = ?
@@ -70,10 +70,10 @@ class MailRows {
         this.json = json;
     }
 
-    /** A mail about notifications, to add. */
+    /** A notification mail to insert. */
     record NewMail(UUID id, UUID accountId) {}
 
-    /** How many mails wait, and since when the oldest one does; null if none waits. */
+    /** The number of waiting mails, and when the oldest was queued (null if there are none). */
     record Waiting(long number, @Nullable Instant oldest) {}
 
     void request(Connection connection, MailRequest mail, Instant giveUpAt, Instant now)
@@ -112,8 +112,8 @@ class MailRows {
     }
 
     /**
-     * Locks one mail that is due, if possible the newest that has not paused the queue: the next in
-     * line may belong to the same list of bad mails.
+     * Locks one due mail to test a paused queue. Prefers the newest that has not caused a pause,
+     * because the next one in line may come from the same list of bad addresses.
      */
     List<ClaimedMail> probe(Connection connection, Instant now, Instant claimedUntil)
             throws SQLException {
@@ -136,7 +136,7 @@ class MailRows {
         return mails;
     }
 
-    /** Returns false if another lease has replaced that of the mail. */
+    /** Extends the mail's lease. Returns false if another lease has replaced it. */
     boolean extend(Connection connection, ClaimedMail mail, Instant until) throws SQLException {
         return Sql.of(EXTEND).with(until, mail.id(), mail.claimedUntil()).update(connection) == 1;
     }
@@ -178,8 +178,8 @@ class MailRows {
     }
 
     /**
-     * Whether mails were sent since then, and only new ones. At a limit, either none is sent or a
-     * backlog drains.
+     * Whether mails were sent after {@code since}, all of them queued after it too. A throttled
+     * SMTP account would instead send nothing, or drain an older backlog.
      */
     boolean sentFreelySince(Connection connection, Instant since) throws SQLException {
         return Sql.of(OLDEST_SENT)

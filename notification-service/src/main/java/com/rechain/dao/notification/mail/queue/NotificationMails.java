@@ -26,7 +26,7 @@ import java.util.UUID;
 @ApplicationScoped
 public class NotificationMails {
     private static final int BATCH = 1_000;
-    // One instance at a time, because two would split what is due for a person into two mails.
+    // Admits one instance at a time: two could split a person's notifications into two mails.
     private static final String LOCK =
             "SELECT id FROM installation WHERE id = 1 FOR UPDATE SKIP LOCKED";
     private static final String DUE =
@@ -38,7 +38,7 @@ public class NotificationMails {
     private static final String ASSIGN_TO_MAIL =
             "UPDATE notification SET mail_at = NULL, mail_id = CASE account_id";
 
-    /** The server compares each row with all of a statement. */
+    /** Kept small, because the database compares each row with every case of the statement. */
     private static final int ASSIGNED_AT_ONCE = 100;
 
     private final Primary primary;
@@ -55,7 +55,7 @@ public class NotificationMails {
 
     private record Due(UUID accountId, UUID id) {}
 
-    /** Finds a row if a notification is due for a mail. */
+    /** Builds a query that returns a row if any notification is due to be mailed. */
     public static Sql anyDue(Instant now) {
         return Sql.of(ANY_DUE).with(now);
     }
@@ -68,8 +68,8 @@ public class NotificationMails {
     }
 
     /**
-     * Makes the mails for one batch of recipients. Returns how many; 0 if nothing is due, or if
-     * another instance is doing it.
+     * Queues the mails for one batch of recipients, and returns their number. Returns 0 if nothing
+     * is due, or if another instance holds the lock.
      */
     @Transactional
     public int collect() {

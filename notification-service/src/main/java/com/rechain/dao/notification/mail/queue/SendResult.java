@@ -8,23 +8,22 @@ public sealed interface SendResult {
     /** The attempt failed, and another can succeed later. */
     record Delayed(String why) implements SendResult {}
 
-    /** The SMTP server has said no. The cause can be this mail, or a limit of the account. */
+    /** The server rejected the mail, because of its content or recipient, or a sending limit. */
     record Rejected(String why) implements SendResult {}
 
     /**
-     * The SMTP server takes no mail from us: it is unreachable, or refuses the account or the
-     * sender. The try does not count.
-     *
-     * @param mayBeThisMail whether the recipient or the content can have caused such a reply too
+     * The SMTP server accepts no mail from us: it is unreachable, or refuses the account or the
+     * sender. This does not count as an attempt.
+     * @param mayBeThisMail whether this mail's recipient or content could also be the cause
      */
     record Paused(String why, boolean mayBeThisMail) implements SendResult {}
 
     /** The mail was not tried, and is due again at once. */
     record Postponed(String why) implements SendResult {}
 
-    /** The SMTP server refuses the address for good. */
+    /** The SMTP server permanently refuses the recipient's address. */
     record Refused(String why) implements SendResult {}
 
-    /** There is no reason to send the mail any more, or no address. */
+    /** The mail is outdated or unwanted, or there is no mail address. */
     record Dropped(String why) implements SendResult {}
 }

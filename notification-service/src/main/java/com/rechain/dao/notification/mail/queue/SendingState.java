@@ -10,15 +10,14 @@ import org.jspecify.annotations.Nullable;
 /**
  * The rate limit and the pause that all instances share. During a pause they send one mail at a
  * time, the probe, until the server accepts one.
- *
  * @param nextAt no mail is claimed before this moment
- * @param failures how often in a row the server did not take mail from us; 0 if there is no pause
+ * @param failures the number of consecutive failures; 0 if the queue is not paused
  * @param probe the mail that is being tried during a pause
  */
 record SendingState(Instant nextAt, int failures, @Nullable UUID probe) {
     private static final Duration MAX_PAUSE = Duration.ofMinutes(5);
 
-    /** Instances look for mail once a second, and may catch up for that long. */
+    /** Instances poll once a second, so up to one second's allowance can be used at once. */
     private static final Duration BURST = Duration.ofSeconds(1);
 
     boolean isPaused() {
@@ -43,14 +42,12 @@ record SendingState(Instant nextAt, int failures, @Nullable UUID probe) {
         return new SendingState(start(now).plus(interval(perMinute).multipliedBy(mails)), 0, null);
     }
 
-    /**
-     * The state after a probe was claimed. If its instance crashes, the next one follows its lease.
-     */
+    /** The state after a probe was claimed. After a crash, the next waits for the lease to end. */
     SendingState probing(ClaimedMail mail) {
         return new SendingState(mail.claimedUntil(), failures, mail.id());
     }
 
-    /** The state after a try. Mails that were under way when the pause began do not change it. */
+    /** The state after an attempt. Mails in flight when the pause began do not change it. */
     SendingState after(AttemptedMail tried, MailConfig config, Instant now) {
         boolean isProbe = tried.mail().id().equals(probe);
         if (tried.result() instanceof SendResult.Paused paused && (isProbe || !isPaused())) {
@@ -59,7 +56,7 @@ record SendingState(Instant nextAt, int failures, @Nullable UUID probe) {
                     new ExponentialBackoff(
                             config.firstPause(),
                             longest.compareTo(MAX_PAUSE) < 0 ? longest : MAX_PAUSE);
-            // The next mail may pass, so bad mails in a row must not cost five minutes each.
+            // Keep the pause short if this mail may be the cause, or each bad mail costs 5 minutes.
             boolean inDoubt = paused.mayBeThisMail() && !tried.mail().causedPause();
             return new SendingState(
                     now.plus(pause.after(inDoubt ? 1 : failures + 1)), failures + 1, null);

@@ -21,7 +21,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Writes instants as people read them: in their language and time zone. */
+/** Formats instants in the reader's language and time zone. */
 @ApplicationScoped
 public class LocalTimes {
     private static final Map<Language, DateTimeFormatter> FORMATS = formats("EEEEMMMMd");
@@ -45,7 +45,7 @@ public class LocalTimes {
         return text(FORMATS, instant, language, timeZone);
     }
 
-    /** The same with the year, for mails that are kept as records. */
+    /** Like {@link #text} with the year, for mails that are kept as records. */
     public String withYear(Instant instant, Language language, @Nullable String timeZone) {
         return text(WITH_YEAR, instant, language, timeZone);
     }

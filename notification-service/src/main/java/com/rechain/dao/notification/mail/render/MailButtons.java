@@ -33,7 +33,7 @@ public class MailButtons {
         this.ownProposalPath = config.proposalPath();
     }
 
-    /** The button with the text {@code key}, to a path of the platform. */
+    /** A button with the phrase {@code key} as its text, linking to a path of the platform. */
     public Link to(String path, Language language, String key) {
         return new Link(phrases.text(language, key), publicUrl + path);
     }
@@ -47,14 +47,14 @@ public class MailButtons {
         return to(path, language, key);
     }
 
-    /** The button of a security notice, to what its reader should do if it was another person. */
+    /** The button of a security notice. It leads to the page where the reader can react. */
     public Link ofNotice(String kind, boolean forWallet, Language language) {
         return switch (kind) {
             case "ACCOUNT_SUSPENDED" -> to("/", language, "button.platform");
             case "ACCOUNT_RESTORED" -> to("/spaces", language, "button.spaces");
             case "ADDRESS_CHANGED", "PASSKEY_ADDED", "AUTHENTICATOR_APP_ADDED" ->
                     to("/me/settings/sign-in", language, "button.sign-in-settings");
-            // A new password by mail also ends sessions, tokens and added identities.
+            // Resetting the password also revokes sessions, API tokens and added identities.
             default ->
                     to(
                             forWallet ? "/me/settings/devices" : "/forgot-password",
@@ -64,8 +64,8 @@ public class MailButtons {
     }
 
     /**
-     * The button by which the reader can vote or see the result without signing in, if the news has
-     * one.
+     * The button that lets the reader vote or see the result without signing in; empty if the
+     * notification has no personal link.
      */
     Optional<Link> personal(Notification notification, Language language, MailFacts facts) {
         UUID proposalId = notification.news().proposalId();
@@ -88,13 +88,13 @@ public class MailButtons {
         return ownProposalPath.isEmpty();
     }
 
-    /** The button of news about a proposal, leading to a personal path. */
+    /** The button for news about a proposal, linking to the reader's personal URL path. */
     public Link withPath(String path, NotificationEvent news, Language language) {
         Link plain = aboutProposal(news, Objects.requireNonNull(news.proposalId()), language);
         return new Link(plain.text(), publicUrl + path);
     }
 
-    /** The button of news without a personal one. */
+    /** The button for news that has no personal link. */
     Link plain(NotificationEvent news, Language language, MailFacts facts) {
         if (facts.link(news.linkId()) instanceof MailLink.Open open) {
             return to(open.path(), language, "mail.ACCEPT_INVITATION.button");
@@ -127,7 +127,7 @@ public class MailButtons {
         }
         SpaceName space = facts.space(news.spaceId());
         Variant variant = news.variant();
-        // These people may not see the space.
+        // These readers may have no access to the space, so link to the list of spaces.
         if (space == null
                 || variant == Variant.REMOVED
                 || variant == Variant.BANNED

@@ -8,11 +8,10 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The texts of a mail, in one language.
- *
  * @param name the name in the greeting; null for a mail without greeting
  * @param space the name of the space that the whole mail is about; null if there is none
  * @param items one, or several in a summary
- * @param code what the reader can enter instead of pressing the button
+ * @param code a code that the reader can enter instead of pressing the button; may be null
  */
 public record MailContent(
         @Nullable String name,
@@ -26,7 +25,7 @@ public record MailContent(
         return new MailContent(null, space, item.title(), List.of(item), null);
     }
 
-    /** Names a reader who shares an address, so that both can tell whose mail and link it is. */
+    /** Adds the reader's name if the mail address is shared, to show whose mail it is. */
     public MailContent to(Contact reader) {
         String whose = reader.displayName();
         return reader.sharesAddress()
@@ -35,12 +34,11 @@ public record MailContent(
     }
 
     /**
-     * One thing that a mail tells.
-     *
-     * @param title for the subject
+     * One piece of news in a mail.
+     * @param title the text for the subject line
      * @param heading may be empty
-     * @param lead the few words above the button
-     * @param details below the button, so that no long text pushes it off the screen
+     * @param lead the short text above the button
+     * @param details text below the button, where it cannot push the button off the screen
      * @param notes the small print at the end of the mail
      */
     public record Item(

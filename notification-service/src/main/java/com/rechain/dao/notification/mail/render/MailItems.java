@@ -23,7 +23,7 @@ import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Writes what a mail says about one notification. */
+/** Builds the mail text for one notification. */
 @ApplicationScoped
 public class MailItems {
     private final Phrases phrases;
@@ -40,7 +40,7 @@ public class MailItems {
         NotificationEvent news = notification.news();
         Language language = Language.of(reader.locale());
         Optional<Link> personal = buttons.personal(notification, language, facts);
-        // A plain link asks for a sign-in, which a member with a shared address does not have.
+        // A plain link requires a sign-in, which a member with a shared mail address lacks.
         return write(
                 notification,
                 reader,
@@ -50,9 +50,7 @@ public class MailItems {
                 personal.isPresent() && news.kind().asksToVote());
     }
 
-    /**
-     * @param canVote whether the button lets its holder vote in the reader's name
-     */
+    /** {@code canVote} says whether anyone with the button's link can vote as the reader. */
     public Item write(
             Notification notification,
             Contact reader,

@@ -32,7 +32,7 @@ public class MailRenderer {
         this.button = ButtonColors.of(brand.color().orElse(DEFAULT_COLOR));
     }
 
-    /** One mail at a time, so that a batch leaves the other processors to requests. */
+    /** Synchronized, so that a batch of mails uses one CPU and leaves the others to requests. */
     public synchronized RenderedMail write(
             String address,
             Language language,
@@ -76,7 +76,7 @@ public class MailRenderer {
         return values;
     }
 
-    /** A subject must not begin another header. */
+    /** Replaces line breaks, which would let a subject inject another header. */
     private static String oneLine(String text) {
         return text.replaceAll("\\p{Cntrl}+", " ").strip();
     }

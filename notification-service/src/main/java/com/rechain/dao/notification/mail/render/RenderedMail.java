@@ -4,9 +4,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A mail that is ready to be sent.
- *
- * @param senderPrefix stands before the name of the sender, as in "Harbour via"; may be empty
- * @param unsubscribeUrl the page to unsubscribe from such mails; null if a person has to get them
+ * @param senderPrefix text before the sender's name, as in "Harbour via"; may be empty
+ * @param unsubscribeUrl the page to unsubscribe from such mails; null for mandatory mails
  * @param calendar an iCalendar object to attach
  */
 public record RenderedMail(

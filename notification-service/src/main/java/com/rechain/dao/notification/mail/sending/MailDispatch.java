@@ -28,24 +28,20 @@ import java.util.function.IntFunction;
 import org.jboss.logging.Logger;
 
 /**
- * Sends many mails at the same time, as many as there are connections to the SMTP server. The
- * calling thread claims mails and stores their results as soon as there are some, several in one
- * transaction. A slow recipient delays only its own mail.
+ * Sends mails concurrently, one per SMTP connection. The calling thread claims mails, and stores
+ * finished results in batches. A slow recipient delays only its own mail.
  */
 @ApplicationScoped
 class MailDispatch {
     private static final Logger LOG = Logger.getLogger(MailDispatch.class);
     private static final Duration PAUSE = Duration.ofMillis(200);
 
-    /**
-     * With more claimed mails, an urgent mail would wait behind them, and their texts would grow
-     * old.
-     */
+    /** Claiming more would delay urgent mails, and composed texts would become stale. */
     private static final int CLAIMED_PER_CONNECTION = 10;
 
     /**
-     * Virtual threads are not preempted, so every request would wait behind a whole batch of mails.
-     * The batch limits the number of threads.
+     * Uses platform threads: virtual threads are not preempted, so requests would wait behind a
+     * whole batch of mails. The batch size limits the number of threads.
      */
     private static final ThreadFactory THREADS =
             Thread.ofPlatform().daemon().name("mail-", 0).factory();
@@ -62,7 +58,7 @@ class MailDispatch {
                     Math.max(1, Runtime.getRuntime().availableProcessors() / 2),
                     Duration.ofSeconds(1));
 
-    /** Counts the results that pause the queue, to stop the mails that were claimed before. */
+    /** Counts the results that pause the queue. Mails claimed before a pause are postponed. */
     private final AtomicInteger pauses = new AtomicInteger();
 
     MailDispatch(
@@ -180,8 +176,8 @@ class MailDispatch {
     }
 
     /**
-     * Stores results. Without its result, a mail is sent again when its lease has ended, so this is
-     * repeated until then.
+     * Stores the results, retrying until the lease ends. If a result is lost, its mail is sent
+     * again after that.
      */
     private void store(List<AttemptedMail> tried) throws InterruptedException {
         Instant end = tried.getFirst().mail().claimedUntil();

@@ -82,7 +82,7 @@ public class MailScheduler {
         }
     }
 
-    /** Up to {@code most} mails that are due; none if the service stops or the database is down. */
+    /** Claims due mails. Returns none during shutdown, or if the database is down. */
     private List<ClaimedMail> claim(int most) {
         try {
             pace.awaitReplica();

@@ -7,7 +7,7 @@ import java.util.Optional;
 import java.util.concurrent.Semaphore;
 import org.jboss.logging.Logger;
 
-/** Holds what one thread needs to send a mail: its lease, and one of the connections. */
+/** Holds a mail's lease and its SMTP connection permit during one send attempt. */
 final class SendAttempt implements SendListener {
     private static final Logger LOG = Logger.getLogger(SendAttempt.class);
 
@@ -39,7 +39,7 @@ final class SendAttempt implements SendListener {
         }
     }
 
-    /** Another instance may send the mail as soon as the lease has ended. */
+    /** Extends the lease if needed. False if that fails: another instance may send the mail. */
     @Override
     public boolean mayFinish() {
         try {
@@ -52,7 +52,7 @@ final class SendAttempt implements SendListener {
         }
     }
 
-    /** The connection may be dead, so other mails do not wait for it. */
+    /** Releases the permit, so that other mails do not wait for a possibly dead connection. */
     @Override
     public void stillWaiting() {
         releaseConnection();

@@ -6,9 +6,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
 /**
- * Lets only a few threads compute at a time, so that requests do not share the processors with a
- * whole batch of mails. A thread that has waited too long goes ahead: those before it may be
- * waiting for another service.
+ * Limits how many threads compose mails at once, so that a batch leaves CPU time for requests. A
+ * thread that waits too long runs without a permit, because the running threads may be blocked on
+ * another service.
  */
 final class Turns {
     private final Semaphore free;

@@ -23,7 +23,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
-/** Gets access tokens for the SMTP server, and keeps each until shortly before it expires. */
+/** Fetches OAuth access tokens for the SMTP server, and caches each until it nearly expires. */
 @Singleton
 class AccessTokens {
     private static final String MICROSOFT_SCOPE = "https://outlook.office365.com/.default";
@@ -59,7 +59,8 @@ class AccessTokens {
     }
 
     /**
-     * @throws IOException with the provider's words, which need {@link #withoutSecrets}
+     * Returns the cached token, or fetches a new one.
+     * @throws IOException with the provider's message; filter it with {@link #withoutSecrets}
      */
     synchronized String current() throws IOException {
         if (!hasOne()) {
@@ -80,7 +81,7 @@ class AccessTokens {
         renewAt = Instant.MIN;
     }
 
-    /** Servers may repeat what they were sent, and their replies are logged and stored. */
+    /** Redacts secrets from a reply: servers may echo them, and replies are logged and stored. */
     synchronized String withoutSecrets(String reply) {
         String text = ENCODED_TOKEN.matcher(reply).replaceAll("…");
         for (String secret : List.of(token, refreshToken, clientSecret())) {
@@ -93,7 +94,7 @@ class AccessTokens {
 
     private HttpResponse<String> ask() throws IOException {
         HttpRequest request = request();
-        // It is needed about once an hour, so no client is kept.
+        // A token is needed only about once an hour, so the HTTP client is not kept.
         HttpClient http = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
         try {
             return HttpCalls.send(
@@ -165,7 +166,7 @@ class AccessTokens {
         try {
             return json.readTree(body);
         } catch (JsonProcessingException _) {
-            // Its message would quote the body, which may have a token.
+            // Ignore the exception: its message quotes the body, which may contain a token.
             return json.missingNode();
         }
     }

@@ -6,14 +6,15 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * A calendar entry as mail programs take it (RFC 5546 and 6047). Without a method, Outlook cannot
- * open it. Without an organizer and an attendee, a later mail neither moves nor removes it.
+ * A calendar entry in the form that mail clients need (RFC 5546 and 6047). Without a method,
+ * Outlook cannot open it. Without an organizer and an attendee, a later mail can neither update nor
+ * cancel it.
  */
 record CalendarMessage(String method, String text) {
     private static final String CALENDAR = "BEGIN:VCALENDAR\r\n";
     private static final Pattern EVENT = Pattern.compile("(?m)^BEGIN:VEVENT\r\n");
 
-    /** No character has more than four bytes, and a line has at most 75. */
+    /** Folds lines at the limit of 75 bytes. A non-ASCII character takes up to four. */
     private static final Pattern PART_OF_A_LINE =
             Pattern.compile("[\\x00-\\x7f]{1,72}|[^\\x00-\\x7f]{1,18}");
 

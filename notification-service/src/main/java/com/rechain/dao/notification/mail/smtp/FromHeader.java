@@ -15,15 +15,15 @@ import java.util.regex.Pattern;
 final class FromHeader {
     private static final Pattern NAMED = Pattern.compile("\\s*\"?(.*?)\"?\\s*<([^<>]+)>\\s*");
 
-    /** Spaces, line breaks, and what has a meaning in the field. */
+    /** Whitespace, control characters, and characters with a special meaning in the field. */
     private static final Pattern SPECIAL = Pattern.compile("[\\s\\p{Cntrl}\"\\\\<>]+");
 
     private static final Pattern CONTROL = Pattern.compile("\\p{Cntrl}+");
 
-    /** A line with encoded words has at most 76 characters (RFC 2047), with the field's name. */
+    /** Keeps a line of encoded words, with the field's name, within 76 characters (RFC 2047). */
     private static final int MAX_BYTES = 39;
 
-    /** Begins an encoded word. Mail programs would decode it in the text of a user too. */
+    /** Starts an encoded word. User text with it is encoded, or clients would decode it. */
     private static final String ENCODED = "=?";
 
     private FromHeader() {}
@@ -34,7 +34,7 @@ final class FromHeader {
         return (named.matches() ? named.group(2) : from).strip();
     }
 
-    /** The name in such a setting, or {@code platform} if it has none. */
+    /** The display name in the {@code from} setting, or {@code platform} if it has none. */
     static String name(String from, String platform) {
         Matcher named = NAMED.matcher(from);
         return named.matches() && !named.group(1).isBlank() ? named.group(1) : platform;

@@ -5,7 +5,7 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** An address as SMTP carries it: its domain is in Punycode. */
+/** A mail address in its SMTP form, with the domain in Punycode. */
 record MailAddress(String localPart, String domain) {
     private static final Pattern FORM =
             Pattern.compile("([^\\s\\p{Cntrl}<>@]+)@([^\\s\\p{Cntrl}<>@]+)");
@@ -21,7 +21,7 @@ record MailAddress(String localPart, String domain) {
                 : Optional.empty();
     }
 
-    /** Empty if no domain can have this name. */
+    /** Converts a domain to Punycode; empty if it is not a valid domain name. */
     static Optional<String> asciiDomain(String domain) {
         if (isAscii(domain)) {
             return Optional.of(domain);
@@ -35,7 +35,7 @@ record MailAddress(String localPart, String domain) {
         return text.chars().allMatch(c -> c < 0x7F);
     }
 
-    /** A local part has no spelling in ASCII, so the server must offer SMTPUTF8 (RFC 6531). */
+    /** Whether the local part is not ASCII, so that the server must offer SMTPUTF8 (RFC 6531). */
     boolean needsUtf8() {
         return !isAscii(localPart);
     }

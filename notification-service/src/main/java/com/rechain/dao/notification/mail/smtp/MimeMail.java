@@ -51,7 +51,7 @@ record MimeMail(
         headers.put("From", fromField);
         headers.put("To", to.text());
         headers.put("Subject", FromHeader.subject(rendered.subject()));
-        // The same for every try, so that a mail program can recognize a double.
+        // The id is the same for every attempt, so that mail clients can detect duplicates.
         headers.put("Message-ID", "<" + id + "@" + from.domain() + ">");
         headers.put("Auto-Submitted", "auto-generated");
         String unsubscribeUrl = rendered.unsubscribeUrl();
@@ -99,7 +99,7 @@ record MimeMail(
         line(source, "\r\n--" + BOUNDARY);
         line(source, "Content-Type: " + type + "; charset=UTF-8");
         line(source, "Content-Transfer-Encoding: quoted-printable\r\n");
-        // Closing flushes the encoder, and leaves a stream in memory open.
+        // Closing flushes the encoder, and has no effect on the in-memory stream.
         try (OutputStream encoder = new QPEncoderStream(source)) {
             encoder.write(text.getBytes(UTF_8));
         } catch (IOException e) {

@@ -8,8 +8,8 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Suspects the account when the server rejects several recipients in a row alike, whatever its
- * words. Each instance counts for itself. Thread-safe.
+ * Pauses the queue when the server rejects several recipients in a row with the same reply code,
+ * which suggests a problem of the SMTP account. Each instance counts separately. Thread-safe.
  */
 final class RecentReplies {
     private static final int SEVERAL = 3;

@@ -1,8 +1,6 @@
 package com.rechain.dao.notification.mail.smtp;
 
-/**
- * Lets the caller of {@link MailSender} follow the step after which a mail cannot be taken back.
- */
+/** Callbacks for the last SMTP step, after which {@link MailSender} cannot abort a mail. */
 public interface SendListener {
     /** Called before the end of the mail is sent. If it returns false, the mail is abandoned. */
     boolean mayFinish();

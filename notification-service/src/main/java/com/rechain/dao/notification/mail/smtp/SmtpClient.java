@@ -16,7 +16,7 @@ import org.eclipse.microprofile.config.inject.ConfigProperty;
 /** Sends mails to the SMTP server, and keeps connections open for the next ones. */
 @Singleton
 class SmtpClient implements AutoCloseable {
-    /** Servers and firewalls drop idle connections, some without a word. */
+    /** Servers and firewalls drop idle connections, sometimes silently. */
     private static final Duration MAX_IDLE = Duration.ofSeconds(5);
 
     private final MailConfig config;
@@ -48,13 +48,13 @@ class SmtpClient implements AutoCloseable {
         boolean mayBeStale = idle != null || tokens.hasOne();
         Optional<SmtpFailure> failure =
                 sendOver(idle == null ? newConnection() : idle.connection(), mail, listener);
-        // One bad connection says nothing about the server. Many limit the mails per connection,
-        // and a token can be revoked before it expires.
+        // Retry on a new connection: many servers limit the mails per connection, and an OAuth
+        // token can be revoked before it expires.
         if (failure.filter(one -> one.isBeforeRecipient() && (mayBeStale || !one.replied()))
                 .isPresent()) {
             failure = sendOver(newConnection(), mail, listener);
         }
-        // A limit may have ended just between this recipient and the good one.
+        // Confirm a refusal: a sending limit may have ended between it and the test recipient.
         if (failure.filter(one -> one.result() instanceof SendResult.Refused).isPresent()) {
             failure = sendOver(newConnection(), mail, listener);
         }

@@ -26,7 +26,7 @@ final class SmtpConnection extends SMTPTransport {
     private final AccessTokens tokens;
     private Step step = Step.CONNECT;
 
-    /** The first negative reply in this step. Later ones only follow from it. */
+    /** The first negative reply in this step. Later ones are only its consequences. */
     private @Nullable String refusal;
 
     /** Set while the server has a whole mail and has not replied to it. */
@@ -39,9 +39,9 @@ final class SmtpConnection extends SMTPTransport {
     }
 
     /**
-     * Sends a mail, after connecting if this is the first one. Empty if the server accepted it.
-     *
-     * @param good a recipient to ask for if the server rejects that of the mail
+     * Sends a mail, connecting first if needed. Returns empty if the server accepted it.
+     * @param good a known valid recipient, to test whether a rejection is specific to this mail's
+     * recipient
      */
     synchronized Optional<SmtpFailure> send(
             MimeMail mail, MailAddress good, SendListener listener) {
@@ -93,7 +93,7 @@ final class SmtpConnection extends SMTPTransport {
                 : failure;
     }
 
-    /** Nothing is delivered, because the session ends without DATA. */
+    /** Tests a recipient. Nothing is delivered, because the session ends without DATA. */
     private boolean wouldAccept(MailAddress recipient) {
         try {
             command("RCPT TO:<" + recipient.text() + ">");
@@ -153,7 +153,7 @@ final class SmtpConnection extends SMTPTransport {
         waiting = null;
         int code = listener == null ? super.readServerResponse() : awaitAcceptance(listener);
         if (code == 334 && tokens.areUsed()) {
-            // Gmail says why it refuses a token only after an empty line; the library sends none.
+            // Gmail explains a refused token only after an empty line; the library sends none.
             sendCommand("");
             code = super.readServerResponse();
         }
@@ -163,7 +163,7 @@ final class SmtpConnection extends SMTPTransport {
         return code;
     }
 
-    /** A server that has the whole mail may deliver it, so giving up early would send it twice. */
+    /** Waits through several timeouts, because a retry could deliver the mail twice. */
     private int awaitAcceptance(SendListener listener) throws MessagingException {
         for (long left = config.acceptTimeout().dividedBy(config.timeout()); ; left--) {
             try {

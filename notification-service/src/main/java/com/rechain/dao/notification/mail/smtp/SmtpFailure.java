@@ -4,18 +4,17 @@ import com.rechain.dao.notification.mail.queue.SendResult;
 import java.util.regex.Pattern;
 
 /**
- * Why the SMTP server has not accepted a mail.
- *
- * @param replied false if the connection failed or stayed silent
- * @param text the server's reply with its code, or what happened instead
- * @param onlyThisRecipient whether the server is known to take other recipients at this moment
+ * Why the SMTP server did not accept a mail.
+ * @param replied false if the connection failed or timed out
+ * @param text the server's reply with its code, or a description of the error
+ * @param onlyThisRecipient whether the server is known to accept other recipients right now
  */
 record SmtpFailure(Step step, boolean replied, String text, boolean onlyThisRecipient) {
-    // Servers repeat the address in their reply. It must not stay in the log and the database, and
-    // its words must not be taken for the server's.
+    // Servers echo the mail address in replies. It is removed, so that it is not logged or stored,
+    // and cannot match the patterns below.
     private static final Pattern ADDRESS = Pattern.compile("[^\\s<>]*@[^\\s<>]*");
 
-    /** The account has used up what it may send for now. */
+    /** Replies that mean the SMTP account has reached a sending limit. */
     private static final Pattern LIMIT =
             anyOf(
                     "^432",
@@ -29,7 +28,7 @@ record SmtpFailure(Step step, boolean replied, String text, boolean onlyThisReci
                     "QuotaExceededException",
                     "credits exceeded");
 
-    /** Postfix and Exim refuse a client or a sender only after RCPT, many providers after DATA. */
+    /** Replies that refuse the account or sender. Many servers do so only after RCPT or DATA. */
     private static final Pattern ACCOUNT =
             anyOf(
                     "^(421|454|530|534|535)",
@@ -52,7 +51,7 @@ record SmtpFailure(Step step, boolean replied, String text, boolean onlyThisReci
                             + "|mailbox (unavailable|not found|name not allowed)"
                             + "|unroute?able address|invalid rcpt to address)");
 
-    /** A limit may spare some recipients, such as those at the same provider. */
+    /** Words that suggest a temporary limit, which may affect only some recipients. */
     private static final Pattern MAY_PASS =
             anyOf("\\b(later|limit|quota|exceed|too many|temporar)");
 
@@ -70,7 +69,7 @@ record SmtpFailure(Step step, boolean replied, String text, boolean onlyThisReci
         }
     }
 
-    /** Whether the server has not learned anything about the mail itself yet. */
+    /** Whether the failure came before the recipient was sent, so the mail cannot be its cause. */
     boolean isBeforeRecipient() {
         return step == Step.CONNECT || step == Step.SENDER;
     }
@@ -79,14 +78,14 @@ record SmtpFailure(Step step, boolean replied, String text, boolean onlyThisReci
         return step == Step.CONNECT && replied;
     }
 
-    /** The same for replies that differ only in their words, which often have an id in them. */
+    /** The step and reply code. The reply's text is left out, because it often contains an id. */
     String kind() {
         return step + " " + text.split("\\D", 2)[0];
     }
 
     /**
-     * A problem of the account concerns all mail. Words alone make no refusal final, because some
-     * providers answer a limit as they answer an unknown recipient.
+     * Classifies the failure. A problem of the SMTP account pauses all mail. A reply's text alone
+     * never makes a refusal final, because some providers report a limit like an unknown recipient.
      */
     SendResult result() {
         String reply = ADDRESS.matcher(text.strip().replaceAll("\\s+", " ")).replaceAll("…");

@@ -9,7 +9,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** Stops a start in production with settings for OAuth that cannot work. */
+/** Prevents a start in production if the SMTP OAuth settings cannot work. */
 @ApplicationScoped
 class SmtpOAuthCheck implements ProductionCheck {
     private static final Set<String> THIS_MACHINE = Set.of("localhost", "127.0.0.1", "[::1]");

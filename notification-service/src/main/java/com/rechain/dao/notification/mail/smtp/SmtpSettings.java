@@ -20,9 +20,10 @@ final class SmtpSettings {
     private SmtpSettings() {}
 
     /**
-     * @param oauth whether to sign in with a token. It may open the whole mailbox, so optional TLS
-     *     becomes required
-     * @param timer ends writes that take too long
+     * Builds the session properties.
+     * @param oauth whether to sign in with an OAuth token. It may grant access to the whole
+     * mailbox, so optional TLS becomes required
+     * @param timer aborts writes that take too long
      */
     static Properties of(
             MailConfig config, boolean oauth, String publicUrl, ScheduledExecutorService timer) {
@@ -50,14 +51,14 @@ final class SmtpSettings {
         return settings;
     }
 
-    /** Port 465 begins with TLS and knows no STARTTLS (RFC 8314). */
+    /** The effective TLS mode. Port 465 uses implicit TLS, not STARTTLS (RFC 8314). */
     static Tls tls(MailConfig.Server server) {
         return server.port() == IMPLICIT_TLS_PORT && server.tls() != Tls.DISABLED
                 ? Tls.IMPLICIT
                 : server.tls();
     }
 
-    /** Strict servers want a fully qualified name or an address, and a container has neither. */
+    /** Picks the HELO name. Strict servers reject a container's unqualified host name. */
     static String heloName(MailConfig config, String publicUrl) {
         Stream<String> hosts =
                 Stream.of(

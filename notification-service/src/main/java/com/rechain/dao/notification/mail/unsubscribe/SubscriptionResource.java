@@ -25,7 +25,7 @@ import org.eclipse.microprofile.openapi.annotations.responses.APIResponseSchema;
 import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 import org.jspecify.annotations.Nullable;
 
-/** Shows the web app what the unsubscribe link of a mail is about, and unsubscribes. */
+/** The HTTP routes with which the web app inspects an unsubscribe link, and unsubscribes. */
 @Path("/api/v1/notifications/unsubscribe/{token}")
 @Tag(name = "notifications")
 @Produces(MediaType.APPLICATION_JSON)

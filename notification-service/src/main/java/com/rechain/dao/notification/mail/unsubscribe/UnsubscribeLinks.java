@@ -16,8 +16,8 @@ import org.eclipse.microprofile.config.inject.ConfigProperty;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Makes and reads the links that unsubscribe from mails. A link contains its {@link Subscription}
- * and a signature, so nothing is stored, and a link works as long as its mail exists.
+ * Creates and verifies unsubscribe links. A link contains its {@link Subscription} and a signature,
+ * so nothing is stored, and links never expire.
  */
 @ApplicationScoped
 public class UnsubscribeLinks {
@@ -43,7 +43,7 @@ public class UnsubscribeLinks {
                         ("dao:" + source).getBytes(UTF_8), "dao-unsubscribe".getBytes(UTF_8));
     }
 
-    /** The address of the page for {@code subscription}. */
+    /** The URL of the unsubscribe page for {@code subscription}. */
     public String url(Subscription subscription) {
         return publicUrl + "/unsubscribe/" + token(subscription);
     }
@@ -62,7 +62,7 @@ public class UnsubscribeLinks {
         return Base64.getUrlEncoder().withoutPadding().encodeToString(signed);
     }
 
-    /** The subscription of a token; empty if the token was not made here. */
+    /** Parses a link's token; empty if it is malformed or its signature is wrong. */
     Optional<Subscription> read(String token) {
         byte[] signed;
         try {

@@ -17,9 +17,8 @@ import org.eclipse.microprofile.openapi.annotations.Operation;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The address of the unsubscribe link in mails. Browsers are led to the page of the web app. Mail
- * programs send the POST themselves, with {@code List-Unsubscribe=One-Click} as a form of either
- * type (RFC 8058).
+ * Serves the unsubscribe URL in mails. Browsers are redirected to the web app. Mail clients POST
+ * {@code List-Unsubscribe=One-Click} themselves, in either form encoding (RFC 8058).
  */
 @Path("/unsubscribe/{token}")
 @RunOnVirtualThread

@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.UUID;
 
-/** The addresses whose readers have unsubscribed from invitations without having an account. */
+/** Stores mail addresses without an account that have unsubscribed from invitations. */
 @ApplicationScoped
 public class UnsubscribedAddresses {
     private static final String ADD = "INSERT IGNORE INTO unsubscribed_address (id) VALUES (?)";
@@ -37,10 +37,7 @@ public class UnsubscribedAddresses {
                         .ids(connection));
     }
 
-    /**
-     * Makes the choice for an address a preference of the account that has it now, whose holder can
-     * change it.
-     */
+    /** Turns an address's opt-out into a preference of its account, where it can be changed. */
     @Transactional
     public void moveTo(UUID accountId, UUID mailboxId) {
         if (primary.call(connection -> Sql.of(REMOVE).with(mailboxId).update(connection)) == 1) {

@@ -13,9 +13,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 
-/**
- * Words the turnout and the majority of a result. A unit is a label: its plural forms are unknown.
- */
+/** Describes a result's turnout and majority. A weight's unit is never put into the plural. */
 record ResultFigures(VoteResult result, WeightScale weights, Phrases phrases, Language language) {
     private static final int MAX_SHARE_DECIMALS = 8;
 
@@ -68,7 +66,7 @@ record ResultFigures(VoteResult result, WeightScale weights, Phrases phrases, La
                                 Map.of("share", language.percent(share(rule)))));
     }
 
-    /** Has as many decimals as it takes to tell it from the threshold: 74.96 % is not 75 %. */
+    /** Uses enough decimals to distinguish the share from the threshold: 74.96 % is not 75 %. */
     private static BigDecimal share(VoteResult.Approval rule) {
         for (int decimals = 3; decimals <= MAX_SHARE_DECIMALS; decimals++) {
             BigDecimal share = divide(rule.measured(), rule.whole(), decimals);

@@ -137,7 +137,7 @@ public final class ResultText {
                 && result.tied().stream().noneMatch(result.winners()::contains);
     }
 
-    /** The sides of a motion in their order; other options with the winners and the best first. */
+    /** The score lines: a motion's sides in order, or else winners first, then by score. */
     public List<ScoreLine> scores() {
         List<Score> ranked = ranked();
         int shown =
@@ -174,7 +174,7 @@ public final class ResultText {
                 && Set.of("DEFEATED", "TIED").contains(result.outcome());
     }
 
-    /** Options win or are not chosen; only motions are accepted or rejected. */
+    /** The phrase key of the outcome. Options win or lose; motions are accepted or rejected. */
     private String key() {
         if (hasNoBallots()) {
             return "result.no-ballots";
@@ -226,7 +226,7 @@ public final class ResultText {
                         .format(labels);
     }
 
-    /** The API names the sides of a motion in English. */
+    /** Translates the sides of a motion, which the API names in English. */
     private String label(Score option) {
         String side = "side." + option.label();
         return phrases.has(side) ? text(side, Map.of()) : option.label();

@@ -22,7 +22,7 @@ public record Notification(
         @Nullable Instant readAt,
         @Nullable UUID mailId,
         @Nullable String knownSpaceName) {
-    /** The name of the space that its reader may learn. */
+    /** The space name to show: the name that a non-member last saw, or else the current one. */
     public @Nullable String spaceName(@Nullable SpaceName present) {
         return knownSpaceName != null || present == null ? knownSpaceName : present.name();
     }

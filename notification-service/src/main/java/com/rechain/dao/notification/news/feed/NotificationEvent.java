@@ -8,11 +8,10 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Something that happened and becomes a notification for each recipient.
- *
- * @param subjectId identifies what happened. A person is told of a kind and subject only once
- * @param actorId who did it; null if no person did
+ * @param subjectId identifies what happened. A person gets one notification per kind and subject
+ * @param actorId the person who did it; null if it was not a person
  * @param reason what the actor wrote about it; for a withdrawal, the name of the candidate
- * @param linkId the link by which a person can answer it. It is shown in mails only
+ * @param linkId the link with which the recipient can respond. It appears in mails only
  */
 public record NotificationEvent(
         NotificationKind kind,
@@ -49,7 +48,7 @@ public record NotificationEvent(
         return ofProposal(kind, subjectId, proposal.spaceId(), proposal.id());
     }
 
-    /** Whether a candidate has withdrawn. That concerns voters with a ballot too. */
+    /** Whether a candidate has withdrawn. People who have already voted are notified too. */
     public boolean isWithdrawal() {
         return variant == Variant.WITHDRAWAL || variant == Variant.WITHDRAWAL_CHANGEABLE;
     }

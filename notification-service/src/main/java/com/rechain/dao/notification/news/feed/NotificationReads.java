@@ -51,7 +51,7 @@ public class NotificationReads {
         if (!rows.isEmpty()) {
             return new NotificationPage(page.items(), page.nextCursor(), rows.getFirst().unread());
         }
-        // Only an earlier page can have unread ones.
+        // This page is empty, but earlier pages may have unread notifications.
         return new NotificationPage(
                 List.of(),
                 null,

@@ -15,7 +15,7 @@ import java.util.Set;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
-/** The SQL of notifications. */
+/** SQL for the {@code notification} table. */
 final class NotificationRows {
     private static final String COLUMNS =
             """
@@ -36,7 +36,7 @@ final class NotificationRows {
              LEFT JOIN space ON space.id = page.space_id LEFT JOIN proposal ON proposal.id = page.proposal_id
             ORDER BY page.shown_at DESC, page.id DESC\
             """;
-    // IGNORE hides a duplicate key: this person has been told already.
+    // IGNORE skips duplicates: that person has already been notified.
     private static final String ADD =
             """
             INSERT IGNORE INTO notification (account_id, id, kind, subject_id, space_id, proposal_id, comment_id, actor_id,
@@ -59,7 +59,7 @@ final class NotificationRows {
             "UPDATE notification SET shown_at = ? WHERE shown_at = ? AND account_id IN ";
     private static final String MAIL_WAITING =
             "UPDATE notification SET mail_at = ? WHERE mail_at = ? AND account_id IN ";
-    // A time of null changes nothing, because no comparison with it holds.
+    // A null time leaves an existing one unchanged, because comparisons with null never hold.
     private static final String ADVANCE =
             """
             UPDATE notification SET shown_at = IF(shown_at IS NULL OR shown_at > ?, ?, shown_at),
@@ -69,7 +69,7 @@ final class NotificationRows {
     private static final String TOLD =
             "SELECT account_id FROM notification WHERE kind = ? AND subject_id = ? AND account_id IN ";
 
-    /** Stands in {@code shown_at} and {@code mail_at} for the next daily summary. */
+    /** A marker in {@code shown_at} and {@code mail_at}: wait for the next daily summary. */
     static final Instant NEXT_SUMMARY = Instant.parse("9999-12-31T00:00:00Z");
 
     private static final int MAX_UNREAD = 100;
@@ -83,9 +83,7 @@ final class NotificationRows {
         }
     }
 
-    /**
-     * Adds {@code news} for these people, except for those who have it. Returns how many got it.
-     */
+    /** Inserts the notifications, skipping duplicates. Returns the number inserted. */
     static int add(Connection connection, NotificationEvent news, List<NewRow> rows, Instant now)
             throws SQLException {
         Sql insert = Sql.of(ADD);
@@ -128,10 +126,7 @@ final class NotificationRows {
             boolean voteOver,
             int unread) {}
 
-    /**
-     * The notifications that the app shows at {@code now}, the newest first, and before a position
-     * in the list.
-     */
+    /** One page of the notifications that the app shows, newest first, after the cursor. */
     static List<Shown> page(
             Connection connection,
             UUID accountId,
@@ -174,7 +169,7 @@ final class NotificationRows {
                 .orElse(0);
     }
 
-    /** Shows and mails from now on what waits for the daily summaries of these people. */
+    /** Releases the notifications that wait for these people's daily summaries. */
     static void endWaiting(Connection connection, Collection<UUID> accountIds, Instant now)
             throws SQLException {
         for (String sql : List.of(SHOW_WAITING, MAIL_WAITING)) {

@@ -39,9 +39,7 @@ public record NotificationView(
                                 "Whether the vote has a result, or was canceled. That can be before endsAt.")
                 boolean voteOver) {
 
-    /**
-     * @param asked the space, if the row lacks its name
-     */
+    /** Builds the view. The second argument is the space, if the row lacks its name. */
     static NotificationView of(NotificationRows.Shown row, @Nullable SpaceName asked) {
         Notification notification = row.notification();
         NotificationEvent news = notification.news();

@@ -47,15 +47,15 @@ public class Notifications {
     }
 
     /**
-     * Tells these people in the current transaction, as they prefer it. The actor is skipped, and
-     * so are those who have been told of this subject before.
+     * Creates notifications for these people according to their preferences, in the current
+     * transaction. Skips the actor, and people who were already notified of this subject.
      */
     @Transactional(Transactional.TxType.MANDATORY)
     public void tell(NotificationEvent news, Collection<UUID> accountIds) {
         Instant now = clock.instant();
         Map<UUID, ChannelTimings> timings = preferences.of(accountIds, news.kind(), news.spaceId());
         List<NewRow> rows = new ArrayList<>();
-        // Rows are added in the order of the key, so that two transactions cannot block each other.
+        // Insert in key order, so that two transactions cannot deadlock.
         accountIds.stream()
                 .distinct()
                 .filter(account -> !account.equals(news.actorId()))
@@ -73,8 +73,9 @@ public class Notifications {
     }
 
     /**
-     * Tells these people like {@link #tell}. People who have the same subject as news of the kind
-     * {@code other} keep that one notification, and get it by the more urgent of both preferences.
+     * Like {@link #tell}, but people who already have a notification of the kind {@code other}
+     * about this subject get no second one. Theirs is delivered at the earlier of the two preferred
+     * times.
      */
     @Transactional(Transactional.TxType.MANDATORY)
     public void tellOrAdvance(

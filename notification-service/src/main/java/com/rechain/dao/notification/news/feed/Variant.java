@@ -34,7 +34,7 @@ public enum Variant {
     BEGIN,
     CONTINUE,
     OPEN,
-    // VOTE_OPENED: a candidate has withdrawn. With the second, ballots can change until the end.
+    // VOTE_OPENED: a candidate has withdrawn. CHANGEABLE means that ballots can be changed.
     WITHDRAWAL,
     WITHDRAWAL_CHANGEABLE
 }

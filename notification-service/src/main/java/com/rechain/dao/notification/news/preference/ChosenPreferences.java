@@ -25,7 +25,7 @@ public final class ChosenPreferences {
         }
     }
 
-    /** How a person wants to be told of a kind of news in a space. */
+    /** When a person wants to be notified of a kind of news in a space. */
     public ChannelTimings of(UUID accountId, NotificationKind kind, @Nullable UUID spaceId) {
         ChannelTimings anywhere =
                 chosen.getOrDefault(new Key(accountId, kind, null), kind.byDefault());

@@ -48,15 +48,14 @@ public class DailySummaries {
     }
 
     /**
-     * A person for whom news waits.
-     *
-     * @param hour the hour that the person has chosen; null for the default
+     * A person whose notifications wait for a summary.
+     * @param hour the summary hour that the person has chosen; null for the default
      */
     public record Waiting(UUID accountId, Instant since, @Nullable Integer hour) {}
 
     /**
-     * Notes that news waits for these people. Call this before the news is stored, with the people
-     * in the order of their ids. Then no summary is told between the two.
+     * Records that these people have notifications waiting. Pass the ids sorted, and call this
+     * before storing the notifications, so that no summary is released in between.
      */
     @Transactional(Transactional.TxType.MANDATORY)
     public void await(Collection<UUID> accountIds) {
@@ -73,7 +72,7 @@ public class DailySummaries {
         primary.call(insert::update);
     }
 
-    /** Plans the summary of a person anew, because the person has chosen another hour. */
+    /** Reschedules a person's summary, after the person has chosen another hour. */
     @Transactional(Transactional.TxType.MANDATORY)
     public void planAgain(UUID accountId) {
         Instant now = clock.instant();
@@ -81,8 +80,8 @@ public class DailySummaries {
     }
 
     /**
-     * Takes some people whose summaries are due. Their waiting notifications must be told in the
-     * same transaction.
+     * Claims people whose summaries are due. The caller must release their waiting notifications in
+     * the same transaction.
      */
     @Transactional(Transactional.TxType.MANDATORY)
     public List<UUID> takeDue(int limit) {
@@ -96,7 +95,7 @@ public class DailySummaries {
         });
     }
 
-    /** Finds a row if a summary is due or must be planned. */
+    /** Builds a query that returns a row if any summary is due or not yet scheduled. */
     public static List<Sql> anyDue(Instant now) {
         return List.of(Sql.of(ANY_DUE).with(now));
     }

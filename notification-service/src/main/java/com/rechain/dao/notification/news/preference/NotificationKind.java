@@ -35,7 +35,7 @@ public enum NotificationKind {
         this.mail = mail;
     }
 
-    /** Whether this news is of use only while people can vote. */
+    /** Whether this kind of news is useful only while the vote is open. */
     public boolean asksToVote() {
         return this == VOTE_OPENED || this == VOTE_ENDS_SOON;
     }

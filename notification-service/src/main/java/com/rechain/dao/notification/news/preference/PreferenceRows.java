@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
-/** The SQL of preferences. */
+/** SQL for notification preferences. */
 final class PreferenceRows {
     /** Stands for all spaces, because a primary key cannot contain null. */
     static final UUID ALL_SPACES = new UUID(0, 0);

@@ -32,7 +32,7 @@ public class Preferences {
         this.config = config;
     }
 
-    /** How each of these people wants to be told of a kind of news in a space. */
+    /** When each of these people wants to be notified of a kind of news in a space. */
     public Map<UUID, ChannelTimings> of(
             Collection<UUID> accountIds, NotificationKind kind, @Nullable UUID spaceId) {
         Map<UUID, ChannelTimings> timings = new HashMap<>();
@@ -47,7 +47,7 @@ public class Preferences {
         return timings;
     }
 
-    /** Everything that these people have chosen. */
+    /** Loads all stored preferences of these people. */
     public ChosenPreferences of(Collection<UUID> accountIds) {
         return new ChosenPreferences(
                 accountIds.isEmpty()
@@ -64,7 +64,7 @@ public class Preferences {
         });
     }
 
-    /** Replaces all preferences of a person, if {@code ifMatch} names the present version. */
+    /** Replaces all preferences of a person, if {@code ifMatch} names the current version. */
     @Transactional
     PreferencesOutcome replace(UUID accountId, String ifMatch, PreferencesRequest request) {
         Optional<FieldError> error = request.error();
@@ -90,7 +90,7 @@ public class Preferences {
                 version, complete(chosen), hour == null ? config.summaryHour() : hour);
     }
 
-    /** Ends the mails of these kinds, in all spaces. The app goes on showing the news. */
+    /** Turns off mails of these kinds in all spaces. The app still shows the notifications. */
     @Transactional
     public void stopMail(UUID accountId, Set<NotificationKind> kinds) {
         primary.call(connection -> {

@@ -29,7 +29,7 @@ public record PreferencesRequest(
                 @Nullable Integer summaryHour) {
     static final int MAX_ENTRIES = 1_000;
 
-    /** The rule that the preferences break together, if any. */
+    /** Returns an error if two preferences have the same kind and space. */
     Optional<FieldError> error() {
         Set<List<Object>> seen = new HashSet<>();
         for (int i = 0; i < items.size(); i++) {

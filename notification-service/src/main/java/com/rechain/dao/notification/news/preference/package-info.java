@@ -1,6 +1,7 @@
 /**
- * The kinds of notifications, and how each person wants to be told of them: at once, in a daily
- * summary or never, in the app and by mail, for all spaces and for single ones.
+ * The kinds of notifications, and when each person wants them: at once, in a daily summary or
+ * never. Preferences are set separately for the app and for mail, and for all spaces or a single
+ * one.
  */
 @NullMarked
 package com.rechain.dao.notification.news.preference;

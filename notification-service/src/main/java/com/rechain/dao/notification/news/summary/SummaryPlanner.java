@@ -31,13 +31,13 @@ public class SummaryPlanner {
     }
 
     /**
-     * Plans the summaries of some people. Returns how many; 0 if all are planned. Throws if
+     * Schedules one batch of summaries, and returns its size; 0 if all are scheduled. Throws if
      * user-service does not respond.
      */
     public int plan() {
         List<Waiting> waiting = summaries.unplanned(AT_ONCE);
         Map<UUID, Contact> people = contacts.of(waiting.stream().map(Waiting::accountId).toList());
-        // Most people have one of a few time zones and hours, so there are few different instants.
+        // One update per instant: most people share a few time zones and hours.
         Map<Instant, List<UUID>> byTime =
                 waiting.stream()
                         .collect(

@@ -11,15 +11,15 @@ final class SummaryTime {
 
     /**
      * The first time after {@code since} at which it is {@code hour} o'clock in {@code zone}. If
-     * the clocks skip that hour, it is as much later as they are moved; if they repeat it, the
-     * first time counts.
+     * daylight saving skips that hour, the time moves later by the gap; if it repeats the hour, the
+     * first one counts.
      */
     static Instant next(Instant since, int hour, ZoneId zone) {
         LocalTime time = LocalTime.of(hour, 0);
         LocalDate date = since.atZone(zone).toLocalDate();
         Instant due = date.atTime(time).atZone(zone).toInstant();
         while (!due.isAfter(since)) {
-            // Twice if the clocks go back over midnight.
+            // This loop runs twice if the clocks go back across midnight.
             date = date.plusDays(1);
             due = date.atTime(time).atZone(zone).toInstant();
         }

@@ -74,15 +74,13 @@ public class Announcements {
         this.inviteeMails = inviteeMails;
     }
 
-    /**
-     * Announces news about a proposal, in the current transaction. A repetition changes nothing.
-     */
+    /** Queues an announcement about a proposal, in the current transaction. Idempotent. */
     @Transactional(Transactional.TxType.MANDATORY)
     public void add(NotificationEvent news) {
         addTo(news, null);
     }
 
-    /** Announces news to the people with these handles, in the current transaction. */
+    /** Queues an announcement for the people with these handles; null for the vote's audience. */
     @Transactional(Transactional.TxType.MANDATORY)
     public void addTo(NotificationEvent news, @Nullable List<String> handles) {
         Instant now = clock.instant();
@@ -95,19 +93,19 @@ public class Announcements {
                         .update(connection));
     }
 
-    /** Finds a row if an announcement is due. */
+    /** Builds a query that returns a row if any announcement is due. */
     static List<Sql> anyDue(Instant now) {
         return List.of(Sql.of(ANY_DUE).with(now));
     }
 
-    /** The announcements that have waited longest. Each must be leased before it is told. */
+    /** The due announcements, oldest first. The caller must lease each before delivering it. */
     List<Announcement> due(int limit) {
         Instant now = clock.instant();
         return primary.call(connection ->
                 Sql.of(NEXT).with(now, limit).list(connection, row -> announcement(row, now)));
     }
 
-    /** Leases an announcement; empty if another instance was quicker. */
+    /** Leases an announcement; empty if another instance leased it first. */
     Optional<Announcement> lease(Announcement due) {
         Instant now = clock.instant();
         Instant until = leaseEnd(now);
@@ -121,10 +119,9 @@ public class Announcements {
     }
 
     /**
-     * Tells one page of people, and stores how far the announcement has come.
-     *
-     * @return the announcement with the next page to tell; empty if it is done or the lease was
-     *     lost
+     * Notifies one page of recipients, and stores the announcement's progress.
+     * @return the announcement, positioned at the next page; empty if it is done or the lease was
+     * lost
      */
     @Transactional
     Optional<Announcement> tell(Announcement announcement, RecipientPage page) {
@@ -141,7 +138,7 @@ public class Announcements {
 
     private void tellInvitees(Announcement announcement, Collection<InviteeContact> invitees) {
         inviteeMails.add(announcement.news(), invitees);
-        // An invitee who has joined is not admitted to a vote that has closed.
+        // An invitee who joined after the vote closed is not listed as a voter, so notify here.
         List<UUID> joined =
                 invitees.stream().flatMap(one -> Stream.ofNullable(one.memberId())).toList();
         if (announcement.news().kind() == NotificationKind.RESULT && !joined.isEmpty()) {
@@ -152,16 +149,16 @@ public class Announcements {
     private void tellPeople(Announcement announcement, List<UUID> people) {
         NotificationEvent news = announcement.news();
         if (news.kind() == NotificationKind.MENTION) {
-            // A person is told of a comment once, also if it is a reply or is edited.
+            // One notification per comment, even if the comment is also a reply or is edited.
             NotificationEvent once = news.about(Objects.requireNonNull(news.commentId()));
             notifications.tellOrAdvance(once, people, NotificationKind.REPLY);
         } else {
-            // A frozen electorate still has those who have left the space since then.
+            // A frozen electorate still includes people who have left the space since.
             notifications.tell(news, members.withoutDeparted(announcement.spaceId(), people));
         }
     }
 
-    /** Removes an announcement that is of no use any more. */
+    /** Deletes an announcement that no longer applies. */
     @Transactional
     void drop(Announcement announcement) {
         remove(announcement);
@@ -181,7 +178,7 @@ public class Announcements {
                         .update(connection));
     }
 
-    /** The end of a lease, cut to the column's precision, because the lease is found by its end. */
+    /** The end of a lease. It identifies the lease, so it is cut to the column's precision. */
     private Instant leaseEnd(Instant now) {
         return now.plus(config.lease()).truncatedTo(ChronoUnit.MICROS);
     }

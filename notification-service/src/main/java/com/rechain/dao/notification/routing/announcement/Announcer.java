@@ -88,7 +88,7 @@ public class Announcer {
             announcements.drop(announcement);
             return Optional.empty();
         }
-        // Former members are not told, even if they left before this service was installed.
+        // Import the space first, so that members who left before the installation are skipped.
         spaces.learn(announcement.spaceId());
         return announcements.tell(announcement, people(announcement, proposal.get()));
     }

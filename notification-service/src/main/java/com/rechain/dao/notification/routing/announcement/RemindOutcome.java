@@ -12,6 +12,6 @@ public sealed interface RemindOutcome {
     /** This kind of vote has no reminders. */
     record NoReminders() implements RemindOutcome {}
 
-    /** The last reminder was only a short time ago. */
+    /** The last reminder was too recent. */
     record TooSoon(Duration retryAfter) implements RemindOutcome {}
 }

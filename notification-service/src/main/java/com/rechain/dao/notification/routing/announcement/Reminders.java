@@ -22,10 +22,10 @@ import java.util.UUID;
  */
 @ApplicationScoped
 public class Reminders {
-    /** The shortest time between a reminder and an admin's next one. */
+    /** The minimum time from any reminder to the next one that an admin requests. */
     public static final Duration PAUSE = Duration.ofHours(4);
 
-    /** The planned reminder is left out if an admin has sent one within this time. */
+    /** The scheduled reminder is skipped if an admin has sent one within this time. */
     private static final Duration PLANNED_PAUSE = Duration.ofHours(1);
 
     private static final int AT_ONCE = 50;
@@ -40,7 +40,7 @@ public class Reminders {
         this.clock = clock;
     }
 
-    /** Announces the reminders that are due. Returns how many votes were looked at. */
+    /** Announces the reminders that are due. Returns the number of votes checked. */
     @Transactional
     public int announceDue() {
         Instant now = clock.instant();
@@ -54,9 +54,7 @@ public class Reminders {
         return due.size();
     }
 
-    /**
-     * Reminds in the name of an admin, unless the last reminder was less than {@link #PAUSE} ago.
-     */
+    /** Sends a reminder for an admin, unless the last one was less than {@link #PAUSE} ago. */
     @Transactional
     public RemindOutcome remindNow(KnownProposal proposal, UUID adminId) {
         if (!proposal.kind().sends(VoteMessage.REMINDER)) {

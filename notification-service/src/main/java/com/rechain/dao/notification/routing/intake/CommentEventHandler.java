@@ -77,7 +77,7 @@ public class CommentEventHandler implements EventHandler {
         return Set.of(ADDED, MENTIONS_ADDED, REPORTED, MODERATED);
     }
 
-    /** Most comments concern no one in particular, and have no effect here. */
+    /** Skips the transaction for a comment that causes no notification and no webhook. */
     @Override
     public boolean handleAlone(Event event) {
         if (!event.type().equals(ADDED)) {
@@ -170,7 +170,7 @@ public class CommentEventHandler implements EventHandler {
         }
     }
 
-    /** The variant of the news for the person concerned; empty if nothing of theirs was touched. */
+    /** The notification variant for a moderation action; empty if it notifies no one. */
     private static Optional<Variant> variant(String action) {
         return switch (action) {
             case "COMMENT_HIDDEN" -> Optional.of(Variant.COMMENT_HIDDEN);

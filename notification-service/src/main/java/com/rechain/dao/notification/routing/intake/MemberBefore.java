@@ -13,9 +13,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A member's role and weight before a person or a proposal changed them, as {@code
- * membership.changed.v1} says.
- *
+ * A member's role and weight before a person or a proposal changed them, from {@code
+ * membership.changed.v1}.
  * @param changedBy null if a proposal made the change
  */
 record MemberBefore(
@@ -23,7 +22,7 @@ record MemberBefore(
         @Nullable String weight,
         int weightDecimals,
         @Nullable UUID changedBy) {
-    /** One notification for each of role and weight that is another one now. */
+    /** Returns one notification event if the role has changed, and one if the weight has. */
     List<NotificationEvent> news(UUID eventId, UUID spaceId, String roleNow, String weightNow) {
         return Stream.of(
                         about(Variant.ROLE, eventId, spaceId)

@@ -170,7 +170,7 @@ public class MemberEventHandler implements EventHandler {
         }
     }
 
-    /** Each admission has a subject of its own, the same for both events that can tell it. */
+    /** Derives the subject from the time, so that both events of an admission notify only once. */
     private static NotificationEvent joined(UUID spaceId, Instant at) {
         UUID subject =
                 UUID.nameUUIDFromBytes((spaceId + " " + at).getBytes(StandardCharsets.UTF_8));

@@ -31,8 +31,8 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Follows proposals from their publication to their last action, and announces what their voters
- * should know. A proposal that is not known here was never published.
+ * Tracks proposals from publication to their last action, and notifies their voters and authors. A
+ * proposal that is not stored here was never published.
  */
 @ApplicationScoped
 public class ProposalEventHandler implements EventHandler {
@@ -205,7 +205,7 @@ public class ProposalEventHandler implements EventHandler {
             case EXECUTED, EXPIRED -> endedActions.add(proposal.id());
             case EXECUTION_FAILED -> tellOfFailure(event, proposal, facts.detail());
             case SIGNING_OPENED, QUEUED -> {
-                // Only webhooks are told.
+                // These events go to webhooks only.
             }
             default -> throw new IllegalArgumentException("Unexpected event type " + event.type());
         }
@@ -236,7 +236,7 @@ public class ProposalEventHandler implements EventHandler {
                 List.of(proposal.authorId()));
     }
 
-    /** Uses the subject of the announcement, so that an author who could vote is told once. */
+    /** Reuses the announcement's subject, so that an author who can vote is notified only once. */
     private void tellAuthorOfFailure(KnownProposal proposal, @Nullable String reason) {
         notifications.tell(
                 NotificationEvent.ofProposal(NotificationKind.RESULT, proposal.id(), proposal)

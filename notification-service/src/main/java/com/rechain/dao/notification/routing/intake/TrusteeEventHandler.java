@@ -15,7 +15,7 @@ import java.util.Set;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
-/** Tells trustees that they are needed: for their ceremony, or to open a result. */
+/** Notifies trustees that they are needed: for their key ceremony, or to decrypt a result. */
 @ApplicationScoped
 public class TrusteeEventHandler implements EventHandler {
     private final Notifications notifications;

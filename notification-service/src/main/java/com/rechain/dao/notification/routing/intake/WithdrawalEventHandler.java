@@ -19,7 +19,7 @@ import java.util.Set;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
-/** Tells all voters of a running election that a candidate has withdrawn. */
+/** Notifies all voters of a running election that a candidate has withdrawn. */
 @ApplicationScoped
 public class WithdrawalEventHandler implements EventHandler {
     private final Proposals proposals;

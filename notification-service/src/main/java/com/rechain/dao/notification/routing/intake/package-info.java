@@ -1,6 +1,6 @@
 /**
- * Takes in the events of the other services, each once. A handler updates what this service knows,
- * tells the people whom the event concerns, and queues it for webhooks, all in one transaction.
+ * Consumes the events of the other services, each once. In one transaction, a handler updates the
+ * local data, notifies the affected people, and queues the event for webhooks.
  */
 @NullMarked
 package com.rechain.dao.notification.routing.intake;

@@ -22,7 +22,7 @@ import java.util.Optional;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
-/** Stores a mailing about a meeting until the whole register has its mails queued. */
+/** Stores a mailing about a meeting until its mails to all members and invitees are queued. */
 @ApplicationScoped
 class Mailings {
     private static final String ADD =
@@ -49,9 +49,8 @@ class Mailings {
     }
 
     /**
-     * One kind of mail about a meeting, for everyone.
-     *
-     * @param toldUntil the last member of the pages that are queued; null before the first page
+     * One kind of mail about a meeting, for all members and invitees.
+     * @param toldUntil the id of the last recipient queued so far; null before the first page
      */
     record Mailing(
             UUID id,
@@ -60,14 +59,12 @@ class Mailings {
             MeetingMailKind kind,
             @Nullable UUID toldUntil) {}
 
-    /** Finds a row if a mailing is due. */
+    /** Builds a query that returns a row if any mailing is due. */
     static List<Sql> anyDue(Instant now) {
         return List.of(Sql.of(ANY_DUE).with(now));
     }
 
-    /**
-     * A meeting has one mailing of each kind, and one for each later end, correction or addendum.
-     */
+    /** Adds a mailing: once per kind, but once for every extension, correction or addendum. */
     void add(MeetingEvent meeting, MeetingMailKind kind, Instant dueAt) {
         UUID id =
                 id(
@@ -80,7 +77,7 @@ class Mailings {
                 Sql.of(ADD).with(id, meeting.meetingId(), meeting.spaceId(), kind, dueAt)::update);
     }
 
-    /** Changes nothing if the reminder has been sent. */
+    /** Reschedules the meeting's reminder, unless it has been sent. */
     void moveReminder(UUID meetingId, Instant dueAt) {
         primary.call(Sql.of(MOVE).with(dueAt, id(meetingId, MeetingMailKind.REMINDER, 0))::update);
     }
@@ -99,7 +96,7 @@ class Mailings {
         });
     }
 
-    /** Queues the mails of a page. An instance that repeats it after a lost lease adds none. */
+    /** Queues one page of mails, and advances the mailing. Safe to repeat after a lost lease. */
     @Transactional
     void queue(Mailing mailing, RegisterPage page) {
         Sql step =

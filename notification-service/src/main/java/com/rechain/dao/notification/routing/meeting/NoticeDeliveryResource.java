@@ -30,7 +30,7 @@ import org.eclipse.microprofile.openapi.annotations.responses.APIResponseSchema;
 import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 import org.eclipse.microprofile.rest.client.inject.RestClient;
 
-/** The HTTP route that tells whom the notice of a meeting has reached. */
+/** The HTTP route that shows whom the notice of a meeting has reached. */
 @Path("/api/v1/meetings/{id}/notice-delivery")
 @Tag(name = "meetings")
 @Authenticated

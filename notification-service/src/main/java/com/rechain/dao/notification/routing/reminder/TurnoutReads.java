@@ -56,7 +56,7 @@ class TurnoutReads {
         this.audiences = audiences;
     }
 
-    /** The proposal if it is published, also if its event has not arrived yet. */
+    /** Finds a published proposal, and imports it if its event has not arrived yet. */
     Optional<KnownProposal> proposal(UUID id) {
         backfill.learn(id);
         return proposals.find(id);

@@ -10,9 +10,8 @@ import java.util.List;
 import java.util.UUID;
 
 /**
- * Deletes the notifications, mails and preferences of a closed account. In the notifications of
- * others, it removes what the person has written to them. Webhooks belong to their spaces, and
- * stay.
+ * Deletes the notifications, mails and preferences of a closed account, and removes its messages
+ * from other people's notifications. Webhooks belong to their spaces, and stay.
  */
 @ApplicationScoped
 class ClosedAccounts implements PersonalDataRemoval {
@@ -25,7 +24,7 @@ class ClosedAccounts implements PersonalDataRemoval {
                     "DELETE FROM preference_set WHERE account_id = ? LIMIT 5000",
                     "DELETE FROM known_space_name WHERE account_id = ? LIMIT 5000",
                     "DELETE FROM summary WHERE account_id = ? LIMIT 5000");
-    // The reasons of moderators are about others, who may need them.
+    // Moderation reasons are kept: they are about other people, who may need them.
     private static final String FORGET_MESSAGES =
             """
             UPDATE notification SET reason = NULL
@@ -46,7 +45,7 @@ class ClosedAccounts implements PersonalDataRemoval {
     private static int remove(Connection connection, UUID personId) throws SQLException {
         for (String deletion : DELETIONS) {
             while (Sql.of(deletion).with(personId).update(connection) > 0) {
-                // Until nothing is left.
+                // Repeat until no rows are left.
             }
         }
         return Sql.of(FORGET_MESSAGES).with(personId).update(connection);

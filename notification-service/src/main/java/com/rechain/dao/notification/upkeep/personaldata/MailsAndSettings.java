@@ -26,7 +26,7 @@ class MailsAndSettings implements PersonalData {
             """;
     private static final String NOTICES =
             "SELECT meeting_id, state, changed_at FROM meeting_notice WHERE recipient_id = ? AND meeting_id > ? ORDER BY meeting_id LIMIT 1000";
-    // An address can contain a secret that another admin has set since.
+    // Reads the role too: a URL may contain a secret that another admin has set since.
     private static final String WEBHOOKS =
             """
             SELECT w.id, w.space_id, w.events, w.active, w.created_at, w.url, m.role
@@ -50,7 +50,7 @@ class MailsAndSettings implements PersonalData {
             Instant createdAt,
             @Nullable Instant endedAt) {}
 
-    /** The fate of the person's notice of a meeting. */
+    /** The delivery state of a meeting notice to the person. */
     record OwnNotice(UUID meetingId, String state, Instant changedAt) {}
 
     /** A webhook. Its URL is null if the person does not manage the space any more. */

@@ -13,7 +13,7 @@ import java.time.Instant;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
-/** The notifications of a person, in the app and in mails. */
+/** Exports the notifications of a person, both in the app and in mails. */
 @ApplicationScoped
 class ReceivedNotifications implements PersonalData {
     private static final String READ =
@@ -23,7 +23,7 @@ class ReceivedNotifications implements PersonalData {
             FROM notification WHERE account_id = ? AND id > ? ORDER BY id LIMIT 1000\
             """;
 
-    /** A notification. It is in the app if it has a time from which on it is shown. */
+    /** A notification. {@code shownAt} is null if the app does not show it. */
     record OwnNotification(
             UUID id,
             String kind,

@@ -1,4 +1,4 @@
-/** Hands out what this service stores about a person, and removes what a closed account leaves. */
+/** Exports the data that this service stores about a person, and erases it for closed accounts. */
 @NullMarked
 package com.rechain.dao.notification.upkeep.personaldata;
 

@@ -4,11 +4,10 @@ import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A message for any chat. Its texts are plain, and can hold anything that people have typed.
- *
- * @param link the page that the title leads to
+ * A message for any chat. Its texts are unescaped, and may contain any user input.
+ * @param link the URL that the title links to
  * @param text the sentences below the title; may be empty
- * @param end null unless the message tells when voting ends
+ * @param end null unless the message says when voting ends
  */
 public record ChatMessage(String title, String link, String text, @Nullable End end) {
     /** The end of a vote. Each chat shows it after the label, in the reader's time zone. */

@@ -4,7 +4,7 @@ import java.util.function.UnaryOperator;
 
 /** Makes a text safe and short enough for a chat. */
 final class ChatText {
-    /** A space without width. After an at sign, it keeps any chat from seeing a mention. */
+    /** A zero-width space. After an @, it prevents the chat from treating the text as a mention. */
     private static final String BREAK = "\u200b";
 
     private ChatText() {}
@@ -14,7 +14,7 @@ final class ChatText {
         return line(text, UnaryOperator.identity(), max);
     }
 
-    /** One line of at most {@code max} UTF-16 units. A cut splits no character and no escape. */
+    /** One line of at most {@code max} UTF-16 units. Truncation splits no character or escape. */
     static String line(String text, UnaryOperator<String> escape, int max) {
         StringBuilder line = new StringBuilder();
         for (int point : text.replaceAll("[\\p{Cc}\\v]+", " ").codePoints().toArray()) {

@@ -14,7 +14,7 @@ public final class DiscordFormat {
     private DiscordFormat() {}
 
     /**
-     * The address with version 10 of the API and {@code wait=true}. Older versions give {@code
+     * Rewrites the URL to use API version 10 and {@code wait=true}. Older versions give {@code
      * Retry-After} in milliseconds, and without waiting Discord does not report a lost message.
      */
     public static String url(String address) {
@@ -33,7 +33,7 @@ public final class DiscordFormat {
         ObjectNode body = JsonNodeFactory.instance.objectNode();
         body.putObject("allowed_mentions").putArray("parse");
         ObjectNode embed = body.putArray("embeds").addObject();
-        // The author's line has no Markdown. An embed's title has some, and can show its escapes.
+        // Use the author line: unlike the title, it has no Markdown and so needs no escapes.
         embed.putObject("author")
                 .put("name", ChatText.line(message.title(), MAX_TITLE))
                 .put("url", message.link());

@@ -36,7 +36,7 @@ final class ClaimRows {
 
     private ClaimRows() {}
 
-    /** Finds a row if a delivery is due. */
+    /** Builds a query that returns a row if any delivery is due. */
     static List<Sql> anyDue(Instant now) {
         return List.of(Sql.of(ANY_DUE).with(now));
     }

@@ -7,11 +7,10 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A delivery that the caller has to send. No other instance does so until the lease ends.
- *
- * @param tries how often it was tried since an admin last asked for it, with this time
+ * A delivery that this instance has leased for sending. Others skip it until the lease ends.
+ * @param tries the number of attempts, including this one; reset when an admin resends it
  * @param claimedUntil identifies the lease. If another lease has replaced it, the result is only
- *     logged
+ * logged
  */
 record ClaimedDelivery(
         UUID id,
@@ -22,7 +21,7 @@ record ClaimedDelivery(
         int attempt,
         Instant claimedUntil) {
 
-    /** The webhook as it was when the delivery was claimed, with its whole address. */
+    /** The webhook as it was when the delivery was claimed, with its unmasked URL. */
     record Target(
             UUID id,
             long version,

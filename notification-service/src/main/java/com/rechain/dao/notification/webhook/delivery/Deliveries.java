@@ -33,7 +33,7 @@ import org.jspecify.annotations.Nullable;
 /** Queues the deliveries of webhooks, and records their attempts. */
 @ApplicationScoped
 public class Deliveries {
-    /** How far the clocks of two databases may be apart. */
+    /** The maximum clock skew between two databases. */
     private static final Duration CLOCKS_APART = Duration.ofMinutes(1);
 
     private final Primary primary;
@@ -87,12 +87,12 @@ public class Deliveries {
         });
     }
 
-    /** Whether a webhook of the space wants to be told of the event. */
+    /** Whether any active webhook of the space subscribes to the event. */
     public boolean isWanted(Event event, UUID spaceId) {
         return !interested(event, spaceId).isEmpty();
     }
 
-    /** An event that is read again must not reach a webhook that was added after it. */
+    /** The subscribed webhooks. A replayed event must not reach a webhook added after it. */
     private List<WebhookView> interested(Event event, UUID spaceId) {
         return webhooks.of(spaceId).stream()
                 .filter(webhook -> webhook.active() && webhook.events().contains(event.type()))
@@ -120,7 +120,7 @@ public class Deliveries {
     @Transactional
     List<ClaimedDelivery> claim() {
         Instant now = clock.instant();
-        // Cut to what the column can hold, because the lease is found by its end.
+        // The lease is identified by its end, so cut that to the column's precision.
         Instant until = now.plus(config.lease()).truncatedTo(ChronoUnit.MICROS);
         return primary.call(connection -> ClaimRows.claim(connection, now, until, config.batch()));
     }
@@ -151,9 +151,8 @@ public class Deliveries {
     }
 
     /**
-     * Stops or pauses a webhook as its chat asks. Chats block senders that go on, which would hit
-     * all spaces.
-     *
+     * Switches off a webhook whose chat is gone, or pauses it after a Retry-After. Chats block
+     * senders that ignore this, which would affect all spaces.
      * @return the pause; zero if there is none
      */
     private Duration obey(ClaimedDelivery.Target chat, WebhookResult result, Instant now) {

@@ -16,7 +16,7 @@ import java.util.Map;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
-/** The SQL of deliveries and their attempts. */
+/** SQL for webhook deliveries and their attempts. */
 final class DeliveryRows {
     private static final String ADD =
             """

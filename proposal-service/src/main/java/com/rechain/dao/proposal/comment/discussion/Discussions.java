@@ -16,7 +16,7 @@ import java.time.Clock;
 import java.util.Optional;
 import java.util.UUID;
 
-/** Closes discussions and opens them again. Decides who may write in them. */
+/** Closes and reopens discussions, and decides who may write in them. */
 @ApplicationScoped
 public class Discussions {
     private static final String FIND =
@@ -44,7 +44,7 @@ public class Discussions {
         this.clock = clock;
     }
 
-    /** Why the member may not write in this discussion now; empty if they may. */
+    /** Returns the error if the discussion is closed or the member is muted; otherwise empty. */
     public Optional<Problem> refusal(UUID spaceId, UUID proposalId, UUID userId) {
         DiscussionView discussion = find(proposalId);
         if (!discussion.open()) {
@@ -75,7 +75,7 @@ public class Discussions {
                 .orElseGet(() -> DiscussionView.open(proposalId));
     }
 
-    /** Closes the discussion of a new proposal, with no entry in the log of moderation. */
+    /** Closes the discussion of a new proposal, without an entry in the moderation log. */
     public void closeFromTheStart(UUID proposalId, UUID by, String reason) {
         primary.call(Sql.of(CLOSE).with(proposalId, clock.instant(), by, reason)::update);
     }

@@ -5,10 +5,9 @@ import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import java.util.List;
 
 /**
- * The payload of {@code moderation.acted.v1}: an entry of the log, and what media-service must
- * withhold or show again.
- *
- * @param fileKeys the hashes of the keys of files
+ * The payload of {@code moderation.acted.v1}: a log entry, and the files that media-service must
+ * hide or show again.
+ * @param fileKeys the hashes of those files' keys
  */
 record ModerationActed(
         @JsonUnwrapped ModerationEntry entry,

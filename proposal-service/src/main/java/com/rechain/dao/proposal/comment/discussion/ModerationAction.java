@@ -1,6 +1,6 @@
 package com.rechain.dao.proposal.comment.discussion;
 
-/** What a moderator did. */
+/** The kinds of action in the moderation log. */
 public enum ModerationAction {
     COMMENT_HIDDEN,
     /** A hidden comment is shown again. */
@@ -13,6 +13,6 @@ public enum ModerationAction {
     DISCUSSION_OPENED,
     MEMBER_MUTED,
     MEMBER_UNMUTED,
-    /** A file of the space was removed for good. */
+    /** A file of the space was permanently removed. */
     FILE_REMOVED
 }

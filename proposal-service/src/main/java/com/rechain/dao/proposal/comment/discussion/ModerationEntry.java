@@ -7,8 +7,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * An entry of the moderation log.
- *
- * @param userId whom it concerns: the author of the comment, or the muted member
+ * @param userId the affected person: the author of the comment, or the muted member
  */
 @Schema(name = "ModerationEntry")
 public record ModerationEntry(

@@ -50,10 +50,9 @@ public class ModerationLog {
     }
 
     /**
-     * What an action was about.
-     *
+     * The target of a moderation action.
      * @param userId the author of the comment, or the muted member
-     * @param fileKeys the files that disappear or appear with the comment
+     * @param fileKeys the files that are hidden or shown together with the comment
      */
     public record Subject(
             UUID spaceId,
@@ -77,7 +76,7 @@ public class ModerationLog {
         add(action, moderatorId, subject, reason, null);
     }
 
-    /** The same for an action that lasts until {@code mutedUntil}. */
+    /** Adds an entry and its event for an action that lasts until {@code mutedUntil}. */
     public void add(
             ModerationAction action,
             UUID moderatorId,
@@ -100,7 +99,7 @@ public class ModerationLog {
                 subject.fileKeys());
     }
 
-    /** Adds that a file of the space was removed, with a published proposal that had it. */
+    /** Logs the removal of a file, with a published proposal that referred to it, if any. */
     public void addRemovedFile(
             UUID spaceId,
             @Nullable UUID proposalId,

@@ -49,7 +49,7 @@ public class MutedMembers {
         this.clock = clock;
     }
 
-    /** When the member may comment again; empty if they may now. */
+    /** When the member's mute ends; empty if the member is not muted. */
     Optional<Instant> until(UUID spaceId, UUID userId) {
         return reads.read(connection ->
                 Sql.of(UNTIL)
@@ -57,7 +57,7 @@ public class MutedMembers {
                         .first(connection, row -> Columns.instant(row, 1)));
     }
 
-    /** Mutes the member, or changes how long. */
+    /** Mutes the member, or replaces an existing mute. */
     @Transactional
     public MutedMemberView mute(
             UUID spaceId, UUID userId, UUID moderatorId, Instant until, String reason) {

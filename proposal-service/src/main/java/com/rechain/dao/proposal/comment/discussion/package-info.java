@@ -1,7 +1,4 @@
-/**
- * What limits discussions: closed ones, and members who are muted. Also keeps the public log of
- * what moderators did in a space.
- */
+/** Closed discussions and muted members, and the public moderation log of a space. */
 @NullMarked
 package com.rechain.dao.proposal.comment.discussion;
 

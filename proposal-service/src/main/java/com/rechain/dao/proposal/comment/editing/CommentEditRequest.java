@@ -16,7 +16,7 @@ public record CommentEditRequest(
         body = RequiredText.clean(body);
     }
 
-    /** The rule this request breaks, if any. */
+    /** The validation error, if any. */
     Optional<FieldError> error() {
         return RequiredText.check("body", body);
     }

@@ -60,7 +60,7 @@ public class CommentEditResource {
         this.caller = caller;
     }
 
-    /** The texts of a comment, the first one first. */
+    /** All revisions of a comment, oldest first. */
     @Schema(name = "CommentHistory")
     public record HistoryView(UUID commentId, List<CommentRevisionView> revisions) {}
 

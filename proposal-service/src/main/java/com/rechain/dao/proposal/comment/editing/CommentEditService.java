@@ -137,7 +137,7 @@ public class CommentEditService {
         }
     }
 
-    /** A comment with all its texts, the present one last. */
+    /** A comment with all its revisions, the current one last. */
     record History(StoredComment comment, List<CommentRevisionView> revisions) {}
 
     Optional<History> history(UUID proposalId, UUID commentId) {

@@ -7,14 +7,14 @@ import java.sql.SQLException;
 import java.util.List;
 import java.util.UUID;
 
-/** Reads the texts that comments had before their present ones. */
+/** Reads the earlier revisions of comments. */
 final class CommentRevisionReads {
     private static final String OF =
             "SELECT revision, body, written_at FROM comment_revision WHERE comment_id = ? ORDER BY revision";
 
     private CommentRevisionReads() {}
 
-    /** The earlier texts of a comment, the first one first. */
+    /** The earlier revisions of a comment, oldest first. */
     static List<CommentRevisionView> of(Connection connection, UUID commentId) throws SQLException {
         return Sql.of(OF)
                 .with(commentId)

@@ -132,7 +132,7 @@ public class CommentModerationResource {
         return moderate(id, commentId, request, moderation::dismissReports);
     }
 
-    /** A comment, and who acts on it. */
+    /** A comment, and the user who acts on it. */
     private record Subject(UUID spaceId, UUID proposalId, UUID commentId, UUID userId) {}
 
     /** Does something to a comment; returns false if there is no such comment. */

@@ -77,7 +77,7 @@ public class ModerationService {
                         return false;
                     }
                     primary.call(connection -> CommentRows.show(connection, commentId));
-                    // All files: another comment with one of them may have been written since.
+                    // List all its files: a newer comment may share one that was hidden with it.
                     log.add(
                             ModerationAction.COMMENT_SHOWN,
                             moderatorId,
@@ -111,7 +111,7 @@ public class ModerationService {
                 connection -> CommentRows.settleReports(connection, commentId, clock.instant()));
     }
 
-    /** Locks the comment for {@code change}, which returns whether readers see a difference. */
+    /** Locks the comment and applies {@code change}, which returns true to purge the cache. */
     private boolean change(UUID proposalId, UUID commentId, Predicate<StoredComment> change) {
         Optional<StoredComment> comment =
                 primary.call(connection -> CommentRows.lock(connection, proposalId, commentId));

@@ -22,7 +22,7 @@ public class ModeratorCheck {
         this.permissions = permissions;
     }
 
-    /** The response of {@code action}, which gets the role of the user, or a refusal. */
+    /** Runs {@code action} with the user's role if the user is a moderator; otherwise refuses. */
     Response whenModerator(
             @Nullable UUID spaceId, UUID userId, Function<SpaceRole, Response> action) {
         if (spaceId == null) {

@@ -24,7 +24,7 @@ public record MuteRequest(
         reason = RequiredText.clean(reason);
     }
 
-    /** The first rule this request breaks, if any. */
+    /** The first validation error, if any. */
     Optional<FieldError> error(Instant now) {
         if (until == null || !until.isAfter(now) || until.isAfter(now.plus(LONGEST))) {
             return Optional.of(

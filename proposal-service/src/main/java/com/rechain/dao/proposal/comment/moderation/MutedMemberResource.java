@@ -169,7 +169,7 @@ public class MutedMemberResource {
         };
     }
 
-    /** The id that {@link ModeratorCheck} has accepted. */
+    /** Unwraps the space id, which {@link ModeratorCheck} has already checked for null. */
     private static UUID space(@Nullable UUID spaceId) {
         return Objects.requireNonNull(spaceId);
     }

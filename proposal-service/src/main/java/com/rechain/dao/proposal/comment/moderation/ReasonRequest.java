@@ -14,7 +14,7 @@ public record ReasonRequest(@Schema(minLength = 1, maxLength = 5_000) @Nullable 
         reason = RequiredText.clean(reason);
     }
 
-    /** The rule this request breaks, if any. */
+    /** The validation error, if any. */
     Optional<FieldError> error() {
         return RequiredText.check("reason", reason);
     }

@@ -15,8 +15,8 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Notes in the log of a space that a moderator has removed one of its files: once for each
- * published proposal that had it.
+ * Logs that a moderator has removed a file of a space: one entry for each published proposal that
+ * referred to it.
  */
 @ApplicationScoped
 public class RemovedFileHandler implements EventHandler {
@@ -32,7 +32,7 @@ public class RemovedFileHandler implements EventHandler {
         this.payloads = payloads;
     }
 
-    /** The fields that are read from the event. The picture of a person has no space. */
+    /** The fields that are read from the event. {@code spaceId} is null for a profile picture. */
     record RemovedFile(
             @Nullable String key,
             @Nullable UUID spaceId,

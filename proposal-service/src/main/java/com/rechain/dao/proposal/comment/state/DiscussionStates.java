@@ -11,7 +11,7 @@ import java.time.Clock;
 import java.util.List;
 import java.util.UUID;
 
-/** Reads the present state of comments and mutes from the primary. */
+/** Reads the current state of comments and mutes from the primary. */
 @ApplicationScoped
 public class DiscussionStates {
     private static final String COMMENTS =
@@ -32,10 +32,9 @@ public class DiscussionStates {
     }
 
     /**
-     * A comment as it is now.
-     *
-     * @param reported whether a report of it waits for a moderator
-     * @param mentions the handles that its present text mentions
+     * The current state of a comment.
+     * @param reported whether it has an unsettled report
+     * @param mentions the handles that its current text mentions
      */
     public record CommentState(
             UUID id, boolean takenDown, boolean hidden, boolean reported, List<String> mentions) {}

@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.UUID;
 import org.eclipse.microprofile.openapi.annotations.Operation;
 
-/** Tells notification-service the state of comments and mutes. It changes nothing. */
+/** Read-only routes that give notification-service the state of comments and mutes. */
 @Path("/internal/v1/discussions")
 @InternalOnly
 @Produces(MediaType.APPLICATION_JSON)
@@ -27,10 +27,10 @@ public class InternalDiscussionResource {
         this.states = states;
     }
 
-    /** What is asked for. */
+    /** The ids of the comments or accounts to look up. */
     public record IdsRequest(@NotNull @Size(max = 1000) List<@NotNull UUID> ids) {}
 
-    /** Those of the comments that exist. */
+    /** Returns the state of each comment. Unknown ids are left out. */
     @POST
     @Path("/comments")
     @Operation(hidden = true)
@@ -38,7 +38,7 @@ public class InternalDiscussionResource {
         return states.comments(request.ids());
     }
 
-    /** Where these accounts are muted. */
+    /** Returns the active mutes of these accounts. */
     @POST
     @Path("/mutes")
     @Operation(hidden = true)

@@ -1,4 +1,4 @@
-/** Tells notification-service what has become of comments and mutes, before it mails about them. */
+/** Lets notification-service check the state of comments and mutes before it mails about them. */
 @NullMarked
 package com.rechain.dao.proposal.comment.state;
 

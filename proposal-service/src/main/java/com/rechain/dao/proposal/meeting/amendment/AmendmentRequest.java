@@ -55,7 +55,7 @@ public record AmendmentRequest(
         return text;
     }
 
-    /** The rules know "none of these" by its position, which a new candidate must not take. */
+    /** Keeps "none of these" at its position, because the rules identify it by position. */
     private List<@Nullable String> choicesAfter(List<String> before, MeetingRules voting) {
         List<@Nullable String> after = new ArrayList<>();
         after.addAll(choices == null ? before : choices);

@@ -96,7 +96,7 @@ public final class Amendments {
         requireRoom(by);
     }
 
-    /** Erases the text too, so that officers can take an insult off the agenda. */
+    /** Withdraws an amendment and erases its text, so that officers can remove insults. */
     public void withdraw(UUID id, Participant by) {
         MeetingAmendment amendment = find(id);
         requireMover(amendment.moverId(), by);
@@ -150,10 +150,7 @@ public final class Amendments {
         requireAdoptable(amendment);
     }
 
-    /**
-     * Applies the outcome of an amendment's vote. After one that counts for nothing it waits for
-     * another.
-     */
+    /** Applies the outcome of an amendment's vote. After a void vote, it stays admitted. */
     public void voted(MeetingAmendment amendment, MeetingVote vote) {
         if (ProposalOutcome.SUCCEEDED.name().equals(vote.outcome())) {
             adopt(amendment, null);
@@ -190,7 +187,7 @@ public final class Amendments {
                         : "The item's text has changed, and this amendment stays as it was put to the vote. Enter a new one.");
     }
 
-    /** After the end, only the chair and the secretary enter what was moved in the hall. */
+    /** Allows the mover, chair or secretary; after the meeting's end, only the last two. */
     private void requireMover(UUID moverId, Participant by) {
         change.requireLive();
         if (!by.leads(change.meeting())) {

@@ -47,7 +47,7 @@ record Conduct(MeetingChange change, Participant by) {
         MeetingLimits.Room.OFFICERS.require(change.meeting().items());
     }
 
-    /** If the agenda has numbers of its own, a position could repeat one of them. */
+    /** Numbers a new item if the agenda has custom numbers, which its position could repeat. */
     private MeetingItem numbered(MeetingItem item) {
         OptionalInt highest =
                 change.meeting().items().stream()
@@ -112,7 +112,7 @@ record Conduct(MeetingChange change, Participant by) {
         }
     }
 
-    /** Takes the end back. Repeating it changes nothing. */
+    /** Reopens an ended meeting. Repeating it changes nothing. */
     void resume() {
         by.requireLeader(change.meeting());
         change.requireUnfinished();

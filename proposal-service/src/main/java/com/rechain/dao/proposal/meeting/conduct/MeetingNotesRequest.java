@@ -30,7 +30,7 @@ public record MeetingNotesRequest(
                                 "The texts as the caller has read them. If one of them has changed since, nothing is stored.")
                 @Nullable ReadNotes replaces) {
 
-    /** The fields are those of the request. */
+    /** The texts as the caller last read them, to detect concurrent changes. */
     public record ReadNotes(
             @Nullable String notes,
             @Nullable Map<String, String> items,
@@ -78,7 +78,7 @@ public record MeetingNotesRequest(
         return texts == null ? Map.of() : texts;
     }
 
-    /** A repeated request finds its own text, and passes. */
+    /** Returns the new text, or refuses a concurrent change. A repeated request passes. */
     private static String replacing(
             String field, String stored, @Nullable String seen, @Nullable String given, int max) {
         String text = text(field, given, max);

@@ -11,9 +11,7 @@ import java.util.Set;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Passes a change of a proxy on to notification-service, which does not read the topic of ballots.
- */
+/** Relays proxy changes to notification-service, which does not read the ballots topic. */
 @ApplicationScoped
 public class ProxyEventRelay implements EventHandler {
 

@@ -25,7 +25,7 @@ import java.util.Objects;
 /** Derives the draft of a meeting from another meeting. */
 record Copies(Meeting source, Instant now) {
 
-    /** A copy begins at the same time of the week, and no sooner than this. */
+    /** A copy keeps the weekday and time, and starts at least this long from now. */
     private static final Duration NOTICE_PERIOD = Duration.ofDays(22);
 
     private static final Duration REHEARSAL = Duration.ofHours(3);
@@ -87,8 +87,8 @@ record Copies(Meeting source, Instant now) {
     }
 
     /**
-     * A postal vote needs no period before its start. It keeps its times as far as they are ahead,
-     * or else its length.
+     * Moves a meeting ahead by whole weeks. A postal vote needs no notice period: it keeps its
+     * future times, and if its end has passed, its duration.
      */
     static MeetingDetails rescheduled(MeetingDetails details, Instant now) {
         if (details.form() == MeetingForm.POSTAL) {
@@ -103,7 +103,7 @@ record Copies(Meeting source, Instant now) {
         return details.during(details.startsAt().plus(shift), details.endsAt().plus(shift));
     }
 
-    /** It has the text with its adopted amendments, and lacks the candidates who have withdrawn. */
+    /** Copies an item with its adopted amendments, and without withdrawn candidates. */
     private MeetingItem copy(MeetingItem item) {
         MeetingText text = item.text();
         MeetingRules voting = item.voting();
@@ -119,7 +119,7 @@ record Copies(Meeting source, Instant now) {
                             null);
             MeetingText shorter =
                     Motions.text(Inheritance.among(standing, Motions.wording(text, voting), true));
-            // Too few candidates for the seats make no valid item. They then stay, as withdrawn.
+            // If too few candidates would remain, keep the withdrawn ones, marked as withdrawn.
             if (Motions.check(shorter.title(), shorter.body(), new ArrayList<>(standing), voting)
                     instanceof ContentCheck.Verdict.Valid) {
                 text = shorter;

@@ -27,14 +27,13 @@ import java.util.UUID;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Replaces a notice that has been sent, and keeps what has happened to its items. */
+/** Replaces a notice that has been sent, and keeps its items' notes, amendments and votes. */
 record Correction(MeetingChange change, Participant by) {
 
     /**
-     * Applies a new notice. One that changes nothing is no step.
-     *
-     * @param wanted its details, and its items with complete rules and the ids of those that they
-     *     replace
+     * Applies a new notice. If nothing changes, no correction step is recorded.
+     * @param wanted the new details and items. The items have complete rules, and the ids of the
+     * items that they replace
      */
     void apply(Meeting wanted, @Nullable String reason) {
         Meeting meeting = change.meeting();
@@ -98,7 +97,7 @@ record Correction(MeetingChange change, Participant by) {
                 "The votes of a postal meeting are published, so its times, rules and items stay. Extend it, or call it off and copy it.");
     }
 
-    /** Amendments that were written for another text must be reworded. */
+    /** Carries an item's history over. Open amendments to a different text become outdated. */
     private MeetingItem withHistory(MeetingItem next) {
         MeetingItem before = change.meeting().item(next.id()).orElse(next);
         MeetingRules voting = next.voting();
@@ -128,7 +127,10 @@ record Correction(MeetingChange change, Participant by) {
                 before.withdrawn());
     }
 
-    /** The log names the items that have had a vote or an adopted amendment. */
+    /**
+     * Refuses to drop an item with a vote or an adopted amendment (the log names it), or with an
+     * open amendment.
+     */
     private void requireHistoryKept(List<MeetingItem> items) {
         for (MeetingItem before : change.meeting().items()) {
             if (items.stream()
@@ -172,7 +174,7 @@ record Correction(MeetingChange change, Participant by) {
         };
     }
 
-    /** What a notice says about an item. */
+    /** The fields of an item that appear in the notice, for comparison. */
     private static List<?> noticed(MeetingItem item) {
         MeetingRules voting = item.voting();
         return Arrays.asList(

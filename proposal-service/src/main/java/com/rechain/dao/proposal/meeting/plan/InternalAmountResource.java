@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.UUID;
 import org.eclipse.microprofile.openapi.annotations.Operation;
 
-/** Tells user-service which meetings keep a space from changing the decimals of its weights. */
+/** Lists for user-service the meetings that block a change of a space's weight decimals. */
 @Path("/internal/v1/meetings/waiting-with-amounts")
 @InternalOnly
 @Produces(MediaType.APPLICATION_JSON)

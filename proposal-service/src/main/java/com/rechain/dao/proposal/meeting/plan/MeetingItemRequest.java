@@ -65,7 +65,7 @@ public record MeetingItemRequest(
                 : excluded.stream().filter(Objects::nonNull).distinct().toList();
     }
 
-    /** The item; empty if it adds errors. Their fields begin with {@code path}. */
+    /** Builds the item, or adds errors and returns empty. {@code path} prefixes their fields. */
     public Optional<MeetingItem> item(boolean inNotice, String path, List<FieldError> errors) {
         boolean isHeading = Objects.requireNonNullElse(heading, false);
         String label = number == null || number.isBlank() ? null : WrittenText.cleanLine(number);

@@ -22,7 +22,7 @@ import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** Checks the details and the items of a draft meeting, and collects every rule that they break. */
+/** Validates the details and the items of a draft meeting, and collects all errors. */
 final class PlanCheck {
 
     private static final Duration USUAL_LENGTH = Duration.ofHours(3);
@@ -40,7 +40,7 @@ final class PlanCheck {
         form = Refusals.required("form", request.form());
     }
 
-    /** The rules that were broken so far. If there are any, the other results must not be used. */
+    /** The errors so far. If there are any, the other results must not be used. */
     List<FieldError> errors() {
         return errors;
     }

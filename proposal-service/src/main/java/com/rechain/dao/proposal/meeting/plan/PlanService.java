@@ -56,7 +56,7 @@ public class PlanService {
         this.clock = clock;
     }
 
-    /** The draft that a request describes. It asks user-service, and stores nothing. */
+    /** Validates an admin's request and builds the draft. Calls user-service; stores nothing. */
     Meeting check(UUID spaceId, MeetingRequest request, Participant by) {
         by.requireAdmin();
         MeetingOfficers officers =
@@ -65,7 +65,7 @@ public class PlanService {
         return check(spaceId, request, officers, () -> users.facts(spaceId, by.id()).scale());
     }
 
-    /** The same for any caller. The scale is asked for only if the request is valid. */
+    /** Builds the draft without a role check. Fetches the scale only for a valid request. */
     Meeting check(
             UUID spaceId,
             MeetingRequest request,
@@ -117,7 +117,7 @@ public class PlanService {
                 });
     }
 
-    /** Asks user-service for what the notice needs, and whether the officers are still members. */
+    /** Checks that the officers are still members, and fetches the space's facts for the notice. */
     PublishingFacts prepareNotice(Meeting draft, Participant by) {
         Refusals.requireValid(officerErrors(draft.spaceId(), draft.officers(), draft.details()));
         return users.facts(draft.spaceId(), by.id());

@@ -42,7 +42,7 @@ public class PlanningClient {
         this.clock = clock;
     }
 
-    /** The default rules, decimals and limits of a space, which must be open and have no token. */
+    /** Fetches a space's default rules, decimals and limits. Refuses closed and token spaces. */
     public PublishingFacts facts(UUID spaceId, UUID userId) {
         PublishingFacts facts =
                 users.publishing(spaceId, userId, clock.instant(), List.of(), true)
@@ -59,7 +59,7 @@ public class PlanningClient {
         return facts;
     }
 
-    /** The reasons why these people cannot run the meeting. */
+    /** Validates the officers: their number, and that each is a member who can sign in. */
     public List<FieldError> officerErrors(UUID spaceId, MeetingOfficers officers, boolean paper) {
         if (officers.tellerIds().size() > MeetingLimits.TELLERS) {
             return List.of(
@@ -90,9 +90,8 @@ public class PlanningClient {
     }
 
     /**
-     * The reasons why these items cannot exclude the people whom they name.
-     *
-     * @param path the beginning of the fields of the item with an index
+     * Validates that the people whom these items exclude are in the register.
+     * @param path returns the field name prefix for the item at an index
      */
     public List<FieldError> exclusionErrors(
             UUID spaceId, List<@Nullable MeetingItemRequest> items, IntFunction<String> path) {

@@ -41,9 +41,7 @@ public class RevisionService {
         this.clock = clock;
     }
 
-    /**
-     * Asks user-service, and then changes the meeting unless its texts differ from {@code seen}.
-     */
+    /** Applies a correction, unless the meeting has changed since {@code seen} was read. */
     Meeting correct(Meeting seen, CorrectionRequest correction, IfMatch expected, Participant by) {
         by.requireChairOrAdmin(seen);
         MeetingRequest request = Refusals.required("meeting", correction.meeting());
@@ -139,7 +137,7 @@ public class RevisionService {
         return copy.isRehearsal() ? plans.notice(copy.id(), new IfMatch(null), space, by) : copy;
     }
 
-    /** Asks user-service whether the space can hold a meeting, and a rehearsal has its officers. */
+    /** Checks that the space can hold a meeting, and for a rehearsal also the officers. */
     PublishingFacts prepare(Meeting copy, Participant by) {
         return copy.isRehearsal()
                 ? plans.prepareNotice(copy, by)

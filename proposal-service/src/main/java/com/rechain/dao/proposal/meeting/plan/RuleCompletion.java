@@ -42,9 +42,7 @@ public final class RuleCompletion {
         this(meeting, space, meeting.origin() != null);
     }
 
-    /**
-     * @param isRevision whether the items may have the rules of an earlier notice
-     */
+    /** {@code isRevision} says whether the items may carry the rules of an earlier notice. */
     RuleCompletion(Meeting meeting, PublishingFacts space, boolean isRevision) {
         this.isRevision = isRevision;
         this.meeting = meeting;
@@ -67,12 +65,12 @@ public final class RuleCompletion {
         }
     }
 
-    /** The quorum of the meeting, in the present decimals of the space. */
+    /** The quorum of the meeting, in the space's current decimals. */
     @Nullable ObjectNode quorum() {
         return defaults.get(QUORUM) instanceof ObjectNode quorum ? quorum : null;
     }
 
-    /** The items of a draft with complete rules, in the present decimals of the space. */
+    /** The items of a draft with complete rules, in the space's current decimals. */
     List<MeetingItem> forNotice() {
         return IntStream.range(0, meeting.items().size())
                 .mapToObj(i ->
@@ -97,8 +95,8 @@ public final class RuleCompletion {
     }
 
     /**
-     * Complete rules without what the meeting has decided for them, so that they follow another
-     * meeting, or a correction.
+     * Removes the values that the meeting has set from an item's complete rules, so that a copy or
+     * a correction can set them anew.
      */
     static JsonNode ownPart(JsonNode rules, @Nullable ObjectNode quorumOfMeeting) {
         if (!(rules instanceof ObjectNode complete)) {
@@ -159,7 +157,7 @@ public final class RuleCompletion {
 
     private JsonNode inheritedBy(MeetingRules chosen) {
         ObjectNode inherited = defaults.deepCopy();
-        // Complete rules leave out what is switched off, and a later default must not switch it on.
+        // Complete rules omit disabled features, and a newer default must not enable them.
         if (isRevision && chosen.rules().has("system")) {
             inherited.retain(QUORUM);
         }

@@ -16,8 +16,8 @@ import java.util.UUID;
 import org.eclipse.microprofile.openapi.annotations.Operation;
 
 /**
- * Tells user-service whether a vote or a meeting depends on the ids of a space's members.
- * Rehearsals do not count.
+ * Lists for user-service the votes and meetings in progress, which depend on the ids of a space's
+ * members. Rehearsals do not count.
  */
 @Path("/internal/v1/under-way")
 @InternalOnly

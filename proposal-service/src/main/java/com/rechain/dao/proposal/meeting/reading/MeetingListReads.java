@@ -23,7 +23,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 
-/** Lists meetings, the newest first. The first page of each space is kept in memory. */
+/** Lists meetings, the newest first. The first page of each space is cached. */
 @Startup
 @ApplicationScoped
 public class MeetingListReads {
@@ -33,10 +33,10 @@ public class MeetingListReads {
 
     private static final int BYTES_OF_A_ROW = 600;
 
-    /** Each space that is not in memory takes a statement of its own. */
+    /** Limited because each space that is not cached needs its own query. */
     private static final int MAX_CACHED_SPACES = 10;
 
-    /** How long after its planned end a meeting is taken to be under way. */
+    /** How long after its planned end a meeting still counts as in progress. */
     private static final Duration OVERRUN = Duration.ofDays(1);
 
     static final Comparator<MeetingSummary> NEWEST_FIRST =
@@ -113,7 +113,7 @@ public class MeetingListReads {
                         .toList());
     }
 
-    /** The meetings of these spaces that lie ahead or are under way. */
+    /** The upcoming and running meetings of these spaces. */
     List<MeetingSummary> current(List<UUID> spaceIds, UUID before) {
         if (spaceIds.isEmpty()) {
             return List.of();

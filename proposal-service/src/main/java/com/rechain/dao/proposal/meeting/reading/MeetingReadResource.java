@@ -45,7 +45,7 @@ import org.eclipse.microprofile.openapi.annotations.responses.APIResponseSchema;
 import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 import org.jspecify.annotations.Nullable;
 
-/** The HTTP routes that read meetings. Those of public spaces can be read without signing in. */
+/** The HTTP routes that read meetings. Meetings of public spaces need no sign-in. */
 @Path(MeetingCalls.PATH)
 @Tag(name = "meetings")
 @Problems({"not-found", "membership-unknown"})

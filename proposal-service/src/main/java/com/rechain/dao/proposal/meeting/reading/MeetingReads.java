@@ -24,7 +24,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 
-/** Reads single meetings from the replica, and keeps their responses in memory. */
+/** Reads single meetings from the replica, and caches their responses. */
 @Startup
 @ApplicationScoped
 public class MeetingReads {
@@ -65,12 +65,10 @@ public class MeetingReads {
                                 .build());
     }
 
-    /** A meeting with its responses. Guests are not told how to join. */
+    /** A meeting with its prepared responses. The one for guests omits the joining details. */
     record Shown(Meeting meeting, PreparedResponse forMembers, PreparedResponse forGuests) {}
 
-    /**
-     * The meeting. If memory has an older version than the caller has heard of, it is loaded again.
-     */
+    /** Returns the meeting, and reloads it if the cached one is older than {@code leastVersion}. */
     Shown require(UUID id, long leastVersion) {
         Optional<Shown> known = freshness.fromCache(required -> cache.get(id, required).find());
         if (known.map(shown -> shown.meeting().version()).orElse(0L) < leastVersion) {

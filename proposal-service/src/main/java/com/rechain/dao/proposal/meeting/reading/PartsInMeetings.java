@@ -33,7 +33,7 @@ class PartsInMeetings implements PersonalData {
         this.meetings = meetings;
     }
 
-    /** The part of a person in one meeting. */
+    /** A person's offices, amendments and exclusions in one meeting. */
     record OwnPart(
             UUID meetingId,
             UUID spaceId,

@@ -1,4 +1,4 @@
-/** Reading meetings. A full hall asks for the same one at once, so it is answered from memory. */
+/** Reading meetings. All attendees request the same meeting at once, so it is cached. */
 @NullMarked
 package com.rechain.dao.proposal.meeting.reading;
 

@@ -48,7 +48,7 @@ class MeetingVoteKind implements VoteKind {
         return false;
     }
 
-    /** A held tally, and a secret vote whose trustees are missing, can always be canceled. */
+    /** Refers to the meeting's cancel route, except for postal or possibly stuck votes. */
     @Override
     public Optional<String> cancelRefusal(ProposalRow vote, Instant now) {
         ProposalState state = vote.stateAt(now);
@@ -63,7 +63,7 @@ class MeetingVoteKind implements VoteKind {
                                 .formatted(part(vote).meetingId(), vote.id()));
     }
 
-    /** Comments on a rehearsal would send mails, and their moderation would stay on record. */
+    /** Refuses comments in a rehearsal: they would send mails and leave moderation records. */
     @Override
     public Optional<Problem> discussionRefusal(ProposalRow vote) {
         return part(vote).rehearsal()
@@ -73,7 +73,7 @@ class MeetingVoteKind implements VoteKind {
                 : Optional.empty();
     }
 
-    /** voting-service can also report the result by a call, before its event arrives. */
+    /** Also called when voting-service reports the result directly, before its event arrives. */
     @Override
     public void onDecided(ProposalRow vote, ProposalOutcome outcome, CertifiedResult result) {
         recordEnd(vote, MeetingVoteEnded.of(vote, outcome, result));

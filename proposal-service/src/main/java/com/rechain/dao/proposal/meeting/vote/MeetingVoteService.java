@@ -80,7 +80,7 @@ public class MeetingVoteService {
         return meetings.require(id);
     }
 
-    /** Cancels the proposal of a vote whose box is canceled. Repeating it changes nothing. */
+    /** Cancels the proposal of a vote whose ballot box is canceled. Idempotent. */
     public Meeting canceled(UUID id, MeetingsApi.Canceled vote) {
         stops.cancelUndecided(
                 voteOf(id, vote.proposalId()).id(), vote.by(), Refusals.reason(vote.reason()));

@@ -53,8 +53,8 @@ record OpeningCheck(MeetingChange change, Opening opening) {
     }
 
     /**
-     * A postal item can be repeated on paper, among the same members. voting-service checks that
-     * its first vote had too few secret ballots to decrypt.
+     * Whether this repeats a postal item on paper, among the same members. voting-service checks
+     * that the first vote had too few secret ballots to decrypt.
      */
     private boolean repeatsAtTheEnd() {
         return opening.kind() == VoteKind.AGAIN
@@ -75,7 +75,7 @@ record OpeningCheck(MeetingChange change, Opening opening) {
                 "A vote on it, with other exclusions or another time, has no result yet.");
     }
 
-    /** voting-service looks for an open vote without a lock, so two openings can pass there. */
+    /** Refuses a concurrent opening: voting-service checks for an open vote without a lock. */
     void requireNoNewVote() {
         Refusals.require(
                 change.meeting().votes().size() <= opening.knownVotes(),
@@ -83,7 +83,7 @@ record OpeningCheck(MeetingChange change, Opening opening) {
                 "Another vote of the meeting has just been opened. It must end first.");
     }
 
-    /** Officers note times to the minute. */
+    /** Refuses a time before an earlier vote on the item. Officers enter whole minutes. */
     void requireInOrder() {
         Instant heldAt = opening.heldAt();
         if (heldAt != null

@@ -76,7 +76,7 @@ public class RehearsalScheduler {
                 });
     }
 
-    /** A rehearsal that fails does not hold up the younger ones. */
+    /** Runs the action for each old rehearsal. One failure does not block the others. */
     private void forEachCreatedBefore(Instant time, Consumer<Meeting> action) {
         for (Meeting old :
                 primary.call(connection -> Sql.of(OLD).with(time).list(connection, rows::read))) {
@@ -88,7 +88,7 @@ public class RehearsalScheduler {
         }
     }
 
-    /** The meeting goes last, so that the next run completes a failed one. */
+    /** Deletes the meeting last, so that the next run can finish after a failure. */
     private void delete(Meeting rehearsal) {
         for (MeetingVote vote : rehearsal.votes()) {
             DELETE_VOTE.forEach(sql -> primary.call(Sql.of(sql).with(vote.proposalId())::update));

@@ -50,7 +50,7 @@ public final class VoteOrder {
         this.change = change;
     }
 
-    /** A vote that is on the agenda now, and must be published. */
+    /** A vote that was just added to the agenda, and whose proposal must be published. */
     public record NewVote(UUID proposalId, Wording wording, MeetingPart part) {}
 
     /** The votes on an item or an amendment. */
@@ -85,7 +85,7 @@ public final class VoteOrder {
         }
         MeetingMotion motion =
                 kind == VoteKind.SECOND_ROUND ? secondRound(earlier) : motion(opening.subjectId());
-        // The text may have been amended or corrected since a vote that counts for nothing.
+        // The text may have been amended or corrected since a void vote.
         if (kind == VoteKind.FIRST
                 || (opening.textHash() != null
                         && earlier.stream().allMatch(MeetingVote::countsForNothing))) {
@@ -122,7 +122,7 @@ public final class VoteOrder {
         return opened;
     }
 
-    /** Notes the outcome of a vote. Only the first report counts. */
+    /** Records the outcome of a vote. Only the first report counts. */
     public void ended(MeetingVoteEnded ended) {
         Optional<MeetingVote> open =
                 change.meeting().vote(ended.proposalId()).filter(vote -> vote.outcome() == null);
@@ -166,7 +166,7 @@ public final class VoteOrder {
                 Motions.frozen(VotingSystems.rulesOf(second)));
     }
 
-    /** A repeated second round is a second round again. */
+    /** Determines the kind of the new vote. A repeat of a second round is a second round too. */
     private static VoteKind kind(VoteKind asked, List<MeetingVote> earlier) {
         MeetingVote last = earlier.isEmpty() ? null : earlier.getLast();
         if (asked == VoteKind.SECOND_ROUND) {
@@ -186,7 +186,7 @@ public final class VoteOrder {
         return last.kind() == VoteKind.SECOND_ROUND ? VoteKind.SECOND_ROUND : VoteKind.AGAIN;
     }
 
-    /** The last vote that is no second round has called for it. */
+    /** The motion for the second round, from the latest vote that was not a second round. */
     private static MeetingMotion secondRound(List<MeetingVote> earlier) {
         return withResult(earlier)
                 .filter(vote -> vote.kind() != VoteKind.SECOND_ROUND)
@@ -195,7 +195,7 @@ public final class VoteOrder {
                 .orElseThrow();
     }
 
-    /** The latest first. A repeat that was canceled leaves the second round due. */
+    /** The votes that were not canceled, latest first, so a canceled repeat changes nothing. */
     private static Stream<MeetingVote> withResult(List<MeetingVote> votes) {
         return votes.reversed().stream()
                 .filter(vote -> !MeetingVote.CANCELED.equals(vote.outcome()));

@@ -7,13 +7,13 @@ import java.util.UUID;
 
 /** Whether a user may see a proposal. */
 public sealed interface AccessOutcome {
-    /** Yes. */
+    /** The user may see the proposal. */
     record Visible(ProposalRow row) implements AccessOutcome {}
 
-    /** No, or there is no such proposal. Callers must not see a difference. */
+    /** The proposal is hidden or does not exist. Clients must not see a difference. */
     record Hidden() implements AccessOutcome {}
 
-    /** It depends on a membership that cannot be checked now. Treat this as a no. */
+    /** The user's membership cannot be checked right now. Deny access. */
     record Unknown() implements AccessOutcome {}
 
     /** The problem for callers of a proposal that is hidden from them, or does not exist. */

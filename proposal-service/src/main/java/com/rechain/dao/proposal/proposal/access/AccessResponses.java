@@ -12,9 +12,8 @@ public final class AccessResponses {
     private AccessResponses() {}
 
     /**
-     * Like the other method, for a published proposal in a space with this access.
-     *
-     * @param action is told whether everyone may see the proposal
+     * Runs {@code action} if the caller may see the space's published proposals; else 404 or 503.
+     * @param action receives whether everyone may see the proposal
      */
     public static Response whenVisible(
             SpaceAccess access, UUID id, Function<Boolean, Response> action) {

@@ -55,9 +55,7 @@ public class ProposalAccess {
                 () -> viewer == null ? new Membership.NotMember() : members.exact(spaceId, viewer));
     }
 
-    /**
-     * The same for a secret that {@code holder} got at {@code since}. It ends with that membership.
-     */
+    /** Like {@link #ofSpace} for a secret URL, whose access ends when that membership ends. */
     public SpaceAccess ofSpaceSince(UUID spaceId, UUID holder, Instant since) {
         return ofSpaceWith(spaceId, () -> users.membershipSince(spaceId, holder, since));
     }

@@ -2,12 +2,12 @@ package com.rechain.dao.proposal.proposal.access;
 
 /** Whether a user may see the published proposals of a space. */
 public enum SpaceAccess {
-    /** Yes, like everyone. */
+    /** Everyone may see them. */
     OPEN,
-    /** Yes, as one of its members. */
+    /** The user may see them as a member. */
     MEMBERS,
-    /** No, or there is no such space. */
+    /** The user may not see them, or there is no such space. */
     HIDDEN,
-    /** It depends on a membership that cannot be checked now. Treat this as a no. */
+    /** The user's membership cannot be checked right now. Deny access. */
     UNKNOWN
 }

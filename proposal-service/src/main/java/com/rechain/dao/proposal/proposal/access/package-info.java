@@ -1,7 +1,4 @@
-/**
- * Who may see a proposal or the proposals of a space, and the HTTP responses to callers who may
- * not.
- */
+/** Decides who may see a proposal or the proposals of a space, and responds to other callers. */
 @NullMarked
 package com.rechain.dao.proposal.proposal.access;
 

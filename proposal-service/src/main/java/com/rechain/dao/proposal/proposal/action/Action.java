@@ -21,7 +21,7 @@ public sealed interface Action {
     /** Changes the space's settings by a JSON merge patch. */
     record Settings(ObjectNode changes) implements Action {}
 
-    /** People do this themselves. An admin then marks it as done. */
+    /** A task that people carry out. An admin then marks it as done. */
     record Manual(String description) implements Action {}
 
     /** The name of the kind in requests and responses. */

@@ -67,7 +67,7 @@ public record ActionPlan(
         return array;
     }
 
-    /** What the author asked for in the timelock; null for nothing. */
+    /** The timelock that the author requested; null if there is none. */
     public @Nullable ObjectNode timelockJson() {
         if (delaySeconds == null && predecessorId == null) {
             return null;

@@ -11,7 +11,7 @@ import java.util.UUID;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/** Reads the actions and the timelock that an author wrote, and collects every rule they break. */
+/** Parses the actions and the timelock that an author wrote, and collects all errors. */
 public final class ActionPlanReader {
     private static final int MAX_ACTIONS = 10;
     private static final long MAX_DELAY = 365L * 24 * 60 * 60;
@@ -30,7 +30,7 @@ public final class ActionPlanReader {
         this.webhooksAllowed = webhooksAllowed;
     }
 
-    /** The errors in what was read. */
+    /** The validation errors found so far. */
     public List<FieldError> errors() {
         return errors;
     }

@@ -21,15 +21,15 @@ public record IfMatch(@Nullable String header) {
         if (header == null || header.isBlank() || header.strip().equals("*")) {
             return true;
         }
-        // Our tags have no comma, so the list can be split at each one.
-        // A client that read a compressed response got the tag of that representation.
+        // Our ETags contain no comma, so the list can be split at commas. Strip the encoding from
+        // each: a compressed response has its own ETag.
         return Arrays.stream(header.split(",", -1))
                 .map(String::strip)
                 .map(Encoding::untagged)
                 .anyMatch(etag::equals);
     }
 
-    /** The problem of a request that expects another version than the present one. */
+    /** The error for a request that expects a version other than the current one. */
     public static Problem stale(String etag) {
         return PlatformProblem.PRECONDITION_FAILED
                 .with(

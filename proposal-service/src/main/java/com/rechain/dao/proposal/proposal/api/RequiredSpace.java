@@ -4,11 +4,11 @@ import com.rechain.dao.platform.http.problem.ProblemResponses;
 import com.rechain.dao.platform.problem.PlatformProblem;
 import jakarta.ws.rs.core.Response;
 
-/** The field or parameter {@code spaceId} of requests that are about one space. */
+/** Handles the required {@code spaceId} field or parameter of a request. */
 public final class RequiredSpace {
     private RequiredSpace() {}
 
-    /** The response to a request without it. */
+    /** The response to a request without {@code spaceId}. */
     public static Response missing() {
         return ProblemResponses.of(
                 PlatformProblem.MALFORMED_REQUEST

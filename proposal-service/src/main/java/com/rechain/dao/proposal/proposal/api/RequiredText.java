@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
 
 /** The rules for a comment, a reason or a note: a text of 1 to 5,000 characters is required. */
 public final class RequiredText {
-    /** The most characters that such a text may have. */
+    /** The maximum length, in characters. */
     public static final int MAX_LENGTH = 5_000;
 
     private static final TextRule RULE = TextRule.lines(1, MAX_LENGTH);
@@ -20,7 +20,7 @@ public final class RequiredText {
         return given == null ? null : WrittenText.clean(given);
     }
 
-    /** The rule that {@code text}, the cleaned value of {@code field}, breaks, if any. */
+    /** Validates the cleaned {@code text} of {@code field}, and returns the error, if any. */
     public static Optional<FieldError> check(String field, @Nullable String text) {
         if (text == null || WrittenText.showsNothing(text)) {
             return Optional.of(new FieldError(field, "required", "It must not be empty."));

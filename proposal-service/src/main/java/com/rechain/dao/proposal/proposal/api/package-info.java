@@ -1,6 +1,6 @@
 /**
- * What the HTTP resources of proposals share: the proposal in responses, and how requests are read:
- * {@code If-Match}, {@code limit}, and texts that are required.
+ * Shared parts of the proposal routes: the proposal in responses, and the parsing of {@code
+ * If-Match}, {@code limit} and required texts.
  */
 @NullMarked
 package com.rechain.dao.proposal.proposal.api;

@@ -8,7 +8,7 @@ import java.util.regex.Pattern;
 
 /**
  * Finds the sections of candidates in the text of an election. Each begins with the name as a
- * heading of level 2, and ends at the next heading of level 1 or 2, or at a rule.
+ * heading of level 2, and ends at the next heading of level 1 or 2, or at a horizontal rule.
  */
 final class CandidateSections {
 
@@ -17,7 +17,7 @@ final class CandidateSections {
     private static final Pattern UNDERLINE = Pattern.compile(" {0,3}(-{2,}|=+)\\s*");
     private static final Pattern FENCE = Pattern.compile(" {0,3}(`{3,}+(?!.*`)|~{3,})");
 
-    /** The address of a link or picture, which any part of the text can refer to. */
+    /** A Markdown link definition, which any part of the text can refer to. */
     private static final Pattern DEFINITION = Pattern.compile(" {0,3}\\[[^\\]]+]:.*");
 
     private CandidateSections() {}
@@ -53,7 +53,7 @@ final class CandidateSections {
                 : "";
     }
 
-    /** The fence of the block of code that is open after this line; empty if none is. */
+    /** The fence of the code block that is open after this line; empty if there is none. */
     private static String fenceAfter(String line, String open) {
         Matcher fence = FENCE.matcher(line);
         if (!fence.lookingAt()) {

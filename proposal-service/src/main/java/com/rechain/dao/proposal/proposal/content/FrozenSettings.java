@@ -33,7 +33,7 @@ public record FrozenSettings(
         vetoRoles = Set.copyOf(vetoRoles);
     }
 
-    /** The terms in {@code settings}. */
+    /** Freezes the signing and timelock values of {@code settings}. */
     public static FrozenSettings of(SpaceSettings settings) {
         SpaceSettings.Timelock timelock = settings.settings().timelock();
         return new FrozenSettings(
@@ -47,7 +47,7 @@ public record FrozenSettings(
                 settings.settings().signOffs().role());
     }
 
-    /** These terms with the delay that the author asked for, if that is longer. */
+    /** These settings with the delay that the author requested, if that is longer. */
     public FrozenSettings withDelay(@Nullable Long wanted) {
         return new FrozenSettings(
                 settingsVersion,

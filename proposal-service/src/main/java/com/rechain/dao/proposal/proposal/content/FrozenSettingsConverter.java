@@ -7,7 +7,7 @@ import jakarta.persistence.AttributeConverter;
 import jakarta.persistence.Converter;
 import org.jspecify.annotations.Nullable;
 
-/** Stores terms as JSON in a text column. */
+/** Stores {@link FrozenSettings} as JSON in a text column. */
 @Converter
 public class FrozenSettingsConverter
         implements AttributeConverter<@Nullable FrozenSettings, @Nullable String> {
@@ -23,7 +23,7 @@ public class FrozenSettingsConverter
         return read(column);
     }
 
-    /** The terms in {@code column}. */
+    /** Parses the stored JSON; null for a null column. */
     public static @Nullable FrozenSettings read(@Nullable String column) {
         return column == null ? null : UncheckedJson.read(JSON, column, FrozenSettings.class);
     }

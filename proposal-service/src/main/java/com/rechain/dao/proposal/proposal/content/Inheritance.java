@@ -5,13 +5,13 @@ import java.util.stream.IntStream;
 
 /**
  * Derives the wording of a vote that follows another: a runoff, a repeat, or the copy of an item.
- * It has everything of the earlier wording, apart from what its caller replaces.
+ * The result keeps everything from the earlier wording that the caller does not replace.
  */
 public final class Inheritance {
 
     private Inheritance() {}
 
-    /** The wording with only these choices. An election loses the others' photos and statements. */
+    /** The wording with only the given choices. An election also drops the others' sections. */
     public static Wording among(List<String> left, Wording before, boolean isElection) {
         List<String> out = before.choices().stream().filter(name -> !left.contains(name)).toList();
         return new Wording(
@@ -28,7 +28,7 @@ public final class Inheritance {
                 before.plan());
     }
 
-    /** The numbers, from 1, of those choices that have withdrawn in an earlier vote. */
+    /** The numbers, from 1, of the choices whose candidates withdrew in an earlier vote. */
     public static List<Integer> withdrawnAmong(List<String> choices, List<String> withdrawn) {
         return IntStream.rangeClosed(1, choices.size())
                 .filter(number -> withdrawn.contains(choices.get(number - 1)))

@@ -4,7 +4,7 @@ import com.rechain.dao.platform.problem.FieldError;
 import com.rechain.dao.tally.json.Fault;
 import java.util.List;
 
-/** What is wrong with the voting rules of a proposal, as errors of its field {@code rules}. */
+/** Builds the validation errors for the {@code rules} field of a proposal. */
 public final class RuleErrors {
     private static final String FIELD = "rules";
 

@@ -12,23 +12,19 @@ import java.util.stream.Stream;
 
 /**
  * A second vote: the first one again, with fewer options.
- *
  * @param first the frozen rules of the first vote
- * @param options the numbers of the choices that go on, from 1
+ * @param options the numbers of the choices that advance to the runoff, from 1
  * @param elected how many seats the first vote has filled
  */
 public record Runoff(Rules first, Cause cause, List<Integer> options, int elected) {
 
-    /** What the first vote has left open. */
+    /** Why a runoff is needed. */
     public enum Cause {
         TIE,
         NO_MAJORITY
     }
 
-    /**
-     * Those of the first vote, for the seats that are still open. After a tie in it, the status quo
-     * stays.
-     */
+    /** The first vote's rules, adapted to the open seats. A tied runoff keeps the status quo. */
     public Rules rules() {
         ObjectNode json = first.toJson();
         if (first.method() instanceof Method.Electing election) {
@@ -54,8 +50,8 @@ public record Runoff(Rules first, Cause cause, List<Integer> options, int electe
     }
 
     /**
-     * That of the first vote, with a window of {@code period} from {@code now}. Actions run once,
-     * so they stay with a first vote that has filled seats.
+     * The first vote's wording, with a window of {@code period} from {@code now}. If the first vote
+     * filled seats, it runs the actions, so the runoff has none.
      */
     public Wording wording(Wording before, Duration period, Instant now) {
         Wording next =
@@ -65,7 +61,7 @@ public record Runoff(Rules first, Cause cause, List<Integer> options, int electe
         return elected > 0 ? next.withoutActions() : next;
     }
 
-    /** A default option goes on too, as the last one. */
+    /** The runoff's choices. A default option advances too, as the last one. */
     private List<String> choices(List<String> all) {
         if (first.system() == SystemName.BASIC || first.system() == SystemName.OPTIMISTIC) {
             return all;

@@ -14,7 +14,7 @@ public final class RunoffRules {
         return rules.ties() == TieRule.RUNOFF;
     }
 
-    /** Whether a runoff can follow: after a tie, or for want of a majority. */
+    /** Whether a runoff can follow: after a tie, or if no option has a majority. */
     public static boolean mayFollow(Rules rules) {
         return isRequiredBy(rules) || rules.hasSecondRound();
     }

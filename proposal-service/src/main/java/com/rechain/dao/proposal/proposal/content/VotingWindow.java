@@ -17,7 +17,7 @@ public record VotingWindow(Instant start, Instant end) {
         return new VotingWindow(startsAt == null ? now : startsAt, endsAt);
     }
 
-    /** The limits that this window breaks if the proposal is published at {@code now}. */
+    /** The validation errors of this window if the proposal is published at {@code now}. */
     public List<FieldError> errors(Instant now, ProposalConfig limits) {
         List<FieldError> errors = new ArrayList<>();
         if (start.isBefore(now)) {

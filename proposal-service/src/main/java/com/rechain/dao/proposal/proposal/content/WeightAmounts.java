@@ -21,7 +21,7 @@ public final class WeightAmounts {
     public sealed interface Outcome {
         record Converted(Wording wording) implements Outcome {}
 
-        /** The other decimals cannot hold the amount in this field. */
+        /** The amount in this field cannot be represented with the target decimals. */
         record Unfit(String field) implements Outcome {}
     }
 
@@ -30,7 +30,7 @@ public final class WeightAmounts {
         return areIn(rules(wording), wording.plan().actionsJson());
     }
 
-    /** The same for rules and actions that are not checked yet. */
+    /** Whether unvalidated rules or actions contain an amount of weight. */
     public static boolean areIn(@Nullable JsonNode rules, @Nullable JsonNode actions) {
         return (rules != null && !RuleAmounts.inRules(rules).isEmpty())
                 || (actions != null
@@ -39,7 +39,7 @@ public final class WeightAmounts {
                                         !RuleAmounts.inSettings(action.path("changes")).isEmpty()));
     }
 
-    /** The wording that means the same with other decimals. */
+    /** Converts the wording's amounts to other decimals, without changing their meaning. */
     public static Outcome convert(Wording wording, int from, int to) {
         if (from == to || !areIn(wording)) {
             return new Outcome.Converted(wording);
@@ -68,8 +68,8 @@ public final class WeightAmounts {
     }
 
     /**
-     * Gives the decimals of the space to the amounts that {@code complete} has from a preset, which
-     * means whole units. These are all that neither the author nor the space has named.
+     * Scales the amounts that come from a preset, which are whole units, to the space's decimals.
+     * An amount comes from a preset if neither the author nor the space has set it.
      */
     public static Rules scalePreset(
             Rules complete, Wording wording, @Nullable JsonNode defaults, int decimals) {

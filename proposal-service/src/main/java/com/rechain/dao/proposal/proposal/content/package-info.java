@@ -1,6 +1,6 @@
 /**
- * What a proposal says: its texts, voting system, rules and voting window, and the terms of its
- * space that it was published under. The converters store these in columns.
+ * The content of a proposal: its texts, voting system, rules and voting window, and the space
+ * settings that it was published under. The converters store these in columns.
  */
 @NullMarked
 package com.rechain.dao.proposal.proposal.content;

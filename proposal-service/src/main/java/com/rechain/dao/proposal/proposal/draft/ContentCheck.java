@@ -26,9 +26,7 @@ import java.util.Optional;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Checks the content of a proposal and collects every rule it breaks. Lengths are in code points.
- */
+/** Validates the content of a proposal and collects all errors. Lengths are in code points. */
 public final class ContentCheck {
     /** The choices of a basic vote. */
     public static final List<String> BASIC_CHOICES = List.of("For", "Against", "Abstain");
@@ -54,7 +52,7 @@ public final class ContentCheck {
         /** The content is valid. This is its stored form. */
         record Valid(Wording wording) implements Verdict {}
 
-        /** The content breaks these rules. */
+        /** The content has these errors. */
         record Invalid(List<FieldError> errors) implements Verdict {}
     }
 
@@ -74,8 +72,8 @@ public final class ContentCheck {
     }
 
     /**
-     * The errors in the texts of a stored draft. Older versions accepted choices that look alike,
-     * and texts without visible characters.
+     * Revalidates the texts of a stored draft. Older releases accepted choices that look alike, and
+     * texts without visible characters.
      */
     public static List<FieldError> textErrors(Wording stored) {
         ContentCheck check =
@@ -229,7 +227,7 @@ public final class ContentCheck {
         };
     }
 
-    /** The valid texts. No two may have the same {@code identity}. */
+    /** Validates the texts, and adds an error if two have the same {@code identity}. */
     private List<String> distinct(
             String field,
             List<@Nullable String> given,

@@ -14,7 +14,7 @@ public sealed interface DraftOutcome {
     /** The draft was deleted. */
     record Discarded(UUID id) implements DraftOutcome {}
 
-    /** The content breaks rules. Nothing was stored. */
+    /** The content is invalid. Nothing was stored. */
     record Malformed(List<FieldError> errors) implements DraftOutcome {}
 
     /** There is no such draft, or the caller is not its author. */

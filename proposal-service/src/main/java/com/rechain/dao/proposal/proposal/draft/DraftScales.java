@@ -27,8 +27,8 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps the amounts of weight in drafts in the decimals of their space. The amounts in a request
- * have the decimals of that moment, so user-service is asked; stored drafts follow the event.
+ * Keeps the weight amounts in drafts in the decimals of their space. For a request, it fetches the
+ * current decimals from user-service. Stored drafts are converted when an event reports a change.
  */
 @ApplicationScoped
 public class DraftScales {
@@ -64,7 +64,7 @@ public class DraftScales {
         return WeightAmounts.areIn(rules, actions) ? present(spaceId) : null;
     }
 
-    /** The same for a patch, which can also turn a stored number of people into a weight. */
+    /** Like {@link #ofRequest} for a patch. A new quorum base can turn a count into a weight. */
     @Nullable WeightScale ofPatch(ProposalRow draft, JsonNode patch) {
         String stored = draft.wording().rules();
         boolean changesBase =
@@ -76,7 +76,7 @@ public class DraftScales {
                 : ofRequest(draft.spaceId(), patch.get("rules"), patch.get("actions"));
     }
 
-    /** Gives a new draft the decimals of its space, if its amounts have others. */
+    /** Converts a new draft's amounts to the decimals of its space, if they differ. */
     static Verdict converted(
             Verdict checked, @Nullable Integer decimals, @Nullable WeightScale space) {
         if (decimals != null && (decimals < 0 || decimals > WeightScale.MAX_DECIMALS)) {
@@ -105,7 +105,7 @@ public class DraftScales {
         return new Verdict.Invalid(List.of(new FieldError(field, rule, message)));
     }
 
-    /** Converts the drafts of a space. One that the decimals cannot hold keeps its own. */
+    /** Converts a space's drafts to its new decimals. A draft that does not fit keeps its own. */
     void follow(@Observes SpaceDecimals space) {
         List<UUID> outdated =
                 primary.call(c ->

@@ -66,9 +66,8 @@ public class DraftService {
 
     /**
      * Stores a new draft with the next number of its space.
-     *
-     * @param decimals those of the amounts of weight in the content; null for those of the space
-     * @param scale that of the space; null if the content has no amounts
+     * @param decimals the decimals of the weight amounts in the content; null for the space's
+     * @param scale the space's scale; null if the content has no amounts
      */
     @Transactional
     public DraftOutcome create(
@@ -95,10 +94,9 @@ public class DraftService {
 
     /**
      * Applies {@code patch} to the draft.
-     *
-     * @param scale that of the amounts of weight in the patch; null if it has none
+     * @param scale the scale of the weight amounts in the patch; null if it has none
      * @throws JsonProcessingException if the patch has unknown fields or wrong types; nothing is
-     *     stored then
+     * stored then
      */
     @Transactional
     public DraftOutcome edit(
@@ -112,7 +110,7 @@ public class DraftService {
         Proposal draft = found.orElseThrow();
         ProposalContent before = ContentPatch.contentOf(draft.wording());
         WeightScale target = scale == null ? draft.scale() : scale;
-        // A draft that the decimals of the space cannot hold keeps its own, for the patch too.
+        // If the draft does not fit the space's decimals, it and the patch use its old ones.
         Wording stored =
                 WeightAmounts.convert(draft.wording(), draft.scale().decimals(), target.decimals())
                                 instanceof WeightAmounts.Outcome.Converted(Wording converted)

@@ -32,7 +32,7 @@ public class VersionRepository {
     }
 
     /**
-     * Stores the present wording of {@code proposal} under the number of its revision, and the
+     * Stores the current wording of {@code proposal} under its revision number, and records the
      * files that it refers to.
      */
     @Transactional(TxType.MANDATORY)
@@ -45,7 +45,7 @@ public class VersionRepository {
                 .setParameter("editedAt", now)
                 .setParameter("content", content)
                 .executeUpdate();
-        // The whole content, because the descriptions of actions are Markdown too.
+        // Scan the whole content, because the descriptions of actions are Markdown too.
         files.add(proposal.id(), proposal.id(), content);
     }
 

@@ -68,13 +68,13 @@ public class ExecutionService {
         }
     }
 
-    /** A proposal whose actions only the caller carries out until {@code leasedUntil}. */
+    /** A lease on a proposal: only the caller may run its actions until {@code leasedUntil}. */
     record Claim(UUID proposalId, Instant leasedUntil) {}
 
-    /** How many proposals were due, and the ones whose actions the caller has to carry out. */
+    /** The number of due proposals, and the leases on those whose actions must run now. */
     record DueProposals(int count, List<Claim> claims) {}
 
-    /** Reserves due proposals for the caller, and announces those that have expired. */
+    /** Leases due proposals to the caller, and sends an event for each one that has expired. */
     @Transactional
     DueProposals claimDue() {
         Instant now = clock.instant();
@@ -91,7 +91,7 @@ public class ExecutionService {
         return new DueProposals(due.size(), claims);
     }
 
-    /** The next action under {@code claim}. It is empty if there is none now. */
+    /** Begins an attempt at the next action and renews the lease; empty if none can run now. */
     @Transactional
     Optional<LeasedAction> next(Claim claim) {
         Instant now = clock.instant();
@@ -170,7 +170,7 @@ public class ExecutionService {
     private Optional<Claim> claim(Proposal proposal, Instant now) {
         Timelock lock = lock(proposal);
         if (!now.isBefore(lock.expiresAt()) && firstOpen(proposal).isEmpty()) {
-            // The last action began in time.
+            // All actions are done, and the last one began before the deadline.
             finish(proposal, now);
             return Optional.empty();
         }

@@ -6,7 +6,7 @@ import java.util.Optional;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.jspecify.annotations.Nullable;
 
-/** Marks a step that a person carries out after a proposal has passed as done, with a note. */
+/** A request to mark a manual action as done, with a public note. */
 @Schema(name = "NoteRequest", requiredProperties = "note")
 public record NoteRequest(
         @Schema(minLength = 1, maxLength = 5_000, description = "Public.") @Nullable String note) {
@@ -15,7 +15,7 @@ public record NoteRequest(
         note = RequiredText.clean(note);
     }
 
-    /** The rule this request breaks, if any. */
+    /** The validation error, if any. */
     Optional<FieldError> error() {
         return RequiredText.check("note", note);
     }

@@ -1,5 +1,5 @@
 /**
- * Carries out the actions of proposals that have succeeded. A scheduler in every instance reserves
+ * Carries out the actions of proposals that have succeeded. A scheduler in every instance leases
  * the due proposals. {@code ActionRunner} carries out their actions one after another, and every
  * attempt is stored. Admins can retry failed actions, and mark manual ones as done.
  */

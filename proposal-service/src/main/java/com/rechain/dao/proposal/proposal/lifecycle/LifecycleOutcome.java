@@ -14,7 +14,7 @@ public sealed interface LifecycleOutcome {
     /** The proposal does not exist any more. */
     record Gone(UUID id) implements LifecycleOutcome {}
 
-    /** The present state does not allow the change. */
+    /** The current state does not allow the change. */
     record WrongState(ProposalView actual) implements LifecycleOutcome {}
 
     /** The proposal has changed since the caller read it. */
@@ -29,6 +29,6 @@ public sealed interface LifecycleOutcome {
     /** A rule of the space or of the proposal forbids it. */
     record Refused(Problem problem) implements LifecycleOutcome {}
 
-    /** The caller may not do this. {@code who} is a sentence about who may. */
+    /** The caller may not do this. {@code who} is a message that says who may. */
     record NotAllowed(String who) implements LifecycleOutcome {}
 }

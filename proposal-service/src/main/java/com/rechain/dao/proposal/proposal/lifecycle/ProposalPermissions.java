@@ -54,11 +54,11 @@ public class ProposalPermissions {
 
     /** Whether a user may publish a proposal. */
     public sealed interface PublishPermission {
-        /** Yes, in this role. {@code space} has the settings and limits that apply. */
+        /** The user may publish, in this role. {@code space} has the settings and limits. */
         record Granted(SpaceRole role, PublishingFacts space, WeightSource weights)
                 implements PublishPermission {}
 
-        /** No, or it cannot be checked now. {@code problem} is the response. */
+        /** The user may not publish, or the check failed. {@code problem} is the response. */
         record Refused(Problem problem) implements PublishPermission {}
     }
 
@@ -150,7 +150,7 @@ public class ProposalPermissions {
                 .and("weight", weight.toString());
     }
 
-    /** The position of the {@code number}th change of settings among all actions. */
+    /** The index among all actions of the settings action with the index {@code number}. */
     private static int indexOf(int number, List<Action> actions) {
         return IntStream.range(0, actions.size())
                 .filter(i -> actions.get(i) instanceof Action.Settings)

@@ -16,8 +16,8 @@ import java.time.Instant;
 import java.util.UUID;
 
 /**
- * Changes proposals at the request of users. It locks the row, applies one step, keeps the previous
- * sort keys for lists, and tells the rest of this service with {@link ProposalChanged}.
+ * Changes proposals at the request of users. It locks the row, applies one step, saves the previous
+ * sort keys for lists, and notifies the rest of this service with {@link ProposalChanged}.
  */
 @ApplicationScoped
 public class ProposalTransitions {

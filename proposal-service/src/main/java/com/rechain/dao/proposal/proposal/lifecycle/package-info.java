@@ -1,6 +1,6 @@
 /**
- * What publishing, signing, stopping and voting have in common: who may do it, the transaction
- * under the lock of the proposal, its outcomes as HTTP responses, the events and the metric.
+ * Shared parts of publishing, signing, stopping and voting: permissions, the transaction under the
+ * proposal's lock, the HTTP responses for its outcomes, the events and the metric.
  */
 @NullMarked
 package com.rechain.dao.proposal.proposal.lifecycle;

@@ -13,7 +13,7 @@ import jakarta.ws.rs.core.Response;
 import java.util.UUID;
 import org.eclipse.microprofile.openapi.annotations.Operation;
 
-/** Tells voting-service what was published, in case it needs this before the event arrives. */
+/** Serves a proposal's publication to voting-service, which may need it before the event. */
 @Path("/internal/v1/proposals/{id}/publication")
 @InternalOnly
 @Produces(MediaType.APPLICATION_JSON)
@@ -37,7 +37,7 @@ public class InternalPublicationResource {
                                         "There is no published, undecided proposal with this id.")));
     }
 
-    /** For the archive of a vote. */
+    /** Returns the published wording, for the archive of a vote. */
     @GET
     @Path("/wording")
     @Operation(hidden = true)

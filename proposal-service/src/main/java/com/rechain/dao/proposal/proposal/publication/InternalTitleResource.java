@@ -15,7 +15,7 @@ import java.util.UUID;
 import java.util.stream.Collectors;
 import org.eclipse.microprofile.openapi.annotations.Operation;
 
-/** Tells voting-service the titles and authors of published proposals, for its lists. */
+/** Serves the titles and authors of published proposals to voting-service, for its lists. */
 @Path("/internal/v1/proposals/titles")
 @InternalOnly
 @Produces(MediaType.APPLICATION_JSON)

@@ -17,7 +17,7 @@ import java.util.UUID;
 import org.eclipse.microprofile.openapi.annotations.Operation;
 import org.jspecify.annotations.Nullable;
 
-/** Tells other services of published proposals. */
+/** Serves summaries of published proposals to the other services. */
 @Path("/internal/v1/votes")
 @InternalOnly
 @Produces(MediaType.APPLICATION_JSON)
@@ -38,7 +38,7 @@ public class InternalVoteResource {
         }
     }
 
-    /** The published ones of these proposals. */
+    /** Returns the summaries of these proposals. Unpublished ones are left out. */
     @GET
     @Operation(hidden = true)
     public Votes votes(@QueryParam("id") @Size(min = 1, max = 100) List<String> ids) {
@@ -48,7 +48,7 @@ public class InternalVoteResource {
     /** Proposals by their numbers in a space. */
     public record Numbers(List<Long> numbers) {}
 
-    /** The proposals that keep a space from changing the decimals of its weights. */
+    /** The proposals that block a change of the space's weight decimals. */
     @GET
     @Path("/waiting-with-amounts")
     @Operation(hidden = true)

@@ -41,7 +41,7 @@ public record Publication(
         @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Integer weightDecimals,
         @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable MeetingPart meeting) {
 
-    /** What was published of a proposal. It never changes, even if the end of the vote moves. */
+    /** The publication of a proposal. It never changes, even if the end of the vote moves. */
     public static Publication of(ProposalRow row) {
         Proposal.Identity identity = row.identity();
         Wording wording = row.wording();

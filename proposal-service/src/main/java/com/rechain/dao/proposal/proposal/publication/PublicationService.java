@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 
-/** Finds what was published. It reads the primary, because a replica may be behind. */
+/** Reads the publications of proposals from the primary, because a replica may be behind. */
 @ApplicationScoped
 public class PublicationService {
     private static final String TITLES =
@@ -25,8 +25,8 @@ public class PublicationService {
     }
 
     /**
-     * What was published of the proposal {@code id}. It is empty for a draft, and after the vote is
-     * decided, so that no second vote can begin.
+     * The publication of the proposal {@code id}. Empty for a draft, and after the vote is decided,
+     * so that no second vote can begin.
      */
     public Optional<Publication> find(UUID id) {
         return ProposalRows.find(primary, id)
@@ -34,7 +34,7 @@ public class PublicationService {
                 .map(Publication::of);
     }
 
-    /** What people read of a published proposal. */
+    /** The texts and rules of a published proposal. */
     public record PublishedWording(
             String title, String body, List<String> choices, JsonNode rules) {}
 
@@ -52,10 +52,10 @@ public class PublicationService {
                 });
     }
 
-    /** What a list shows of a published proposal. */
+    /** The fields of a published proposal that a list shows. */
     record Heading(UUID id, String title, UUID authorId) {}
 
-    /** The headings of those of the proposals that are published. */
+    /** Returns the headings of these proposals. Unpublished ones are left out. */
     List<Heading> headings(List<UUID> ids) {
         return primary.call(connection ->
                 Sql.of(TITLES)

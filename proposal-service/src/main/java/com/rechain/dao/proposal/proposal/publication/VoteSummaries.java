@@ -40,7 +40,7 @@ class VoteSummaries {
         this.primary = primary;
     }
 
-    /** Those of the proposals that are published. */
+    /** Returns the summaries of these proposals. Unpublished ones are left out. */
     List<VoteSummary> find(List<UUID> ids) {
         return primary.call(connection ->
                 Sql.of(COLUMNS)
@@ -49,7 +49,7 @@ class VoteSummaries {
                         .list(connection, VoteSummaries::summary));
     }
 
-    /** The votes that have begun and are not decided, by id, from the one after {@code after}. */
+    /** One page of the votes that have begun and are not decided, sorted by id. */
     List<VoteSummary> running(@Nullable UUID after, int limit) {
         return primary.call(connection ->
                 Sql.of(COLUMNS)
@@ -58,7 +58,8 @@ class VoteSummaries {
     }
 
     /**
-     * The numbers of the frozen proposals with amounts of weight that may still get an electorate.
+     * The numbers of undecided proposals with weight amounts whose electorate (or whose runoff's)
+     * is not frozen yet.
      */
     List<Long> waitingWithAmounts(UUID spaceId) {
         return primary

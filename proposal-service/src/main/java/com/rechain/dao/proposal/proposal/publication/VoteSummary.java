@@ -7,8 +7,7 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What notification-service needs to know of a published proposal.
- *
+ * A summary of a published proposal, for notification-service.
  * @param startedAt when voting began; null before that
  * @param endsAt when the vote ends, as it is planned now
  * @param concludedAt when the result was certified; null before that

@@ -233,7 +233,7 @@ public record RulesSchema(
                                     "The most members whom one delegate may represent. Only in meetings.")
                     String mostOwners) {}
 
-    /** The most that one delegate may receive. */
+    /** The maximum weight that one delegate may receive. */
     @Schema(
             name = "DelegationCap",
             description =

@@ -3,7 +3,7 @@ package com.rechain.dao.proposal.proposal.schema;
 import java.util.List;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
 
-/** The token in the rules of a vote, for the OpenAPI document only. */
+/** The ERC-20 token in the rules of a vote, for the OpenAPI document only. */
 @Schema(
         name = "TokenRule",
         requiredProperties = {

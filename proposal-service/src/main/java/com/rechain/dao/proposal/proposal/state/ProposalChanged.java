@@ -3,7 +3,7 @@ package com.rechain.dao.proposal.proposal.state;
 import java.util.UUID;
 
 /**
- * A proposal was changed. Fired inside this process, in the transaction of the change. To learn of
- * committed changes only, observe it after success.
+ * A CDI event, fired in the transaction that changes a proposal. To see only committed changes,
+ * observe it with {@code AFTER_SUCCESS}.
  */
 public record ProposalChanged(UUID proposalId, UUID spaceId, Transition transition) {}

@@ -1,9 +1,6 @@
 package com.rechain.dao.proposal.proposal.state;
 
-/**
- * The six states that people see. Only a proposal that is voted for or against is accepted or
- * rejected.
- */
+/** The six stages that users see. Only for-or-against votes are accepted or rejected. */
 public enum ProposalStage {
     DRAFT,
     UPCOMING,

@@ -37,7 +37,7 @@ public enum ProposalState {
     EXECUTED,
     /** An action has failed. It can be retried until the proposal expires. */
     EXECUTED_WITH_ERRORS,
-    /** Its time is over before all actions were done. No more are carried out. */
+    /** Its deadline passed before all actions were done. No more are carried out. */
     EXPIRED,
     CANCELED;
 

@@ -60,7 +60,7 @@ public record StatePredicate(String sql, List<Object> parameters) {
         };
     }
 
-    /** The same for a stage. Each row is in exactly one. */
+    /** The condition for the rows in {@code stage}. Each row is in exactly one stage. */
     public static StatePredicate of(ProposalStage stage, Instant now) {
         return switch (stage) {
             case DRAFT -> of(ProposalState.DRAFT, now);

@@ -32,7 +32,7 @@ public enum Transition {
     /** An action has failed. */
     FALTERED,
     VETOED,
-    /** Its time was over before all actions were done. */
+    /** Its deadline passed before all actions were done. */
     EXPIRED;
 
     /** Whether other users than the author can see the change. */

@@ -15,7 +15,7 @@ import java.util.regex.Pattern;
  * every two neighbouring characters count as a word, so that a search finds any part of a sentence.
  */
 public final class SearchWords {
-    // innodb_ft_max_token_size
+    // The maximum word length that InnoDB indexes (innodb_ft_max_token_size).
     private static final int LONGEST = 84;
     private static final Pattern RUN = Pattern.compile("[\\p{L}\\p{M}\\p{N}]+");
     private static final Pattern ACCENTS =
@@ -62,8 +62,8 @@ public final class SearchWords {
     }
 
     /**
-     * Encodes a word in ASCII letters and digits. Full-text indexes leave out short and common
-     * words; a code is neither. The code of a word's beginning is the beginning of the word's code.
+     * Encodes a word in ASCII letters and digits, so that the full-text index does not skip it as
+     * short or common. The encoding preserves prefixes, so prefix search still works.
      */
     public static String encode(String word) {
         StringBuilder code = new StringBuilder(isAscii(word.codePointAt(0)) ? "xw" : "xu");

@@ -39,7 +39,7 @@ public class WordIndex {
         return SearchWords.forIndex(title, FileReferences.removedFrom(body));
     }
 
-    /** Stores the words of a proposal in the present transaction. */
+    /** Stores the words of a proposal in the current transaction. */
     public void store(UUID id, String title, String body) {
         store(Ids.toBytes(id), title, body);
     }

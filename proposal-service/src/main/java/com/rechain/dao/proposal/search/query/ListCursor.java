@@ -12,11 +12,10 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The position in a list where a page ended.
- *
  * @param key the sort key of the last row
  * @param id the id of the last row
- * @param changes the number of the last change of a sort key that the first page showed; null if
- *     the keys cannot change, and in cursors of older versions, which did not number changes
+ * @param changes the number of the last sort key change that the first page reflected; null if the
+ * keys cannot change, and in cursors of older releases
  */
 public record ListCursor(ListSort sort, Instant key, UUID id, @Nullable Long changes) {
     private static final Instant EARLIEST = Instant.parse("2000-01-01T00:00:00Z");
@@ -46,7 +45,7 @@ public record ListCursor(ListSort sort, Instant key, UUID id, @Nullable Long cha
                 changes == null ? null : Long.valueOf(changes));
     }
 
-    /** The text that callers get and send back. */
+    /** The encoded cursor, which clients receive and send back. */
     public String text() {
         return Cursor.encode(changes == null ? sort.name() : sort.name() + '#' + changes, key, id);
     }

@@ -14,7 +14,7 @@ public enum ListSort {
     OLDEST("oldest", "listed_at", false),
     ENDS_FIRST("endsAt", "ends_at", false),
     ENDS_LAST("-endsAt", "ends_at", true),
-    /** Open votes. The list continues with the next two sections, which only cursors name. */
+    /** Open votes. The list continues with the next two sections, which appear only in cursors. */
     CURRENT("current", "ends_at", false),
     CURRENT_UPCOMING("current", "ends_at", false),
     CURRENT_PAST("current", "ends_at", true);

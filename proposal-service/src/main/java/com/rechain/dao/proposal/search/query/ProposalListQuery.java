@@ -24,7 +24,7 @@ public final class ProposalListQuery {
                     + " p.labels, p.status, p.outcome, p.starts_at, p.ends_at, p.electorate_ready_at,"
                     + " p.challenge_ends_at, p.eta, p.expires_at, p.created_at,"
                     + " p.published_at, p.listed_at, p.meeting";
-    // Read in the same statement, so that it counts exactly the changes that the rows show.
+    // Read in the same statement, so that the change number matches the rows exactly.
     private static final String LAST_CHANGE =
             ", (SELECT last_change FROM proposal_sort_counter WHERE id = 1) AS last_change";
 
@@ -91,8 +91,7 @@ public final class ProposalListQuery {
     }
 
     private List<ListRow> read(Connection connection) throws SQLException {
-        // The changes that the first page showed, if this is a later page and keys may have
-        // changed.
+        // On a later page, sort by the keys as they were when the first page was read.
         Long changes = keysChange && cursor != null ? cursor.changes() : null;
         Sql sql = changes == null ? byPresentKeys() : byKeysAt(changes);
         return sql.list(connection, row -> row(row, changes));

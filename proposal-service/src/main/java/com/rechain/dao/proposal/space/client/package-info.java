@@ -1,4 +1,4 @@
-/** Has user-service carry out the actions that change roles and settings. */
+/** Calls user-service to carry out the actions that change roles and settings. */
 @NullMarked
 package com.rechain.dao.proposal.space.client;
 

@@ -92,7 +92,7 @@ public class SpaceDirectory {
         try {
             visibility = SpaceVisibility.valueOf(found.visibility());
         } catch (IllegalArgumentException _) {
-            // Only a newer user-service knows who may see this space.
+            // A newer user-service sent an unknown visibility, so access cannot be decided.
             return new DirectoryLookup.Unknown();
         }
         SpaceReference space =

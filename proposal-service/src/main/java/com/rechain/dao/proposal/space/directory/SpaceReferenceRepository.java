@@ -12,7 +12,7 @@ import java.sql.SQLException;
 import java.util.Optional;
 import java.util.UUID;
 
-/** The space references on the primary. It joins the transaction of its caller. */
+/** Stores space references on the primary, in the caller's transaction. */
 @ApplicationScoped
 public class SpaceReferenceRepository {
     private static final String FIND =

@@ -5,9 +5,9 @@ import com.rechain.dao.platform.problem.Problem;
 
 /** Whether a user may act in a space. */
 public sealed interface PermissionOutcome {
-    /** Yes, in this role. */
+    /** The user may act, in this role. */
     record Admitted(SpaceRole role) implements PermissionOutcome {}
 
-    /** No, or the membership cannot be checked now. {@code problem} is the response. */
+    /** The user may not act, or the check failed. {@code problem} is the response. */
     record Refused(Problem problem) implements PermissionOutcome {}
 }

@@ -27,14 +27,14 @@ public class SpacePermissions {
     }
 
     /**
-     * Admits members whose role is at least {@code least}. If they are admitted, the space is
-     * stored in this service.
+     * Admits members whose role is at least {@code least}. After an admission, the space is
+     * guaranteed to be stored in this service.
      */
     public PermissionOutcome admit(UUID spaceId, UUID userId, SpaceRole least) {
         return admit(spaceId, members.exact(spaceId, userId), least);
     }
 
-    /** The same for a {@code membership} that is already known. */
+    /** Checks the role of a {@code membership} that was already looked up. */
     public PermissionOutcome admit(UUID spaceId, Membership membership, SpaceRole least) {
         return switch (membership) {
             case Membership.Member(SpaceRole role) when role.isAtLeast(least) ->

@@ -67,7 +67,7 @@ class MeetingMailComposer implements BatchComposer {
         this.unsubscribe = unsubscribe;
     }
 
-    /** Mails with the same topic share their lookups. */
+    /** Groups the mails of one kind about one meeting, so that they share their lookups. */
     private record Topic(UUID meetingId, MeetingMailKind kind) {
         static Topic of(MeetingMail mail) {
             return new Topic(mail.meetingId(), mail.kind());

@@ -87,7 +87,7 @@ public class ActionRepository {
         return query(ATTEMPTS, ActionRepository::attempt, proposalId);
     }
 
-    /** Records the begin of an attempt, and returns its number. */
+    /** Records the start of an attempt, and returns its number. */
     public int begin(UUID proposalId, int position, Instant now) {
         int attempt =
                 query(NEXT_ATTEMPT, row -> row.getInt("next"), proposalId, position).getFirst();
@@ -114,7 +114,7 @@ public class ActionRepository {
                 leased.attempt());
     }
 
-    /** Marks an action as done. Only for a manual action there are an admin and a note. */
+    /** Marks an action as done. The admin and the note are null unless it is manual. */
     public void done(
             UUID proposalId, int position, @Nullable UUID by, @Nullable String note, Instant now) {
         update(DONE, now, by, note, proposalId, position);
@@ -125,7 +125,7 @@ public class ActionRepository {
         update(FAIL, proposalId, position);
     }
 
-    /** Makes all actions pending that are not done. */
+    /** Resets all unfinished actions to pending. */
     public void retry(UUID proposalId) {
         update(RETRY, proposalId);
     }

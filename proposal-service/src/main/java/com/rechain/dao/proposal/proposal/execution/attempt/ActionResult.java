@@ -2,7 +2,7 @@ package com.rechain.dao.proposal.proposal.execution.attempt;
 
 /** The result of one attempt to carry out an action. */
 public sealed interface ActionResult {
-    /** Details for people. */
+    /** A human-readable description of the result. */
     String detail();
 
     /** The action is done. */

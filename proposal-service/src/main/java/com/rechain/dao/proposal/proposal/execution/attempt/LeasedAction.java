@@ -6,10 +6,9 @@ import java.time.Instant;
 import java.util.UUID;
 
 /**
- * An action that the caller has to carry out once. No other instance does so until the lease ends.
- *
+ * An action that this instance has leased to run once. Others skip it until the lease ends.
  * @param leasedUntil identifies the lease. If another lease has replaced it, the result is only
- *     recorded
+ * recorded
  */
 public record LeasedAction(
         Proposal.Identity proposal,

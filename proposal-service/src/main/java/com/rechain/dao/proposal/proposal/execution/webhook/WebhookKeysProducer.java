@@ -5,7 +5,7 @@ import com.rechain.dao.proposal.ProposalConfig;
 import jakarta.enterprise.inject.Produces;
 import jakarta.inject.Singleton;
 
-/** Provides the keys of spaces, derived from the secret in {@link ProposalConfig}. */
+/** Provides each space's webhook signing key, derived from the secret in {@link ProposalConfig}. */
 @Singleton
 public class WebhookKeysProducer {
     @Produces

@@ -26,7 +26,7 @@ public record CertifiedResult(
     @JsonIgnoreProperties(ignoreUnknown = true)
     record Cast(@Nullable String ballots) {}
 
-    /** Whether no ballot was cast. An optimistic vote that succeeds that way still decides. */
+    /** Whether the vote is void for lack of ballots. An optimistic vote can succeed without any. */
     public boolean decidesNothing(ProposalOutcome outcome) {
         return outcome != ProposalOutcome.SUCCEEDED && cast != null && "0".equals(cast.ballots());
     }

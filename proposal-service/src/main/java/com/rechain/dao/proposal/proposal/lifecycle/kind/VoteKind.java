@@ -6,7 +6,7 @@ import com.rechain.dao.proposal.proposal.state.ProposalOutcome;
 import java.time.Instant;
 import java.util.Optional;
 
-/** What differs between published votes. The default methods describe an ordinary vote. */
+/** The behaviour that differs between kinds of vote. The defaults suit an ordinary vote. */
 public interface VoteKind {
     boolean appliesTo(ProposalRow vote);
 
@@ -20,12 +20,12 @@ public interface VoteKind {
         return true;
     }
 
-    /** Why no user may cancel the vote through its proposal at this time. */
+    /** The reason if the vote cannot be canceled through its proposal now; otherwise empty. */
     default Optional<String> cancelRefusal(ProposalRow vote, Instant now) {
         return Optional.empty();
     }
 
-    /** Why moderators may not open the discussion of the vote. */
+    /** The error if moderators may not reopen the vote's discussion; otherwise empty. */
     default Optional<Problem> discussionRefusal(ProposalRow vote) {
         return Optional.empty();
     }

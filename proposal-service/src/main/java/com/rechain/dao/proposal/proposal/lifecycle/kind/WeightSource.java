@@ -11,7 +11,7 @@ import java.util.Optional;
 public interface WeightSource {
     boolean appliesTo(PublishingFacts space);
 
-    /** Why the draft cannot be put to a vote with these weights. */
+    /** The error if the draft cannot be put to a vote with these weights; otherwise empty. */
     Optional<Problem> refusal(ProposalRow draft, PublishingFacts space);
 
     /** The weight that the author needs to publish a proposal. */

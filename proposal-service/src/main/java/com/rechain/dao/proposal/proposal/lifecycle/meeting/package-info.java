@@ -1,4 +1,4 @@
-/** The proposals behind the votes of meetings. Only this part of meetings uses the entity. */
+/** The proposals behind the votes of meetings. No other meeting code uses the proposal entity. */
 @NullMarked
 package com.rechain.dao.proposal.proposal.lifecycle.meeting;
 

@@ -45,7 +45,7 @@ public class PublishChecks {
                 .or(() -> checkSpace(draft.spaceId(), permission.space().mostOpenProposals(), 1));
     }
 
-    /** Checks that operators of the platform allow the space {@code more} undecided proposals. */
+    /** Checks that {@code more} further undecided proposals fit the limit that operators set. */
     public Optional<Problem> checkSpace(UUID spaceId, @Nullable Integer most, int more) {
         if (most == null || proposals.countUndecided(spaceId) < most - LOCK_MARGIN) {
             return Optional.empty();

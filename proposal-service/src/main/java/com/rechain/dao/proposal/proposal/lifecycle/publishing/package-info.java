@@ -1,4 +1,4 @@
-/** Publishing a draft: the checks before it, and the freezing of its wording, rules and terms. */
+/** Publishing a draft: the checks, and the freezing of its wording, rules and space settings. */
 @NullMarked
 package com.rechain.dao.proposal.proposal.lifecycle.publishing;
 

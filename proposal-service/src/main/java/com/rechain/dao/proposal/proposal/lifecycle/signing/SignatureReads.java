@@ -25,7 +25,7 @@ public class SignatureReads {
         this.reads = reads;
     }
 
-    /** The signatures of a proposal, the first one first. */
+    /** The signatures of a proposal, oldest first. */
     List<SignatureView> of(UUID proposalId) {
         return reads.read(
                 connection -> Sql.of(READ).with(proposalId).list(connection, SignatureReads::view));

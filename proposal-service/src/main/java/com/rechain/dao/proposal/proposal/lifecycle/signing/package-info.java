@@ -1,7 +1,4 @@
-/**
- * Signing a proposal. Some spaces ask for signatures of other members before they vote on a
- * proposal.
- */
+/** Signing a proposal. Some spaces require other members' signatures before the vote. */
 @NullMarked
 package com.rechain.dao.proposal.proposal.lifecycle.signing;
 

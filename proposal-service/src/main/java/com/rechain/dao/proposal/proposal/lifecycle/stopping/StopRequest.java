@@ -16,7 +16,7 @@ public record StopRequest(
         reason = RequiredText.clean(reason);
     }
 
-    /** The rule this request breaks, if any. */
+    /** The validation error, if any. */
     Optional<FieldError> error() {
         return RequiredText.check("reason", reason);
     }

@@ -46,7 +46,7 @@ public class StopService {
 
     /**
      * Vetoes the actions of a proposal that has succeeded, before they are carried out. Only the
-     * roles in its terms may do this.
+     * veto roles in its frozen settings may do this.
      */
     @Transactional
     public LifecycleOutcome veto(UUID id, UUID callerId, @Nullable SpaceRole role, String reason) {

@@ -12,8 +12,8 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Repeats on proposal-events that a ballot was cast with the link of a mail. So
- * notification-service can confirm it without reading the event of every ballot.
+ * Relays to the topic proposal-events that a ballot was cast with a personal link, so that
+ * notification-service can confirm it without reading the events of all ballots.
  */
 @ApplicationScoped
 public class LinkBallotEventHandler implements EventHandler {

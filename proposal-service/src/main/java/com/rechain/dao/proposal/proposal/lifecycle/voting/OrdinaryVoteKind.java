@@ -25,7 +25,7 @@ import java.util.List;
 import java.util.Objects;
 
 /**
- * A vote that stands alone. After a tie or a missing majority, it publishes the runoff in the
+ * A vote outside a meeting. After a tie or a missing majority, it publishes the runoff in the
  * transaction that records the result, so a vote has at most one runoff.
  */
 @ApplicationScoped
@@ -56,8 +56,8 @@ class OrdinaryVoteKind implements VoteKind {
     }
 
     /**
-     * Publishes the runoff of the vote, if its frozen rules ask for one. The runoff has the same
-     * terms, even if the settings of the space have changed.
+     * Publishes the runoff of the vote, if its frozen rules ask for one. The runoff keeps the first
+     * vote's frozen settings, even if the space has changed them since.
      */
     @Override
     @Transactional(TxType.MANDATORY)

@@ -39,10 +39,7 @@ public class StartAnnouncer {
         this.changes = changes;
     }
 
-    /**
-     * Announces one batch of opened votes. Returns when each of them opened; empty if none was
-     * left.
-     */
+    /** Announces one batch of opened votes. Returns their opening times; empty if none was due. */
     @Transactional
     public List<Instant> announceDue() {
         Instant now = clock.instant();

@@ -22,8 +22,8 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Records in a proposal that one of its candidates has withdrawn, and passes that on to
- * notification-service, which does not read the topic of ballots.
+ * Records in a proposal that one of its candidates has withdrawn, and relays that to
+ * notification-service, which does not read the ballots topic.
  */
 @ApplicationScoped
 public class WithdrawalEventHandler implements EventHandler {
@@ -82,7 +82,7 @@ public class WithdrawalEventHandler implements EventHandler {
             throw new PoisonEventException("its choice is no option of the proposal");
         }
         if (proposal.stateAt(now) == ProposalState.ACTIVE) {
-            // Voters are told only of a withdrawal that follows the event of the start.
+            // Send the start event first: voters are notified only of withdrawals after it.
             starts.announceIfDue(proposal, now);
         }
         proposal.withdraw(choice, now);
