@@ -23,7 +23,7 @@ import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.eclipse.microprofile.openapi.annotations.responses.APIResponseSchema;
 import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 
-/** Shows the holders of a token space over HTTP. */
+/** Shows the token holders of a token space over HTTP. */
 @Path("/api/v1/spaces/{idOrSlug}/holders")
 @Tag(name = "spaces")
 @Produces(MediaType.APPLICATION_JSON)

@@ -6,7 +6,7 @@ import java.util.UUID;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.jspecify.annotations.Nullable;
 
-/** An address in the newest reading of a space's token. */
+/** A wallet address in the newest balance snapshot of a space's ERC-20 token. */
 @Schema(name = "SpaceHolder")
 record HolderView(
         @Schema(examples = Addresses.EXAMPLE) String address,

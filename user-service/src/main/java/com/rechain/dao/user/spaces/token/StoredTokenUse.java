@@ -6,7 +6,7 @@ import com.rechain.dao.user.chain.token.Token;
 import com.rechain.dao.user.chain.token.TokenUse;
 import jakarta.enterprise.context.ApplicationScoped;
 
-/** Finds the spaces of a token on the primary. */
+/** Checks on the primary whether any space uses an ERC-20 token. */
 @ApplicationScoped
 class StoredTokenUse implements TokenUse {
     private static final String SPACE =

@@ -29,7 +29,7 @@ import java.util.Optional;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
-/** Checks whether a token space can hold a vote, and weighs authors by their newest balances. */
+/** Checks whether a token space can hold a vote, and computes authors' weights from balances. */
 @ApplicationScoped
 class TokenPublishing implements PublishingWeights, ForTokenSpaces {
     private final Chains chains;

@@ -26,7 +26,7 @@ import java.util.function.Predicate;
 /** Checks the settings of a token space against its ERC-20 token and the newest balances. */
 @ApplicationScoped
 class TokenSettingsPolicy implements SettingsPolicy, ForTokenSpaces {
-    // Anyone can join with a new wallet, and each vote costs calls to the chain's nodes.
+    // Not 0, as anyone can join with a new wallet and each vote costs RPC calls.
     private static final String DEFAULT_THRESHOLD = "1";
 
     private final Listings listings;
@@ -116,7 +116,7 @@ class TokenSettingsPolicy implements SettingsPolicy, ForTokenSpaces {
                 : Optional.empty();
     }
 
-    /** Any token holder or delegate can become a member. Higher roles need no weight. */
+    /** Any token holder or delegate can join and publish. Higher roles need no weight. */
     @Override
     public boolean hasAuthor(Settings settings, SpaceRole role, Predicate<BigInteger> hasMember) {
         if (role != SpaceRole.MEMBER) {

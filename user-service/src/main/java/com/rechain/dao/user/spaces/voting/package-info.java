@@ -1,4 +1,4 @@
-/** Who may vote and publish in a space: electorates, delegations and publishing checks. */
+/** Voting and publishing rights in a space: electorates, delegations and publishing checks. */
 @NullMarked
 package com.rechain.dao.user.spaces.voting;
 

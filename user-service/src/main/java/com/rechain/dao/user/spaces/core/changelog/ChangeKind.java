@@ -9,11 +9,11 @@ public enum ChangeKind {
     RULES,
     VISIBILITY,
     JOINING,
-    /** An invitation was replaced by one to another address. The values are their ids. */
+    /** An invitation was replaced by one to another email address. Values: their ids. */
     INVITATION,
     /**
-     * A member without an address: ADDED, FROM_INVITATION, RENAMED, READDRESSED, ERASED, INVITED,
-     * TAKEN_OVER or MOVED.
+     * A change to a member without an email address. Values: ADDED, FROM_INVITATION, RENAMED,
+     * READDRESSED, ERASED, INVITED, TAKEN_OVER or MOVED.
      */
     ADDRESSLESS,
     /** The code of a member's letter: PRINTED or REPRINTED. */

@@ -30,7 +30,7 @@ public class ChangeLog {
         this.primary = primary;
     }
 
-    /** Who makes a change, a person or a proposal, and when. */
+    /** The person or proposal that makes a change, and the time of the change. */
     public record Author(@Nullable UUID userId, @Nullable UUID proposalId, Instant at) {
         public static Author person(UUID id, Instant at) {
             return new Author(id, null, at);

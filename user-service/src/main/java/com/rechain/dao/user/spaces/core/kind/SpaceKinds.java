@@ -14,7 +14,7 @@ public class SpaceKinds {
         this.policies = policies;
     }
 
-    /** Chooses by the optional field {@code token} of a space, its settings or a request. */
+    /** Chooses the kind by the optional ERC-20 token of a space, its settings or a request. */
     public static SpaceKind of(@Nullable Record token) {
         return of(token != null);
     }

@@ -7,15 +7,13 @@ import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * How many members a space may still add without a recount. Counting is slow in a large space, and
- * each new member would have to wait for it.
- *
- * <p>After counting, this process may give away a small share of the free places for a minute.
- * Others do the same, so the shares of all must be less than what is free. Near the limit there is
- * no share left, and the members are counted each time.
+ * Lets this process add members to a large space without counting them each time, which is slow.
+ * <p>After a count, the process reserves a small share of the free slots for one minute. Other
+ * processes do the same, so all shares together must stay below the number of free slots. Near the
+ * limit the share is zero, and every join counts the members.
  */
 final class MemberQuota {
-    /** More than there are processes. */
+    /** A share is 1/SHARES of the free slots. Must exceed the number of processes. */
     private static final int SHARES = 100;
 
     private static final Duration VALID = Duration.ofMinutes(1);
@@ -26,13 +24,12 @@ final class MemberQuota {
     private final Map<UUID, Share> shares = new ConcurrentHashMap<>();
 
     /**
-     * The free places that this process may give away.
-     *
-     * @param most the limit that they were computed with
+     * The free slots that this process may use.
+     * @param most the member limit that the share was computed from
      */
     private record Share(int most, int places, Instant until) {}
 
-    /** Takes a place; returns false if the members must be counted. */
+    /** Uses one reserved slot; returns false if the members must be counted. */
     boolean take(UUID spaceId, int most, Instant now) {
         Share left =
                 shares.computeIfPresent(
@@ -46,7 +43,7 @@ final class MemberQuota {
         return left != null;
     }
 
-    /** Notes how many members there are, before one more joins. */
+    /** Reserves a new share from a count taken just before one more member joins. */
     void counted(UUID spaceId, int most, int members, Instant now) {
         int places = (most - members) / SHARES;
         if (members >= LARGE && places > 0) {

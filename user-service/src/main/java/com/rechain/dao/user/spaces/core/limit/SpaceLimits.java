@@ -19,8 +19,8 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Refuses what a closed space or one at its limits may not do. The refusals are exceptions, so that
- * they also undo what the current transaction has written before. Reads the primary.
+ * Rejects requests if a space is closed or has reached a limit. It throws, so that the current
+ * transaction rolls back its earlier writes. Reads the primary.
  */
 @ApplicationScoped
 public class SpaceLimits {
@@ -49,12 +49,12 @@ public class SpaceLimits {
         this.clock = clock;
     }
 
-    /** What operators allow the space now; empty if there is no such space. */
+    /** Returns the limits and closed state of a space; empty if it does not exist. */
     public Optional<SpaceTerms> find(UUID spaceId) {
         return primary.call(c -> Sql.of(TERMS).with(spaceId).first(c, this::terms));
     }
 
-    /** The limits of spaces for which operators have set no other ones. */
+    /** The limits that apply unless operators override them for a space. */
     public Limits defaults() {
         return new Limits(
                 defaults.members(), defaults.openProposals(), defaults.invitationsPerDay());
@@ -117,7 +117,7 @@ public class SpaceLimits {
         return count(Sql.of(INVITATIONS).with(spaceId, clock.instant().minus(DAY)));
     }
 
-    /** The problem of a request that a closed space refuses. */
+    /** The error response for a request to a closed space. */
     static Problem closed(String reason) {
         return UserProblem.SPACE_CLOSED
                 .with("An operator of the platform has closed this space: " + reason)

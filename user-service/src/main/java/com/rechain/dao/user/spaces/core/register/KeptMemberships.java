@@ -15,11 +15,11 @@ import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 
-/** Finds and releases kept memberships, on the primary. */
+/** Finds and releases memberships reserved for an email address. Uses the primary. */
 @ApplicationScoped
 public class KeptMemberships {
 
-    /** The condition that the invitation {@code i} keeps a membership for its address. */
+    /** SQL condition: invitation {@code i} reserves a membership for its email address. */
     public static final String IS_KEEPING =
             """
             (i.state = 'ACCEPTED' AND i.end_reason IS NULL AND EXISTS (
@@ -52,7 +52,7 @@ public class KeptMemberships {
         return find(" AND i.answered_by = ?", memberId).stream().findFirst();
     }
 
-    /** Those of one space that are kept for these mailboxes. */
+    /** Finds the memberships in a space that are reserved for these mailboxes. */
     public List<KeptMembership> forMailboxes(UUID spaceId, Collection<String> mailboxes) {
         return BulkCalls.of(
                         mailboxes,
@@ -62,7 +62,7 @@ public class KeptMemberships {
                 .toList();
     }
 
-    /** Those that are kept for the address that an account has confirmed, sorted by space. */
+    /** Finds the memberships reserved for an account's confirmed email, sorted by space. */
     public List<KeptMembership> forAccount(UUID accountId) {
         return accounts.findActive(accountId)
                 .flatMap(AccountView::confirmedMailbox)
@@ -70,14 +70,14 @@ public class KeptMemberships {
                 .orElse(List.of());
     }
 
-    /** The same in one space. */
+    /** Finds the membership in one space reserved for an account's confirmed email. */
     public Optional<KeptMembership> forAccount(UUID spaceId, UUID accountId) {
         return forAccount(accountId).stream()
                 .filter(kept -> kept.spaceId().equals(spaceId))
                 .findFirst();
     }
 
-    /** Keeps a membership for its address no longer, and ends the links that were mailed there. */
+    /** Ends the reservation and revokes the links that were mailed to its address. */
     @Transactional(TxType.MANDATORY)
     public void release(UUID memberId) {
         ofMember(memberId)

@@ -36,20 +36,20 @@ public record MemberDetails(
 
     public static final MemberDetails NONE = new MemberDetails(null, null);
 
-    /** Normalizes both, and drops empty lines. Lines beyond the fifth are joined to that one. */
+    /** Normalizes both fields and drops empty lines. Extra lines are joined to the fifth. */
     public MemberDetails {
         number = number == null ? null : WrittenText.cleanLine(number);
         postalAddress = postalAddress == null ? null : lines(postalAddress);
     }
 
-    /** What is stored after this change to {@code before}. */
+    /** Applies this update to {@code before} and returns the details to store. */
     public MemberDetails over(MemberDetails before) {
         return new MemberDetails(
                 orNull(number == null ? before.number : number),
                 orNull(postalAddress == null ? before.postalAddress : postalAddress));
     }
 
-    /** The first rule that a value breaks, for values that have not come in a request's body. */
+    /** Returns the first validation error. For values that are not in a request body. */
     public Optional<FieldError> flaw() {
         return TextRule.line(0, MAX_NUMBER)
                 .check("number", Objects.toString(number, ""))

@@ -18,8 +18,8 @@ import java.util.UUID;
 import java.util.stream.Gatherers;
 
 /**
- * Stores and reads member numbers and postal addresses on the primary, 1,000 people with one
- * statement. A person is named by the id of a member's account, or by the id of an invitation.
+ * Stores and reads member numbers and postal addresses on the primary, in batches of 1,000. A
+ * person is identified by an account id or an invitation id.
  */
 @ApplicationScoped
 public class RegisterDetails {
@@ -37,7 +37,7 @@ public class RegisterDetails {
         this.primary = primary;
     }
 
-    /** The details of those of the people who have any. */
+    /** Returns the details by person id. People without details are left out. */
     public Map<UUID, MemberDetails> of(UUID spaceId, Collection<UUID> people) {
         Map<UUID, MemberDetails> found = new HashMap<>();
         for (List<UUID> some : batches(people)) {
@@ -57,8 +57,7 @@ public class RegisterDetails {
     /**
      * Applies changes. The caller has checked that the people belong to the space, and that no
      * change has a {@link MemberDetails#flaw}.
-     *
-     * @return how many people have other details now
+     * @return the number of people whose details changed
      */
     @Transactional(TxType.MANDATORY)
     public int store(UUID spaceId, Map<UUID, MemberDetails> changes) {
@@ -82,7 +81,7 @@ public class RegisterDetails {
         return written.size() + emptied.size();
     }
 
-    /** Gives the details of invitations or of a member to the id that stands for the person now. */
+    /** Moves the details stored under invitation or member ids to the person's new id. */
     @Transactional(TxType.MANDATORY)
     public void pass(List<UUID> from, UUID to) {
         Sql select =

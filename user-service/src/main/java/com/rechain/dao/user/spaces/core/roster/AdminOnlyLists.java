@@ -14,7 +14,7 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Function;
 
-/** Answers with lists of a space that only its owners and admins may see. */
+/** Serves the lists of a space that only its owners and admins may see. */
 @ApplicationScoped
 public class AdminOnlyLists {
     private final SpaceReads spaces;
@@ -27,7 +27,7 @@ public class AdminOnlyLists {
         this.caller = caller;
     }
 
-    /** The page that {@code list} reads for the id of the space, if the caller may see it. */
+    /** Responds with the result of {@code list} for the space id, or 403 for non-admins. */
     public Response answer(String idOrSlug, Function<UUID, ?> list) {
         UUID me = caller.require().userId();
         SpaceView space = spaces.require(idOrSlug, Optional.of(me));

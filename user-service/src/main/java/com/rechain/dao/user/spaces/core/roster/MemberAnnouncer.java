@@ -15,10 +15,7 @@ import java.util.Set;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Notifies all instances of the memberships that a transaction has changed, before the response is
- * sent.
- */
+/** After a commit, notifies all instances of changed memberships before the response is sent. */
 @ApplicationScoped
 class MemberAnnouncer implements MemberChangeQuery {
     private static final String CHANGED =

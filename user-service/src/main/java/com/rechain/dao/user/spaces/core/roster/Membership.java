@@ -32,7 +32,7 @@ public record Membership(
         return ended(MembershipState.LEFT);
     }
 
-    /** The same person, who is not a member any more for the reason that {@code next} names. */
+    /** Returns a copy that has ended with state {@code next}. */
     public Membership ended(MembershipState next) {
         return new Membership(spaceId, accountId, role, next, joinedAt);
     }

@@ -10,9 +10,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * The event that a member's role, weight or state has changed. Its key is the space, so that the
  * events of a space stay in order.
- *
  * @param joined whether this change made the account a member, other than by founding the space
- * @param before null unless a person or a proposal has changed a member who stays one
+ * @param before the previous values; null for joins, departures and changes of decimals
  */
 public record MembershipChanged(
         UUID spaceId,
@@ -26,8 +25,7 @@ public record MembershipChanged(
     public static final String TYPE = "membership.changed.v1";
 
     /**
-     * What the member had before.
-     *
+     * The member's role and weight before the change.
      * @param changedBy null if a proposal made the change
      */
     public record Before(

@@ -13,8 +13,8 @@ public enum MembershipState {
     BANNED;
 
     /**
-     * The state in the database, from the columns {@code state} and {@code exclusion}. Earlier
-     * versions know and write the first one only.
+     * Combines the columns {@code state} and {@code exclusion}. Older releases read and write only
+     * {@code state}.
      */
     public static MembershipState of(String state, @Nullable String exclusion) {
         return exclusion == null || state.equals(ACTIVE.name())
@@ -23,8 +23,8 @@ public enum MembershipState {
     }
 
     /**
-     * The state that events tell, and the column {@code state}: other services only need to know
-     * who is a member.
+     * The value for events and the {@code state} column: only ACTIVE or LEFT, because other
+     * services only need to know who is a member.
      */
     MembershipState announced() {
         return this == ACTIVE ? ACTIVE : LEFT;

@@ -19,13 +19,13 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tells who belongs to a space, and makes people members. It decides the weight of those who come
- * back, so that a weight is never won by leaving and joining again. Reads the primary; callers that
- * decide by what they read hold the lock of the space's roster.
+ * Looks up, admits and excludes the members of a space. It sets the weight of returning members so
+ * that leaving and rejoining never gains weight. Reads the primary; callers that act on a result
+ * must hold the roster lock.
  */
 @ApplicationScoped
 public class Roster {
-    // Leaving sets every weight to 0, so the entries for leaving do not tell what a member had.
+    // Skips LEFT checkpoints: they are always 0 and hide the member's earlier weight.
     private static final String LAST_OWN_WEIGHT =
             """
             SELECT weight FROM weight_checkpoint
@@ -68,12 +68,11 @@ public class Roster {
     }
 
     /**
-     * Makes an account a member that is not one now.
-     *
-     * @param weight null for the weight that the space gives: 1, or 0 if people join it without
-     *     weight, and for those who had 0 before or were removed
-     * @throws ProblemException if the space is closed or has as many members as it can have, or if
-     *     it keeps a membership for the account's address
+     * Admits an account that is not currently a member.
+     * @param weight null for the default: 1, or 0 if people join this space without weight, or if
+     * the account was removed or had weight 0 before
+     * @throws ProblemException if the space is closed or full, or if it has reserved a membership
+     * for the account's email address
      */
     @Transactional(TxType.MANDATORY)
     public MemberView admit(
@@ -86,7 +85,7 @@ public class Roster {
         return admitNew(spaceId, accountId, role, weight, reason);
     }
 
-    /** Like {@link #admit}, for an account that has no address. */
+    /** Like {@link #admit}, for an account that has no email address. */
     @Transactional(TxType.MANDATORY)
     public MemberView admitNew(
             UUID spaceId, UUID accountId, SpaceRole role, @Nullable Weight weight, Reason reason) {
@@ -102,10 +101,7 @@ public class Roster {
                         new IllegalStateException("the member that was just written is missing"));
     }
 
-    /**
-     * Ends a membership, or keeps out an account that is not a member. Other services learn only of
-     * the end of a membership.
-     */
+    /** Ends a membership and publishes an event, or blocks a non-member without an event. */
     @Transactional(TxType.MANDATORY)
     public void exclude(UUID spaceId, UUID accountId, MembershipState next, Reason reason) {
         Membership before = memberships.find(spaceId, accountId).orElse(null);

@@ -75,14 +75,14 @@ public class RosterChanges {
         if (reason.source() != WeightSource.FOUNDED) {
             log.added(member, weight, reason);
         }
-        // A weight of 0 after a return is recorded too: it decides the weight after the next one.
+        // Record a returning member's weight even if 0: the next return depends on it.
         if (former != null || differs(member, weight, reason)) {
             append(member, weight, reason);
         }
         announce(member, weight, reason, reason.source() != WeightSource.FOUNDED, null);
     }
 
-    /** Changes a member's row, and the weight if it is another one. */
+    /** Updates a member's row, and the weight if it differs. */
     public void change(Membership membership, Weight weight, Reason reason) {
         Membership before =
                 memberships.find(membership.spaceId(), membership.accountId()).orElseThrow();
@@ -110,7 +110,7 @@ public class RosterChanges {
                 member.role(), weight, decimals, reason.author().userId());
     }
 
-    /** Writes the row of a member, and ends what the old or the new row does not allow. */
+    /** Writes a member's row. The listener revokes what the old or new row does not allow. */
     void store(@Nullable Membership before, Membership after, Instant now) {
         announcer.changed(before, after);
         if (before == null) {

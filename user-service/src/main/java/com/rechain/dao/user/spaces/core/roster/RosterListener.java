@@ -6,7 +6,7 @@ import java.util.UUID;
 public interface RosterListener {
     /**
      * Runs after each change of a role or state, in its transaction. It also runs before the
-     * change, so that the change revives nothing that an earlier version has left behind.
+     * change, so that the change cannot reactivate stale data left by an older release.
      */
     void review(UUID spaceId, UUID accountId);
 }

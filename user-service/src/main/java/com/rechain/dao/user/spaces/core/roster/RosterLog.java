@@ -17,8 +17,8 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Records who gave a member a role or a weight: in the change log of the space, and roles in the
- * audit log of the operators too. Joining and leaving by one's own will are not recorded.
+ * Records who gave a member a role or a weight in the space's change log. Role changes also go to
+ * the operators' audit log. Voluntary joins and leaves are not recorded.
  */
 @ApplicationScoped
 class RosterLog {
@@ -32,7 +32,7 @@ class RosterLog {
         this.primary = primary;
     }
 
-    /** Records what a new member gets beyond what everyone gets. */
+    /** Records a new member's role and weight if they differ from the defaults. */
     void added(Membership member, Weight weight, Reason reason) {
         if (member.role() != SpaceRole.MEMBER) {
             role(null, member, reason);

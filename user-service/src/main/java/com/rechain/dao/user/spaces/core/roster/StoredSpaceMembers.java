@@ -14,8 +14,8 @@ import java.time.Instant;
 import java.util.UUID;
 
 /**
- * Makes the founder of a space its first owner, and tells from the stored memberships what an
- * account may do with a space.
+ * Makes the founder of a space its first owner, and derives an account's permissions from its
+ * stored membership.
  */
 @ApplicationScoped
 class StoredSpaceMembers implements SpaceMembers {

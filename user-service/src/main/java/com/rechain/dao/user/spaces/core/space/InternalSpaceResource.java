@@ -19,7 +19,7 @@ import java.util.UUID;
 import org.eclipse.microprofile.openapi.annotations.Operation;
 import org.jspecify.annotations.Nullable;
 
-/** Tells other services how a space is at this moment, read from the primary. */
+/** Serves the current state of a space to other services, from the primary. */
 @Path("/internal/v1/spaces/{spaceId}")
 @InternalOnly
 @Produces(MediaType.APPLICATION_JSON)
@@ -32,12 +32,11 @@ public class InternalSpaceResource {
     }
 
     /**
-     * What other services need to know of a space.
-     *
+     * The fields of a space that other services need.
      * @param closedReason why the space is closed; null if it is open
      * @param logo the key of a picture; null if there is none
      * @param cover the key of a picture; null if there is none
-     * @param updatedAt since when it is so, as in the events about it
+     * @param updatedAt the time of the last change, as in the space's events
      */
     public record SpaceSummary(
             UUID id,

@@ -70,10 +70,7 @@ public class SpaceService {
         this.kinds = kinds;
     }
 
-    /**
-     * Creates a space with its founder as owner. If two requests want the same slug, the database
-     * decides.
-     */
+    /** Creates a space with its founder as owner. A unique index settles races for a slug. */
     public SpaceCreateOutcome create(NewSpace values, UUID founder) {
         try {
             return new SpaceCreateOutcome.Created(
@@ -112,7 +109,7 @@ public class SpaceService {
         WeightScale before = space.view().scale();
         WeightScale after = change.applyTo(before);
         if (!after.equals(before)) {
-            // A change that came first makes the version of the space stale, which rolls this back.
+            // After a concurrent change, the version check fails and rolls this back.
             weights.change(space.view().id(), before, after, editor);
         }
         return applyChange(space, change, editor);

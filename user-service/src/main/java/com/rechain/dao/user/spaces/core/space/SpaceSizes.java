@@ -73,7 +73,7 @@ public class SpaceSizes {
         primary.call(Sql.of(DUE).with(clock.instant())::ids).forEach(this::count);
     }
 
-    /** Counts an existing space. The next count follows after a tenth of its age. */
+    /** Stores the member counts of a space. Recounts after a tenth of its age, 6 h at most. */
     public void count(UUID spaceId) {
         primary.call(connection -> store(connection, spaceId, clock.instant()));
     }

@@ -5,7 +5,7 @@ import java.time.Instant;
 import java.util.UUID;
 
 /**
- * Keeps the weights of a space in step with its decimals. It is an interface because the package
+ * Converts the weights of a space when its decimals change. It is an interface because the package
  * that implements it depends on this one.
  */
 public interface SpaceWeights {
@@ -13,8 +13,7 @@ public interface SpaceWeights {
     void open(UUID spaceId, WeightScale scale, Instant now);
 
     /**
-     * Converts all weights of a space in the current transaction, so that every amount stays.
-     *
+     * Converts all weights of a space in the current transaction, preserving their amounts.
      * @throws ProblemException with the cause, if that is not possible
      */
     void change(UUID spaceId, WeightScale from, WeightScale to, UUID editor);

@@ -18,7 +18,7 @@ import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.eclipse.microprofile.openapi.annotations.responses.APIResponseSchema;
 import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 
-/** Lists over HTTP the templates for new spaces. */
+/** Lists the templates for new spaces over HTTP. */
 @Path("/api/v1/space-templates")
 @Tag(name = "spaces")
 @Produces(MediaType.APPLICATION_JSON)

@@ -12,9 +12,8 @@ import java.util.Map;
 public record TemplateTerms(Joining joining, Quorum quorum, int days, Delegating delegating) {
     /**
      * How much participation a vote needs.
-     *
-     * @param members whether members are counted; otherwise weight
-     * @param percent of all of them, at least 1
+     * @param members true to count members, false to count weight
+     * @param percent the required share of all members or all weight, at least 1
      */
     public record Quorum(boolean members, int percent) {
         public Quorum {
@@ -32,7 +31,7 @@ public record TemplateTerms(Joining joining, Quorum quorum, int days, Delegating
         }
     }
 
-    /** How far members can pass on their weight. */
+    /** How many times a member's weight can be delegated onward. */
     public enum Delegating {
         NEVER(0),
         ONCE(1),
@@ -50,14 +49,13 @@ public record TemplateTerms(Joining joining, Quorum quorum, int days, Delegating
         return Duration.ofDays(days);
     }
 
-    /** The voting rules in the form in which settings have them. */
+    /** The voting rules as a JSON map, in the format of the space settings. */
     public Map<String, Object> rules() {
         return rules(false);
     }
 
     /**
-     * The same with a choice for quorums of members.
-     *
+     * The voting rules, with an option for quorums that count members.
      * @param countRepresented whether such a quorum counts members whose weight a delegate has cast
      */
     public Map<String, Object> rules(boolean countRepresented) {

@@ -6,7 +6,7 @@ import java.util.Map;
 import java.util.function.Predicate;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
 
-/** A template as it is shown to people who found a space. */
+/** A template as it is shown to people who create a space. */
 @Schema(name = "SpaceTemplateView")
 record TemplateView(
         @Schema(description = "Send it as template when you create a space.") SpaceTemplate id,
@@ -30,7 +30,7 @@ record TemplateView(
         TIME_ZONE
     }
 
-    /** A choice of a template in a sentence for people. */
+    /** One setting of a template, explained in a sentence. */
     @Schema(name = "SpaceTemplateChoice")
     record Choice(
             Topic about,

@@ -7,7 +7,7 @@ import java.sql.SQLException;
 import java.time.Instant;
 import java.util.UUID;
 
-/** The decimals and the unit that the weights of a space have now, and had at any instant. */
+/** Reads and writes a space's current and past weight scales (decimals and unit). */
 public final class WeightScaleRows {
     private static final String CURRENT =
             "SELECT weight_decimals, weight_unit FROM space WHERE id = ?";
@@ -27,14 +27,14 @@ public final class WeightScaleRows {
     }
 
     /**
-     * The present scale, which cannot change until the transaction ends. For callers that write
-     * weights without the lock of the roster.
+     * Reads the current scale with a shared lock that lasts until the transaction ends. For callers
+     * that write weights without the roster lock.
      */
     public static WeightScale hold(Connection connection, UUID spaceId) throws SQLException {
         return read(connection, CURRENT + " LOCK IN SHARE MODE", spaceId);
     }
 
-    /** The present scale, once all transactions that {@link #hold} it have ended. */
+    /** Reads the current scale with an exclusive lock; waits for callers of {@link #hold}. */
     public static WeightScale lock(Connection connection, UUID spaceId) throws SQLException {
         return read(connection, CURRENT + " FOR UPDATE", spaceId);
     }

@@ -41,7 +41,7 @@ class ChangeReads {
         this.reads = reads;
     }
 
-    /** Which entries are wanted; null stands for all. */
+    /** Selects entries. A null field matches all. */
     record Filter(UUID spaceId, @Nullable ChangeKind kind, @Nullable UUID userId) {}
 
     /** A page of the entries, newest first. */
@@ -85,7 +85,7 @@ class ChangeReads {
                         : null);
     }
 
-    /** Version 0 has no row. */
+    /** Null stands for version 0, the default settings, which has no row. */
     private static Settings settings(@Nullable String content) {
         return content == null ? Settings.DEFAULT : CanonicalSettings.parse(content);
     }

@@ -23,7 +23,7 @@ import org.eclipse.microprofile.openapi.annotations.responses.APIResponseSchema;
 import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 import org.jspecify.annotations.Nullable;
 
-/** The HTTP route to the change log of a space, for everyone who sees its members. */
+/** Serves the change log of a space to everyone who may see its members. */
 @Path("/api/v1/spaces")
 @Tag(name = "spaces")
 @Produces(MediaType.APPLICATION_JSON)

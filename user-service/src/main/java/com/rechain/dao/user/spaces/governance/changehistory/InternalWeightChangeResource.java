@@ -20,7 +20,7 @@ import java.util.UUID;
 import org.eclipse.microprofile.openapi.annotations.Operation;
 import org.jspecify.annotations.Nullable;
 
-/** Tells voting-service which weights were changed in a period, for auditors. */
+/** Serves the weight changes of a period to voting-service, for auditors. */
 @Path("/internal/v1/spaces/{spaceId}/weight-changes")
 @InternalOnly
 @Produces(MediaType.APPLICATION_JSON)
@@ -35,8 +35,8 @@ public class InternalWeightChangeResource {
     }
 
     /**
-     * The changes from {@code from} to before {@code until}, newest first. No cursor leads out of
-     * these.
+     * Lists the changes from {@code from} (inclusive) to {@code until} (exclusive), newest first. A
+     * cursor cannot reach outside that period.
      */
     @GET
     @Operation(hidden = true)

@@ -24,9 +24,9 @@ import java.util.Optional;
 import java.util.UUID;
 
 /**
- * Carries out the actions of proposals, each of them once. A row for each execution commits
- * together with its effect, under the lock of the space's roster. If the request is repeated, the
- * row is found.
+ * Executes the actions of proposals idempotently. Each execution stores a row in the same
+ * transaction as its effect, under the roster lock. A repeated request finds that row and gets the
+ * stored result.
  */
 @ApplicationScoped
 public class ExecutionService {
@@ -98,7 +98,7 @@ public class ExecutionService {
         };
     }
 
-    /** The decimals of the space may have changed since the proposal was published. */
+    /** Rescales amounts first, as the decimals may have changed since publication. */
     private ExecutionOutcome changeSettings(
             UUID spaceId, ExecutionRequest request, ObjectNode changes) {
         int from = Objects.requireNonNullElse(request.weightDecimals(), 0);

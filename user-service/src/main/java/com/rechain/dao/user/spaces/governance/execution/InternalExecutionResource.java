@@ -29,7 +29,7 @@ public class InternalExecutionResource {
         this.executions = executions;
     }
 
-    /** What was done, in a sentence for people. */
+    /** A human-readable sentence that says what was done. */
     public record ExecutionResult(String result) {}
 
     @PUT

@@ -13,11 +13,11 @@ final class InvitationWeightRows {
     private static final String PENDING =
             "SELECT DISTINCT weight FROM invitation WHERE space_id = ? AND state = 'PENDING' AND weight > 0";
 
-    // An invitation that was answered or withdrawn gives nothing any more. It loses a weight that
-    // does not fit, so that it neither shows a wrong one nor blocks the change for ever.
+    // An answered or withdrawn invitation grants nothing. If its weight does not fit, it is set to
+    // NULL, so that it neither shows a wrong value nor blocks the change.
     private static final String MULTIPLY =
             "UPDATE invitation SET weight = IF(weight < ?, weight * ?, NULL) WHERE space_id = ? AND weight > 0";
-    // DIV is limited to 64 bits.
+    // Uses {@code /} because DIV is limited to 64 bits.
     private static final String DIVIDE =
             "UPDATE invitation SET weight = IF(MOD(weight, ?) = 0, weight / ?, NULL) WHERE space_id = ? AND weight > 0";
 

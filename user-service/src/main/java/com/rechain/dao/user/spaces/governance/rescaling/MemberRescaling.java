@@ -50,7 +50,7 @@ class MemberRescaling {
 
     private record Converted(Checkpoint checkpoint, SpaceRole role) {}
 
-    /** Announces the new weights, and returns them for the ledger. Each keeps its source. */
+    /** Publishes the new weights as events and returns their checkpoints. Sources are kept. */
     List<Checkpoint> convert(Rescaling rescaling) {
         List<Checkpoint> checkpoints = new ArrayList<>();
         List<Converted> page;

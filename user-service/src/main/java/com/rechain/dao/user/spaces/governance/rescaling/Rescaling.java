@@ -16,10 +16,9 @@ record Rescaling(UUID spaceId, WeightScale from, int to, Instant effectiveAt) {
     }
 
     /**
-     * The refusal because of one weight.
-     *
-     * @param holder where the weight is, for programs
-     * @param subject the same for people, as the subject of a sentence
+     * Builds the error for a weight that does not fit the new decimals.
+     * @param holder a machine-readable location of the weight: member, invitation or settings
+     * @param subject a description of the weight, as the subject of the error message
      */
     ProblemException refusal(String holder, String subject) {
         boolean lowers = to < from.decimals();

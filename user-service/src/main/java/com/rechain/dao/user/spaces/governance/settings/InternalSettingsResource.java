@@ -20,8 +20,8 @@ import java.util.UUID;
 import org.eclipse.microprofile.openapi.annotations.Operation;
 
 /**
- * Tells other services the current settings of a space, read from the primary. During an upgrade,
- * instances of proposal-service from the version before ask here.
+ * Serves the current settings of a space to other services, from the primary. During an upgrade,
+ * instances of the previous proposal-service release call it.
  */
 @Path("/internal/v1/spaces/{spaceId}/settings")
 @InternalOnly

@@ -4,7 +4,7 @@ import com.rechain.dao.platform.problem.Problem;
 
 /** The result of changing settings. */
 public sealed interface SettingsOutcome {
-    /** These are the settings now. */
+    /** The settings after the change. */
     record Set(SettingsView settings) implements SettingsOutcome {}
 
     /** The settings have changed since the caller read them. */
@@ -16,10 +16,10 @@ public sealed interface SettingsOutcome {
     /** Only a proposal can change these settings. */
     record OnlyByProposal() implements SettingsOutcome {}
 
-    /** The result of the change is not valid; {@code why} tells people the reason. */
+    /** The changed settings are not valid; {@code why} is a human-readable reason. */
     record Invalid(String why) implements SettingsOutcome {}
 
-    /** The space would lock itself out, or the rules are not valid for a vote. */
+    /** No member could publish a proposal any more, or the voting rules are not valid. */
     record Refused(Problem problem) implements SettingsOutcome {}
 
     /** There is no such space, or the caller may not see it. */

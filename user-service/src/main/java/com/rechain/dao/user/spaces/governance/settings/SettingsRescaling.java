@@ -25,8 +25,7 @@ public class SettingsRescaling {
     }
 
     /**
-     * Adds a version if the settings have amounts. Needs the lock of the roster.
-     *
+     * Adds a converted version if the settings have amounts. Needs the roster lock.
      * @return the field that the new decimals cannot hold; empty if all fit
      */
     public Optional<String> convert(UUID spaceId, int from, int to, UUID editor, Instant now) {

@@ -84,7 +84,7 @@ public class SettingsService {
                 .map(space -> primary.call(c -> SettingsRows.latest(c, space.id())));
     }
 
-    /** Sets {@code wanted}, if {@code editor} may and {@code ifMatch} names the current version. */
+    /** Stores {@code wanted} if the editor is allowed to and {@code ifMatch} is current. */
     @Transactional
     public SettingsOutcome set(SpaceKey key, UUID editor, String ifMatch, Settings wanted) {
         SpaceView space = spaces.findVisible(key, editor).orElse(null);
@@ -115,7 +115,7 @@ public class SettingsService {
                 : patched(present, changes, _ -> new SettingsOutcome.Set(present));
     }
 
-    /** Applies the merge patch {@code changes}, which a proposal has decided. */
+    /** Applies the merge patch {@code changes} of a proposal that has passed. */
     @Transactional
     public SettingsOutcome decide(UUID spaceId, UUID proposalId, ObjectNode changes) {
         Instant now = ledger.lock(spaceId).orElse(null);

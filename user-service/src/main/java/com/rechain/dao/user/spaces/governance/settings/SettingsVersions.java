@@ -26,10 +26,7 @@ class SettingsVersions {
         this.invalidations = invalidations;
     }
 
-    /**
-     * Stores {@code wanted} as the version after {@code present}. Either a person or a proposal has
-     * set it.
-     */
+    /** Stores {@code wanted} as the next version. Its author is a person or a proposal. */
     @Transactional(TxType.MANDATORY)
     SettingsView add(
             SettingsView present,

@@ -7,9 +7,7 @@ import jakarta.validation.constraints.NotNull;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The name and the shared address of a member without an address, as admins read and correct them.
- */
+/** The name and shared email address of a member without their own, as admins edit them. */
 public record AddresslessDetails(
         @Schema(examples = "Eva Lind", maxLength = 100) @NotNull @PlainText(min = 1, max = 100)
                 String name,
@@ -26,7 +24,7 @@ public record AddresslessDetails(
                 @Nullable Boolean ownAddress) {
 
     /** Normalizes the name. */
-    @SuppressWarnings("NullAway") // A missing name is refused by the validation, which comes later.
+    @SuppressWarnings("NullAway") // Validation runs later and rejects a missing name.
     public AddresslessDetails {
         name = name == null ? null : WrittenText.cleanLine(name);
     }

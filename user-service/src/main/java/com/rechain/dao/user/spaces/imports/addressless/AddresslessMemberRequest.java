@@ -10,7 +10,7 @@ import jakarta.validation.constraints.Pattern;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.jspecify.annotations.Nullable;
 
-/** The body of a request that adds a member without an address. */
+/** The body of a request that adds a member without an email address. */
 public record AddresslessMemberRequest(
         @Schema(examples = "Finn Berg", maxLength = 100) @NotNull @PlainText(min = 1, max = 100)
                 String name,
@@ -33,7 +33,7 @@ public record AddresslessMemberRequest(
                 @Nullable String locale) {
 
     /** Normalizes the name. */
-    @SuppressWarnings("NullAway") // A missing name is refused by the validation, which comes later.
+    @SuppressWarnings("NullAway") // Validation runs later and rejects a missing name.
     public AddresslessMemberRequest {
         name = name == null ? null : WrittenText.cleanLine(name);
     }

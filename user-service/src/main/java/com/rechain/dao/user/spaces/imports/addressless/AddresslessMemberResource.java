@@ -30,7 +30,7 @@ import org.eclipse.microprofile.openapi.annotations.responses.APIResponseSchema;
 import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 import org.jspecify.annotations.Nullable;
 
-/** Keeps the members without an address over HTTP. */
+/** Manages the members without an email address over HTTP. */
 @Path("/api/v1/spaces/{idOrSlug}/addressless-members")
 @Tag(name = "spaces")
 @Authenticated

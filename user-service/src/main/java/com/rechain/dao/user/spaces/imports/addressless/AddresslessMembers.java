@@ -33,17 +33,17 @@ import java.util.UUID;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/** Adds, corrects and erases members without an address. Each change is in the log of the space. */
+/** Adds, corrects and erases members without an email address, and logs each change. */
 @ApplicationScoped
 public class AddresslessMembers {
 
-    /** So many members can share one address. The limit keeps a space from flooding a mailbox. */
+    /** The maximum number of members per shared email address, to prevent mail floods. */
     static final int MAX_SHARING = 10;
 
     static final String TOO_MANY_SHARING =
             "must not be an address that %d members share already".formatted(MAX_SHARING);
 
-    // The links behind letters have no address, and stay.
+    // Skips the links of printed letters, which have no email address.
     private static final String END_MAILED_LINKS =
             "UPDATE mail_link SET revoked_at = ? WHERE account_id = ? AND kind = 'BALLOT' AND revoked_at IS NULL AND address <> ''";
 
@@ -85,17 +85,16 @@ public class AddresslessMembers {
         RENAMED,
         READDRESSED,
         ERASED,
-        /** An admin has entered an address of the member's own. */
+        /** An admin has entered the member's own email address. */
         INVITED,
-        /** The member signs in now, under the same id. */
+        /** The member has claimed the account and can sign in, under the same id. */
         TAKEN_OVER,
         /** The membership has moved to the account that has made the change. */
         MOVED
     }
 
     /**
-     * Makes a person a member. Needs the lock of the roster, which has given {@code now}.
-     *
+     * Creates an account and admits it. Needs the roster lock, which supplies {@code now}.
      * @throws ProblemException if the space is closed or full
      */
     @Transactional(TxType.MANDATORY)
@@ -127,7 +126,7 @@ public class AddresslessMembers {
                 person.name(), person.address(), kept.ofMember(accountId).isPresent());
     }
 
-    /** Another address ends the links that were mailed to the old one. */
+    /** Updates name and shared email. A new address revokes the links mailed to the old one. */
     @Transactional
     void correct(SpaceKey key, UUID editorId, UUID accountId, AddresslessDetails wanted) {
         UUID spaceId = access.require(key, editorId).space().id();
@@ -146,7 +145,7 @@ public class AddresslessMembers {
                 accountId, wanted.name(), moves ? wanted.sharedAddress() : before.address());
     }
 
-    /** Closes the account of a present or former member, who cannot do that in person. */
+    /** Closes the account of a current or former member, who cannot sign in to close it. */
     @Transactional
     void erase(SpaceKey key, UUID editorId, UUID accountId) {
         UUID spaceId = access.require(key, editorId).space().id();
@@ -168,9 +167,7 @@ public class AddresslessMembers {
     }
 
     /**
-     * Sends the mails of a present member to another address, or nowhere. Needs the lock of the
-     * roster.
-     *
+     * Changes or removes the email address of a current member. Needs the roster lock.
      * @return the member's name
      */
     @Transactional(TxType.MANDATORY)

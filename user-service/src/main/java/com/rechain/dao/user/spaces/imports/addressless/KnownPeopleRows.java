@@ -11,7 +11,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
 
-/** The SQL that reads the names and addresses of a space. */
+/** Reads the names and email addresses of a space's members and invitees. */
 final class KnownPeopleRows {
 
     private static final String ADDRESSLESS =
@@ -32,7 +32,7 @@ final class KnownPeopleRows {
 
     private KnownPeopleRows() {}
 
-    /** The present and former members without an address. */
+    /** The current and former members without an email address of their own. */
     static List<KnownPerson> addressless(Connection connection, UUID spaceId) throws SQLException {
         return Sql.of(ADDRESSLESS).with(spaceId).list(connection, KnownPeopleRows::read);
     }

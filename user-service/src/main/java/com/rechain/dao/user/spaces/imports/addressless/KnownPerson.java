@@ -6,16 +6,15 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A person whom a space knows: a member, a former member without an address, or an invitee.
- *
- * @param id of the account or the invitation
+ * A member, a former member without an email address, or an invitee of a space.
+ * @param id the id of the account or the invitation
  * @param name empty if an invitation has none
- * @param address the confirmed, invited or shared one
+ * @param address the confirmed, invited or shared email address
  * @param isCurrent false for a former member, and for an invitation that is not open any more
  */
 record KnownPerson(UUID id, String name, @Nullable String address, boolean isCurrent) {
 
-    /** The address in the form that all of its spellings have; empty if there is none. */
+    /** The normalized email address; empty if there is none. */
     String mailbox() {
         return mailbox(address);
     }

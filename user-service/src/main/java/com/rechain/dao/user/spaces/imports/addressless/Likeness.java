@@ -13,7 +13,7 @@ import java.util.UUID;
 
 /** Compares a line of a list with an existing member or invitee, by name and member number. */
 final class Likeness {
-    /** The least {@link #score} of a line with the number or the name of the person. */
+    /** The minimum {@link #score} of a line that has the person's member number or name. */
     static final int SAME_NUMBER = 200;
 
     private final PeopleList list;
@@ -29,7 +29,7 @@ final class Likeness {
         return list;
     }
 
-    /** The member number in a form for comparing; empty if there is none. */
+    /** The normalized member number; empty if there is none. */
     String number(ListLine line) {
         return list.number(line);
     }
@@ -56,7 +56,7 @@ final class Likeness {
         return words(line).stream().filter(Cells.nameWords(person.name())::contains).count();
     }
 
-    /** Higher for the line that fits the person better. */
+    /** Scores how well a line matches a person. Higher is better. */
     long score(ListLine line, KnownPerson person) {
         return (hasSameName(line, person) ? 2 * SAME_NUMBER : 0)
                 + (hasSameNumber(line, person) ? SAME_NUMBER : 0)
@@ -64,7 +64,7 @@ final class Likeness {
                 + commonWords(line, person);
     }
 
-    /** Whether a line means the person who holds its address. Asks if the names leave a doubt. */
+    /** Whether a line is the owner of its email address. Asks the uploader if in doubt. */
     boolean isHolder(ListLine line, KnownPerson holder) {
         List<String> listed = words(line);
         List<String> known = Cells.nameWords(holder.name());
@@ -86,7 +86,7 @@ final class Likeness {
         return isConfirmed(line, holder, isLikely);
     }
 
-    /** Asks the sender whether both are one person. */
+    /** Asks the uploader whether the line is this person, and records a "no". */
     boolean isConfirmed(ListLine line, KnownPerson person, boolean isLikely) {
         boolean hasOtherNumber = hasOtherNumber(line, person);
         String label = hasOtherNumber ? number(person) + " | " + person.name() : person.name();
@@ -96,7 +96,7 @@ final class Likeness {
         return !isDenied(line, person);
     }
 
-    /** Whether the answer was that they are two people. */
+    /** Whether the line was ruled to be a different person. */
     boolean isDenied(ListLine line, KnownPerson person) {
         return denied.contains(Map.entry(line.row().index(), person.id()));
     }

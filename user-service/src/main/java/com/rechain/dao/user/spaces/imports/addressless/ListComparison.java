@@ -22,7 +22,7 @@ import java.util.stream.Stream;
 /** Compares a list with the existing members and invitees of a space by name. Reads the primary. */
 @ApplicationScoped
 public class ListComparison {
-    // A member is also known by the name and address of the invitation that they have accepted.
+    // Also matches members by the name and email address of their accepted invitation.
     private static final String WITH_ADDRESS =
             """
             SELECT a.id, a.display_name, IF(a.email_verified_at IS NULL AND a.id <> ?, NULL, a.email)
@@ -54,10 +54,7 @@ public class ListComparison {
         this.clock = clock;
     }
 
-    /**
-     * Takes the people without an address out of a list of invitations, if its sender has asked for
-     * that.
-     */
+    /** Extracts the people without an email address; empty if the uploader did not opt in. */
     public Optional<ListedPeople> takeOut(Editor editor, PeopleList list) {
         if (!list.readsAddressless()) {
             return Optional.empty();
@@ -68,17 +65,12 @@ public class ListComparison {
                 new ListedPeople(likeness(editor, list, addressless, others), addressless, others));
     }
 
-    /**
-     * Whether the space has members without an address. Its lists of weights then need their names.
-     */
+    /** Whether the space has addressless members, whom weight lists must match by name. */
     public boolean hasAny(UUID spaceId) {
         return addressless(spaceId).stream().anyMatch(KnownPerson::isCurrent);
     }
 
-    /**
-     * Makes the lines of such members name their accounts, and refuses the lines of unknown people
-     * without an address.
-     */
+    /** Links the lines of addressless members to their accounts, and rejects unknown names. */
     public void identify(Editor editor, PeopleList list) {
         List<KnownPerson> addressless = addressless(editor.space().id());
         List<KnownPerson> others = others(editor, list);
@@ -95,7 +87,7 @@ public class ListComparison {
                         matches.known(line).ifPresent(person -> list.identify(line, person.id())));
     }
 
-    /** Gives a member without an address another name, with an entry in the log of the space. */
+    /** Renames a member without an email address, and logs the change. */
     public void rename(Editor editor, UUID memberId, String name) {
         UUID spaceId = editor.space().id();
         KnownPerson before =
@@ -128,7 +120,7 @@ public class ListComparison {
         return primary.call(c -> KnownPeopleRows.addressless(c, spaceId));
     }
 
-    /** Only names can be compared. */
+    /** Loads people with an email address, unless the list has no names to compare. */
     private List<KnownPerson> others(Editor editor, PeopleList list) {
         UUID spaceId = editor.space().id();
         Sql select =

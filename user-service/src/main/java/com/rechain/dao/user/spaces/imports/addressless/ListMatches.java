@@ -33,10 +33,10 @@ final class ListMatches {
     private final Map<ListLine, KnownPerson> known = new IdentityHashMap<>();
     private final List<ListLine> unknown = new ArrayList<>();
 
-    /** The members without an address for whom no line was found. */
+    /** The members without an email address who match no line. */
     private final Set<KnownPerson> unmatched = new LinkedHashSet<>();
 
-    /** The members and invitees with an address for whom no line was found. */
+    /** The members and invitees with an email address who match no line. */
     private final List<KnownPerson> absent;
 
     /** {@code others} are the members and invitees with an address of their own. */
@@ -67,7 +67,7 @@ final class ListMatches {
                             .filter(line -> !holder.equals(Optional.of(line)))
                             .forEach(unknown::add);
                 });
-        // An invitee who was admitted at the desk has no address, but is still known by one.
+        // An invitee admitted at a meeting's desk is addressless but still matches by email.
         addressless.stream()
                 .filter(person -> present.containsKey(person.id()))
                 .forEach(person -> take(Objects.requireNonNull(present.get(person.id())), person));
@@ -77,17 +77,17 @@ final class ListMatches {
         absent = others.stream().filter(person -> !present.containsKey(person.id())).toList();
     }
 
-    /** The present or former member without an address whom the line names. */
+    /** The current or former addressless member who matches the line. */
     Optional<KnownPerson> known(ListLine line) {
         return Optional.ofNullable(known.get(line));
     }
 
-    /** The lines without an address of their own that name no such member. */
+    /** The lines without their own email address that match no addressless member. */
     List<ListLine> unknown() {
         return unknown;
     }
 
-    /** The present members without an address who have no line. */
+    /** The current addressless members who match no line. */
     List<KnownPerson> unmatched() {
         return unmatched.stream().filter(KnownPerson::isCurrent).toList();
     }
@@ -96,11 +96,11 @@ final class ListMatches {
         return absent;
     }
 
-    /** The line of the person whom the space knows by an address, or else the first that is new. */
+    /** Picks the line that owns an email address: the known owner's, else the first new one. */
     private Optional<ListLine> holder(
             List<ListLine> lines, List<KnownPerson> holders, List<KnownPerson> sharers) {
         ListLine first = lines.getFirst();
-        // Most rows of a long list need no comparing.
+        // Fast path: most rows of a long list match exactly.
         if (lines.size() == 1
                 && sharers.isEmpty()
                 && holders.stream().anyMatch(person -> isSpelledAlike(first, person))) {
@@ -125,7 +125,7 @@ final class ListMatches {
         return people.stream().mapToLong(person -> likeness.score(line, person)).max().orElse(0);
     }
 
-    /** From the surest sign to the weakest. The list may have another shared address, or none. */
+    /** Matches by the strongest evidence first. A line's shared email may differ or be missing. */
     private void matchAll() {
         BiPredicate<ListLine, KnownPerson> hasMailbox =
                 (line, person) -> person.mailbox().equals(mailbox(line));

@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  * existing members. It skips anyone who could end up with a second vote.
  */
 public final class ListedPeople {
-    /** Each takes about twenty statements under the lock of the roster. */
+    /** Each new member takes about twenty SQL statements under the roster lock. */
     static final int MAX_LINES = 500;
 
     private final PeopleList list;
@@ -28,10 +28,8 @@ public final class ListedPeople {
     private final List<Member> members = new ArrayList<>();
 
     /**
-     * The line of a member without an address.
-     *
-     * @param newName that of the line, if it is another and the member number shows that it is
-     *     theirs
+     * The line of an existing member without an email address.
+     * @param newName the line's name if it differs and the member number matches; otherwise null
      */
     public record Member(ListLine line, UUID id, @Nullable String newName) {}
 
@@ -131,7 +129,10 @@ public final class ListedPeople {
         }
     }
 
-    /** The reader has asked about namesakes with one address, or with none. */
+    /**
+     * Whether two namesakes with different emails may be one person. RepeatedPeople asks about the
+     * other cases.
+     */
     private boolean mayBeOne(ListLine line, ListLine namesake) {
         return !line.lacksAddress()
                 && !namesake.lacksAddress()

@@ -4,9 +4,8 @@ import com.rechain.dao.user.spaces.core.weight.Weight;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A person who becomes a member without an address.
- *
- * @param weight null for the weight that the space gives
+ * A person who becomes a member without an email address.
+ * @param weight null for the space's default weight
  */
 public record NewMember(
         String name,

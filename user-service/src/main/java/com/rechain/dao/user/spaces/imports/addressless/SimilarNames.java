@@ -11,10 +11,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/**
- * Finds people by a name that may be theirs: with a title, without a middle name, or with an
- * initial.
- */
+/** Finds people by name variants: with a title, without a middle name, or with an initial. */
 final class SimilarNames {
     private static final int MAX_WORDS = 6;
     private static final int MAX_ALIKE = 50;

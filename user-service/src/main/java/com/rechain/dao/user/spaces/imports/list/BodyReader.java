@@ -121,17 +121,17 @@ final class BodyReader {
         return namesPerson(row) || isAddressless(row);
     }
 
-    /** Whether a row tells how the others are to be read: a person, and not called a total. */
+    /** Whether a row is a person and not a total. Only such rows are used to detect formats. */
     boolean counts(Row row) {
         return namesPerson(row) || (isAddressless(row) && !Hint.TOTAL.isIn(name(row)));
     }
 
-    /** Where other rows have more than a name and an address, a name alone may be a heading. */
+    /** A name-only row counts only in narrow lists, because elsewhere it may be a heading. */
     boolean isAddressless(Row row) {
         return hasNameButNoAddress(row) && (namesStandAlone || row.count() > 1);
     }
 
-    /** A mistyped or misplaced address stays a mistake. */
+    /** False for a mistyped or misplaced email address, which must stay an error. */
     private boolean hasNameButNoAddress(Row row) {
         return list.readsAddressless()
                 && by == Meaning.EMAIL
@@ -147,7 +147,7 @@ final class BodyReader {
                 : LeftOut.of(row, "title", "is a title", false);
     }
 
-    /** How many cells a row of a text can have: as many as the header, or as the shortest row. */
+    /** The maximum cells in a CSV row: the width of the header, or else of the shortest row. */
     private int width(List<Row> named) {
         if (list.file().format() != ListFormat.CSV) {
             return Integer.MAX_VALUE;

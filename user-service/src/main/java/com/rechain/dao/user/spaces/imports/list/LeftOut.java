@@ -30,7 +30,7 @@ public record LeftOut(
         return new LeftOut(row.number(), row.summary(), rule, message, invalid, null, null);
     }
 
-    /** Without its cells, because the answer to sending is stored for repeats. */
+    /** A skipped row without its cells, because the response is stored for idempotent retries. */
     @Schema(name = "LeftOutReason")
     public record Reason(int number, @Schema(examples = "total") String rule) {}
 }

@@ -33,7 +33,7 @@ public record ListLine(
         return named.person();
     }
 
-    /** The address, handle or id as it was written. */
+    /** The email address, handle or id as it was written. */
     public String text() {
         return named.text();
     }
@@ -54,7 +54,7 @@ public record ListLine(
         return Cells.nameKey(Objects.toString(name, ""));
     }
 
-    /** Whether the names allow that two lines with one address mean one person. */
+    /** Whether two lines with one email address may be the same person, judging by name. */
     public boolean mayBe(ListLine other) {
         return words().containsAll(other.words()) || other.words().containsAll(words());
     }

@@ -9,12 +9,11 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The options that the uploader sends with a list, including answers to {@link Question}s.
- *
  * @param skipInvalid whether the valid rows are used although others are not valid
  * @param guess whether the best guess answers the open questions
- * @param addressless whether a row with a name needs no address of its own
- * @param update whether the people whom the space has get what their rows say
- * @param groups whether the rows of a group are used, by its id
+ * @param addressless whether a row with a name needs no email address of its own
+ * @param update whether existing members and invitees are updated from their rows
+ * @param groups by group id, whether the rows of that group are used
  */
 public record ListOptions(
         @Nullable String sheet,

@@ -17,8 +17,8 @@ import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a list would do. Its weights are whole numbers of the unit that {@code weightDecimals}
- * gives.
+ * The preview of a list import. Weights are integers in the smallest unit, as given by {@code
+ * weightDecimals}.
  */
 @Schema(name = "ListPreview")
 @JsonInclude(JsonInclude.Include.NON_NULL)
@@ -43,7 +43,7 @@ public record ListPreview(
         @Schema(description = "For weights: the first rows that change nothing")
                 @Nullable List<RowView> unchangedRows) {
 
-    /** A person as the list would use them. */
+    /** A person as they would be imported. */
     @Schema(name = "ListRow")
     @JsonInclude(JsonInclude.Include.NON_NULL)
     public record RowView(

@@ -22,13 +22,13 @@ import org.jspecify.annotations.Nullable;
 
 /** The query parameters of all routes that read a list. */
 public class ListQuery {
-    /** What these routes consume. The content tells the format, so clients may name any of them. */
+    /** The accepted media types. Any of them will do: the format is detected from the content. */
     public static final String TYPES =
             "text/*,application/octet-stream,application/vnd.ms-excel,"
                     + "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet,"
                     + "application/vnd.oasis.opendocument.spreadsheet";
 
-    /** The end of the description of these routes. */
+    /** The shared end of the OpenAPI descriptions of these routes. */
     public static final String FORMATS =
             " The body is CSV with any usual separator and encoding, XLSX, ODS, vCard, or addresses as"
                     + " mail programs list them. Headers and content tell what the columns hold."
@@ -113,9 +113,8 @@ public class ListQuery {
     }
 
     /**
-     * The options that it names.
-     *
-     * @param type the Content-Type, whose charset counts if there is no {@code encoding}
+     * Parses the query parameters.
+     * @param type the Content-Type, whose charset is used if there is no {@code encoding}
      * @throws ProblemException {@code malformed-request} for a value that is not valid
      */
     public ListOptions options(@Nullable MediaType type, @Nullable List<ListCell> corrections) {
@@ -154,7 +153,7 @@ public class ListQuery {
         return used;
     }
 
-    /** The bytes of a file that JSON has in Base64. */
+    /** Decodes a file that was sent as Base64 in a JSON body. */
     public static byte[] decode(String file) {
         try {
             return Base64.getDecoder().decode(file);

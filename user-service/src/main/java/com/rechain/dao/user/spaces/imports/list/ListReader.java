@@ -63,9 +63,8 @@ public final class ListReader {
     }
 
     /**
-     * Reads {@code content}. Mistakes in rows and open questions are part of the result.
-     *
-     * @param today tells whether a date of leaving has passed
+     * Reads {@code content}. Errors in rows and open questions are part of the result.
+     * @param today used to decide whether a leaving date has passed
      * @throws ProblemException if the file cannot be read at all, or is too large
      */
     public static PeopleList read(
@@ -95,7 +94,7 @@ public final class ListReader {
         }
     }
 
-    /** Each question is asked only when those are answered that it depends on. */
+    /** Asks each question only after the questions it depends on are answered. */
     private PeopleList read(List<Question> asked, LocalDate today) {
         ColumnMeanings meanings = meanings(options.columns());
         if (file.isEncodingGuessed()) {
@@ -150,7 +149,7 @@ public final class ListReader {
         return asked.stream().allMatch(question -> question.chosen() != null);
     }
 
-    /** Only cells that are used count, and a header that may name a further column. */
+    /** Looks for garbled text in used cells, and in a header that may name another column. */
     private Optional<Question> encodingQuestion(ColumnMeanings meanings) {
         boolean isComplete = meanings.person().isPresent() && meanings.index(Meaning.WEIGHT) >= 0;
         boolean needsHeader = purpose == ListPurpose.INVITATIONS || !isComplete;

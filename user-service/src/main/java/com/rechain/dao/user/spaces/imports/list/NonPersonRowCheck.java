@@ -69,7 +69,7 @@ final class NonPersonRowCheck {
         haveFullNames = 2 * full >= named.size();
     }
 
-    /** Leaves out the rows that are no people, and asks about those that may be none. */
+    /** Skips rows that are not people, and asks the uploader about doubtful ones. */
     void check() {
         List<RowGroup> doubts = new ArrayList<>();
         List<Row> headings = new ArrayList<>();
@@ -104,7 +104,7 @@ final class NonPersonRowCheck {
                 doubts.add(doubt("title", row, fits(row) || hasDetails(row) || hasWeight));
             }
         }
-        // Where later groups have a heading, the first has one too.
+        // If later groups have a heading, treat a name-only first row as a heading too.
         if (!headings.isEmpty()
                 && headings.getFirst().index() < named.getLast().index()
                 && isBare(body.getFirst())
@@ -123,7 +123,7 @@ final class NonPersonRowCheck {
         return new RowGroup(kind + "-" + row.index(), row.summary(), List.of(row), isLikelyPerson);
     }
 
-    /** "total" is also a valid handle. */
+    /** Whether a row could be a total. A row with the valid handle "total" qualifies. */
     private boolean mayBeSum(Row row) {
         return people.namesPerson(row)
                 ? Hint.TOTAL.is(row.cell(person))
@@ -151,14 +151,14 @@ final class NonPersonRowCheck {
                 : sums.has(row) && people.readsAddressless();
     }
 
-    /** A label with numbers, which counts or averages others or stands outside their total. */
+    /** Whether a row may be a statistic: a count, an average or a figure outside the total. */
     private boolean mayBeFigure(Row row, boolean isFooter) {
         boolean isLabel = people.isAddressless(row) && row.count() > 1 && !hasDetails(row);
         boolean isOnTop = body.size() > 2 && row.equals(body.getFirst()) && mayBeTotal(body.get(1));
         return isLabel && (isFooter || isOnTop || countsAll(row) || sums.isFigure(row));
     }
 
-    /** Whether it is first or last, and counts the others. A running number does not. */
+    /** Whether the first or last row holds the count of the other rows, not a running number. */
     private boolean countsAll(Row row) {
         int others = body.size() - 1;
         return others > 2
@@ -178,7 +178,7 @@ final class NonPersonRowCheck {
                 && (hasDetails(row) || !(isLabel || sums.isLikelyTotal(row)));
     }
 
-    /** A header in unknown words stands first, or has a word above the addresses. */
+    /** Whether a row may be an unrecognised header: first, or a word above the addresses. */
     private boolean mayBeHeader(Row row) {
         boolean hasWords = row.count() > 1 && !Cells.plain(row.cell(person)).isEmpty();
         boolean isAbove =
@@ -188,14 +188,14 @@ final class NonPersonRowCheck {
         return isAbove && weights.amount(row).isEmpty();
     }
 
-    /** Whether it has only a name, in a list that has addresses. */
+    /** Whether a row has only a name, in a list that has email addresses. */
     private boolean isBare(Row row) {
         return row.count() == 1
                 && people.isAddressless(row)
                 && people.namesPerson(named.getFirst());
     }
 
-    /** Headings of one list often have a word in common, and rows between them. */
+    /** Headings in one list often share a word and have rows of people between them. */
     private boolean isLikelyHeading(Row row) {
         Row top = body.getFirst();
         String name = people.name(row);
@@ -207,13 +207,13 @@ final class NonPersonRowCheck {
                 || (isBare(top) && isBetween && isAkin);
     }
 
-    /** Whether its name has the form that those of its neighbours have. */
+    /** Whether a row's name has the same form as the other names in the list. */
     private boolean fits(Row row) {
         return PersonCell.isName(people.name(row))
                 || !(haveFullNames || REMARK.matcher(people.name(row)).find());
     }
 
-    /** Whether it has more than a label and numbers, such as a street. */
+    /** Whether a row has more than a label and numbers, such as a street. */
     private static boolean hasDetails(Row row) {
         return row.filled().filter(cell -> !NumberCell.isOne(cell)).count() > 1;
     }
@@ -259,7 +259,7 @@ final class NonPersonRowCheck {
                 || weights.amount(row).filter(value -> value.signum() > 0).isPresent()) {
             return false;
         }
-        // Units below the header, and rows that were numbered in advance or whose formulas give 0.
+        // Notes include a row of units, pre-numbered blank rows and rows whose formulas give 0.
         boolean isUnits = row.number() < named.getFirst().number() && hasOnlyUnits(row);
         boolean isRemark = row.number() > named.getLast().number() && REMARK.matcher(text).find();
         boolean isName = people.isAddressless(row) && PersonCell.isName(text);

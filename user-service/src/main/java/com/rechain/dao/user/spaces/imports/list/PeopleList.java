@@ -83,7 +83,7 @@ public final class PeopleList {
         return questions.size() < MAX_QUESTIONS;
     }
 
-    /** Whether the rows of a group are used. Asks if the sender has not said so. */
+    /** Whether a group's rows are used. Adds a question if the uploader has not answered it. */
     boolean decide(RowGroup group, boolean isUsedByDefault) {
         Boolean answer = options.groups().get(group.id());
         if (answer == null) {
@@ -95,9 +95,7 @@ public final class PeopleList {
         return answer;
     }
 
-    /**
-     * Asks whether a line means another person than {@code other}, a row or a name in the space.
-     */
+    /** Asks whether a line is a different person from {@code other}, a row or a known name. */
     public boolean isOtherPerson(ListLine line, String other, boolean isLikely) {
         String id = "person-%d-%x".formatted(line.row().index(), other.hashCode());
         String label = line.row().summary() + " ≠ " + other;
@@ -114,7 +112,7 @@ public final class PeopleList {
                 .replaceFirst("\\.0$|^#[A-Z].*|^(?i:n/a|nan)$", "");
     }
 
-    /** The member number of a line in a form for comparing; empty if it has none. */
+    /** The normalized member number of a line; empty if it has none. */
     public String number(ListLine line) {
         return Cells.numberKey(cell(line, Meaning.MEMBER_NUMBER));
     }
@@ -135,7 +133,7 @@ public final class PeopleList {
         refuse(line.row(), rule, message);
     }
 
-    /** Notes a mistake, with the cell in which it can be corrected. */
+    /** Records an error in a row, with the cell in which it can be corrected. */
     void refuse(Row row, String rule, String message) {
         Meaning wrong =
                 switch (rule) {
@@ -153,7 +151,7 @@ public final class PeopleList {
         add(new LeftOut(row.number(), row.summary(), rule, message, true, null, shown));
     }
 
-    /** Leaves out a line that has none. {@code view} is for a person who can be invited singly. */
+    /** Skips a valid line. Pass {@code view} if the person can be invited individually. */
     public void skip(
             ListLine line, String rule, String message, ListPreview.@Nullable RowView view) {
         dropped.add(line);
@@ -161,12 +159,12 @@ public final class PeopleList {
         add(new LeftOut(row.number(), row.summary(), rule, message, false, view, null));
     }
 
-    /** Takes out a line that is used in another way than the others. */
+    /** Removes a line that the caller handles separately, without reporting it as skipped. */
     public void takeOut(ListLine line) {
         dropped.add(line);
     }
 
-    /** Makes a line name an account. */
+    /** Makes a line refer to an account by its id. */
     public void identify(ListLine line, UUID accountId) {
         add(line.naming(new PersonReference(PersonReference.Kind.USER_ID, accountId.toString())));
     }
@@ -185,7 +183,7 @@ public final class PeopleList {
         return leftOut.stream().sorted(Comparator.comparingInt(LeftOut::number)).toList();
     }
 
-    /** The same without their cells. */
+    /** The skipped rows without their cells. */
     public List<LeftOut.Reason> reasons() {
         return leftOut().stream().map(row -> new LeftOut.Reason(row.number(), row.rule())).toList();
     }
@@ -223,15 +221,15 @@ public final class PeopleList {
                 .toList();
     }
 
-    /** The decimals that all weights fit into: those of the space, or more. */
+    /** The decimals needed for all weights; at least as many as the space has. */
     public int decimals(int ofSpace) {
         return Math.max(ofSpace, decimals);
     }
 
     /**
-     * Checks that the list can be sent.
-     *
-     * @throws ProblemException {@code malformed-request}, naming its questions or else its mistakes
+     * Checks that the list can be imported.
+     * @throws ProblemException {@code malformed-request}, with the open questions or else the
+     * errors
      */
     public void requireUsable() {
         List<FieldError> open =
@@ -258,7 +256,7 @@ public final class PeopleList {
         }
     }
 
-    /** Whether the columns that its purpose needs are known. */
+    /** Whether all columns required for the list's purpose were identified. */
     boolean isComplete() {
         return meanings.person().isPresent()
                 && (purpose == ListPurpose.INVITATIONS || meanings.index(Meaning.WEIGHT) >= 0);

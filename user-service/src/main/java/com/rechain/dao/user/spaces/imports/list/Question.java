@@ -7,7 +7,7 @@ import java.util.Optional;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.jspecify.annotations.Nullable;
 
-/** Something in a list that is not certain. */
+/** A question to the uploader about something ambiguous in a list. */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 @Schema(name = "ListQuestion")
 public record Question(
@@ -43,10 +43,7 @@ public record Question(
             @Schema(description = "What the cell then says, or what else tells the answers apart")
                     String shows) {}
 
-    /**
-     * A question that was not answered, without cells, because the answer to sending is stored for
-     * repeats.
-     */
+    /** An unanswered question, without cells: the response is stored for idempotent retries. */
     @Schema(name = "ListDoubt")
     public record Doubt(
             @Schema(examples = "column") String parameter,

@@ -20,7 +20,7 @@ import org.eclipse.microprofile.openapi.annotations.media.Schema;
  * garage.
  */
 public final class RepeatedPeople {
-    /** What becomes of the further lines of a person. */
+    /** How to handle a person's additional lines. */
     @Schema(name = "ListRepeats")
     public enum Handling {
         ADD,
@@ -29,7 +29,7 @@ public final class RepeatedPeople {
         DIFFERENT
     }
 
-    /** Bounds the comparisons for an address that very many rows have. */
+    /** Limits the comparisons when many rows share an email address. */
     private static final int MAX_PER_ADDRESS = 20;
 
     private static final int GENERATION_IN_YEARS = 15;
@@ -56,15 +56,12 @@ public final class RepeatedPeople {
         }
     }
 
-    /**
-     * The lines of each person. A couple with one address are two people, whose votes must not go
-     * to one of them.
-     */
+    /** Groups lines by person. A couple sharing an email stay two people, each with a vote. */
     private static List<List<ListLine>> people(PeopleList list) {
         List<List<ListLine>> people = new ArrayList<>();
         Map<PersonReference, List<List<ListLine>>> byAddress = new HashMap<>();
         Map<String, List<List<ListLine>>> byName = new HashMap<>();
-        // An owner of two lots may have the address in only one row, which must come first.
+        // Sort lines with an email first: an owner of two lots may have it in only one row.
         List<ListLine> sorted = new ArrayList<>(list.lines());
         sorted.sort(Comparator.comparing(ListLine::lacksAddress));
         for (ListLine line : sorted) {
@@ -93,7 +90,7 @@ public final class RepeatedPeople {
         return difference == 0 || !list.isOtherPerson(line, other.row().summary(), difference > 1);
     }
 
-    /** 0 if nothing tells two lines apart, 1 if something may, and 2 if something probably does. */
+    /** Returns 0 for the same person, 1 if they may differ, and 2 if they probably differ. */
     private static int difference(PeopleList list, ListLine one, ListLine other) {
         if (one.name() == null || other.name() == null) {
             return 0;

@@ -6,10 +6,7 @@ import com.rechain.dao.user.spaces.imports.list.file.ListFormat;
 import java.util.List;
 import java.util.Optional;
 
-/**
- * A column "Role" may say who owns a flat. So roles above member count only when they are
- * confirmed.
- */
+/** Asks to confirm roles above member, because "owner" in a list may mean a flat's owner. */
 final class RoleConfirmation {
     private RoleConfirmation() {}
 
@@ -26,7 +23,7 @@ final class RoleConfirmation {
         return Optional.of(Questions.roles(first, first.row().cell(column), raised.size()));
     }
 
-    /** Programs confirm roles by writing CSV as the API documents it. */
+    /** Whether the CSV follows the API documentation, which counts as confirming its roles. */
     private static boolean isWrittenForTheApi(PeopleList list, int column, List<ListLine> raised) {
         if (list.file().format() != ListFormat.CSV || !isDocumented(list.columns().get(column))) {
             return false;

@@ -16,7 +16,7 @@ import java.math.BigDecimal;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
-/** Reads the cells of the rows that are about people, and names each mistake. */
+/** Reads the cells of person rows, and reports each error. */
 final class RowReader {
     private static final TextRule MESSAGE = TextRule.lines(0, 1_000);
     private static final TextRule NAME = TextRule.line(0, 100);
@@ -27,7 +27,7 @@ final class RowReader {
     private final int width;
     private boolean isValid;
 
-    /** A cell beyond {@code width} is a mistake, such as the 250 of 1,250 where commas separate. */
+    /** A cell beyond {@code width} is an error, such as the 250 of an unquoted 1,250 in CSV. */
     RowReader(PeopleList list, ColumnMeanings columns, WeightCells weights, int width) {
         this.list = list;
         this.columns = columns;
@@ -53,7 +53,7 @@ final class RowReader {
         String message = message(row);
         if (person != null && isValid) {
             String place = list.file().format().place(row.number());
-            // A language or a name that cannot be used is no reason not to invite.
+            // An unusable language or name is dropped; the person is still invited.
             String locale = LanguageCell.tag(cell(row, Meaning.LANGUAGE)).orElse(null);
             String name = name(row, columns, person);
             list.add(new ListLine(row, place, person, amount, role, message, name, locale));
@@ -113,10 +113,7 @@ final class RowReader {
         return message.isEmpty() ? null : message;
     }
 
-    /**
-     * Beside a first name, "Name" and "Nom" are the last name; beside a last name, "Nombre" is the
-     * first.
-     */
+    /** Joins the name columns. A "Name" column stands in for a missing first or last name. */
     static @Nullable String name(Row row, ColumnMeanings columns, PersonCell person) {
         String first = row.cell(columns.index(Meaning.FIRST_NAME));
         String last = row.cell(columns.index(Meaning.LAST_NAME));

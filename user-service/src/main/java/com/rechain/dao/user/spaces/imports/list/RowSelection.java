@@ -61,8 +61,8 @@ final class RowSelection {
         table.secondHeader()
                 .filter(_ -> options.guess() || !options.columns().isEmpty())
                 .ifPresent(row -> leaveOut(row, "note"));
-        // Without answers, a heading stays a mistake, so that a program does not send a further
-        // table unseen.
+        // Without answers a heading stays an error, so a script cannot import a second table
+        // unnoticed.
         boolean isAnswered =
                 options.guess() || options.addressless() || !options.groups().isEmpty();
         table.body().stream()
@@ -74,9 +74,7 @@ final class RowSelection {
                 .toList();
     }
 
-    /**
-     * Asks about marks and statuses. A row with several signs of having left is asked about once.
-     */
+    /** Asks about marked rows and statuses, once per row even with several signs of leaving. */
     void byContent(List<Row> body, List<Column> columns, LocalDate today) {
         List<Row> rows = new ArrayList<>();
         boolean hasBegun = body.stream().noneMatch(people::namesPerson);

@@ -16,8 +16,8 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads the column of weights. Its other cells tell whether 1.250 has decimals, and whether
- * 125/1000 is 125.
+ * Reads the weight column. It compares cells to decide whether 1.250 has decimals and whether
+ * 125/1000 means 125.
  */
 final class WeightCells {
     /** A weight with more decimals was probably computed. */
@@ -45,7 +45,7 @@ final class WeightCells {
         numerators = Fractions.numerators(cells);
     }
 
-    /** Asks what is not certain about the numbers. Returns whether they can be read. */
+    /** Adds questions about ambiguous numbers. Returns false if an answer is needed first. */
     boolean settle(PeopleList list) {
         List<DecimalMark> seen =
                 rows.stream().flatMap(row -> number(row).onlyMark().stream()).distinct().toList();
@@ -54,8 +54,7 @@ final class WeightCells {
         Row doubtful =
                 rows.stream().filter(row -> number(row).isAmbiguous()).findFirst().orElse(null);
         if (mark == null && doubtful != null) {
-            // Semicolons separate cells where the comma is the decimal mark. Elsewhere, thousands
-            // are more likely.
+            // Semicolon CSV implies a decimal comma. Otherwise assume a thousands separator.
             DecimalMark best =
                     list.file().separator() == ';' || doubtful.cell(column).contains(".")
                             ? DecimalMark.COMMA
@@ -114,7 +113,7 @@ final class WeightCells {
         if (!plain.isPresent()) {
             return NumberCell.of(cell, commonUnit);
         }
-        // Beside 1/2, a plain 1 is not one half.
+        // In a column of fractions such as 1/2, a plain 1 is ambiguous and is rejected.
         return commonUnit.startsWith("/") && !cell.equals("0") ? NumberCell.of("", "") : plain;
     }
 

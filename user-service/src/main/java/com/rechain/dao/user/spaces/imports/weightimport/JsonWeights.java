@@ -70,7 +70,7 @@ final class JsonWeights {
         }
     }
 
-    /** Whether all fields are known and have text. Adds an error for the first that does not. */
+    /** Whether all fields are known and are strings. Adds an error for the first that is not. */
     private static boolean hasForm(JsonImportParser lines, String place, JsonNode item) {
         for (Map.Entry<String, JsonNode> field : item.properties()) {
             if (!FIELDS.contains(field.getKey())) {

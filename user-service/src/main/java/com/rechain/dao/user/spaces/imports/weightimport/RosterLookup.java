@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 
-/** Finds many members of a space by id, handle or address, 1,000 with one statement. */
+/** Finds members of a space by id, handle or email address, in batches of 1,000. */
 final class RosterLookup {
     private static final int BATCH = 1_000;
     private static final String FIND =
@@ -37,8 +37,7 @@ final class RosterLookup {
 
     /**
      * A member that was found, with the current weight.
-     *
-     * @param confirmed whether the member has proved to own the address of the account
+     * @param confirmed whether the member has verified the account's email address
      */
     record Found(UUID accountId, String name, SpaceRole role, Weight weight, boolean confirmed) {}
 
@@ -59,7 +58,7 @@ final class RosterLookup {
         return found;
     }
 
-    /** Finds members whose account has the address in another spelling (Unicode or Punycode). */
+    /** Finds members whose email address is stored in another spelling (Unicode or Punycode). */
     private static void addOtherSpellings(
             Connection connection,
             UUID spaceId,

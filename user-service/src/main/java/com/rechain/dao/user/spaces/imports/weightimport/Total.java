@@ -4,7 +4,7 @@ import java.math.BigInteger;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 
-/** A number of people, and their weight together. */
+/** A number of people and their total weight. */
 public record Total(int people, BigInteger weight) {
     /** Reads a count and a sum. */
     public static Total read(ResultSet row) throws SQLException {

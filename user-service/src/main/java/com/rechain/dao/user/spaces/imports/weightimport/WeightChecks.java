@@ -15,7 +15,7 @@ import java.util.UUID;
 
 /** Checks each line of an import against the members of the space. */
 final class WeightChecks {
-    /** Takes the mistake of the line with this index. */
+    /** Receives the error of the line with this index. */
     interface Mistakes {
         void add(int index, String rule, String message);
     }
@@ -29,7 +29,7 @@ final class WeightChecks {
 
     private WeightChecks() {}
 
-    /** The lines without a mistake. */
+    /** Returns the valid lines, and reports the others to {@code mistakes}. */
     static List<Assignment> check(
             List<WeightLine> lines,
             Map<PersonReference, Found> members,
@@ -44,7 +44,7 @@ final class WeightChecks {
                 mistakes.add(i, "member", unknownMember(named));
                 continue;
             }
-            // A line that changes nothing needs no right and no proof.
+            // A line that changes nothing needs no permission and no confirmed email.
             Assignment assignment = new Assignment(i, member, lines.get(i).weight());
             if (!seen.add(member.accountId())) {
                 mistakes.add(i, "unique", "must not name the same member as an earlier line");
@@ -65,7 +65,7 @@ final class WeightChecks {
                         || !member.accountId().equals(editor.accountId()));
     }
 
-    /** Everyone can register with the address of someone else. */
+    /** An unconfirmed email proves nothing: anyone can register with another's address. */
     private static boolean isUnproved(PersonReference named, Found member) {
         return named.kind() == PersonReference.Kind.EMAIL && !member.confirmed();
     }

@@ -43,8 +43,8 @@ import java.util.UUID;
 import java.util.stream.Collectors;
 
 /**
- * Sets many weights at once. They all count from the same instant on. If one line is not valid,
- * none is set, unless a list is sent without its invalid rows.
+ * Sets many weights at once, effective from the same instant. If one line is not valid, none is
+ * set, unless the uploader chose to skip invalid rows.
  */
 @ApplicationScoped
 public class WeightImportService {
@@ -77,7 +77,7 @@ public class WeightImportService {
                 .toList();
     }
 
-    /** Sets the weights of JSON. */
+    /** Imports the lines of a JSON request. */
     @Transactional
     ImportView run(SpaceKey key, Editor reader, List<WeightLine> lines) {
         Instant effectiveAt = ledger.lockExisting(reader.space().id());
@@ -95,13 +95,10 @@ public class WeightImportService {
         return write(editor, effectiveAt, valid, List.of(), List.of());
     }
 
-    /** A member as an editor finds them. */
+    /** A member's name and weight, and whether the editor may change the weight. */
     public record Weighed(String name, Weight weight, boolean mayBeSet) {}
 
-    /**
-     * Those of the people who are members, with their weights as they would be with {@code more}
-     * decimals.
-     */
+    /** Finds the members among the people. Their weights are scaled up by the extra decimals. */
     public Map<UUID, Weighed> find(Editor editor, Collection<UUID> people, int more) {
         return members(editor, people.stream().map(id -> line(id, Weight.ZERO)).toList(), more)
                 .values()
@@ -127,7 +124,7 @@ public class WeightImportService {
                         .toList());
     }
 
-    /** All members of a space. */
+    /** The number of members of a space and their total weight. */
     public Total total(UUID spaceId) {
         return primary.call(c -> RosterLookup.total(c, spaceId));
     }
@@ -139,7 +136,7 @@ public class WeightImportService {
                 weight);
     }
 
-    /** Sets the weights of a list. */
+    /** Imports an uploaded list. */
     @Transactional
     ImportView run(SpaceKey key, Editor reader, PeopleList list) {
         Instant effectiveAt = ledger.lockExisting(reader.space().id());
@@ -149,7 +146,7 @@ public class WeightImportService {
         return write(editor, effectiveAt, valid, list.reasons(), list.doubts());
     }
 
-    /** What a list would change. Writes nothing. */
+    /** Shows what a list would change. Writes nothing. */
     @Transactional
     ListPreview preview(Editor editor, PeopleList list, int limit) {
         List<ListLine> read = list.lines();
@@ -214,10 +211,7 @@ public class WeightImportService {
                 (i, rule, message) -> list.refuse(read.get(i), rule, message));
     }
 
-    /**
-     * The members that the lines name, with their weights as they would be with {@code more}
-     * decimals.
-     */
+    /** Finds the members that the lines name, with weights scaled up by the extra decimals. */
     private Map<PersonReference, Found> members(Editor editor, List<WeightLine> lines, int more) {
         Map<PersonReference, Found> members =
                 primary.call(c -> RosterLookup.find(c, editor.space().id(), lines));

@@ -10,9 +10,7 @@ import jakarta.ws.rs.core.MediaType;
 import java.util.UUID;
 import org.eclipse.microprofile.openapi.annotations.Operation;
 
-/**
- * Tells voting-service how many codes of letters a meeting had, for the minutes that auditors read.
- */
+/** Serves a meeting's letter code counts to voting-service, for the minutes that auditors read. */
 @Path("/internal/v1/spaces/{spaceId}/meetings/{meetingId}/letter-codes")
 @InternalOnly
 @Produces(MediaType.APPLICATION_JSON)

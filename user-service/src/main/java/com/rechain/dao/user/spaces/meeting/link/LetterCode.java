@@ -24,8 +24,8 @@ record LetterCode(String symbols) {
     }
 
     /**
-     * Reads a typed code. Case, blanks, signs and the script of digits do not matter, nor do O for
-     * 0, I or L for 1, and U for V.
+     * Parses a typed code. Ignores case, spaces and punctuation, accepts digits of any script, and
+     * reads O as 0, I and L as 1, and U as V.
      */
     static Optional<LetterCode> parse(String typed) {
         String plain = Normalizer.normalize(typed, Normalizer.Form.NFKD).toUpperCase(Locale.ROOT);
@@ -58,7 +58,7 @@ record LetterCode(String symbols) {
         return codePoints.mapToObj(Character::toString).collect(Collectors.joining());
     }
 
-    /** Leaves the code out, so that no log has it. */
+    /** Omits the code to keep it out of logs. */
     @Override
     public String toString() {
         return "LetterCode";

@@ -61,9 +61,8 @@ public class LetterCodes {
     }
 
     /**
-     * The codes that one member has got.
-     *
-     * @param issuedAt the time of the newest
+     * A summary of the codes issued to one member.
+     * @param issuedAt when the newest was issued
      * @param isUsed whether any of them was used
      */
     public record Issued(int count, Instant issuedAt, boolean isUsed) {
@@ -85,14 +84,11 @@ public class LetterCodes {
                                 Issued::and));
     }
 
-    /**
-     * Gives new codes to the members without an address among {@code memberIds}, and ends their old
-     * ones.
-     */
+    /** Issues codes to the addressless members among {@code memberIds}, revoking their old ones. */
     @Transactional
     LetterCodesView issue(Meeting meeting, List<UUID> memberIds, boolean reprint, UUID by) {
         UUID spaceId = meeting.spaceId();
-        // The lock leaves one valid code if two officers print at once.
+        // The lock ensures only one valid code if two officers print at the same time.
         Instant now = ledger.lockExisting(spaceId);
         limits.requireOpen(spaceId);
         Sql select =
@@ -134,7 +130,7 @@ public class LetterCodes {
                         .toList());
     }
 
-    /** Ends the codes of these members, and returns the members who had one. */
+    /** Revokes the codes of these members, and returns the members who had one. */
     private Set<UUID> endOld(UUID meetingId, Set<UUID> members, boolean reprint, Instant now) {
         List<Key> old =
                 primary.call(c -> MeetingLinkRows.codes(c, meetingId)).stream()

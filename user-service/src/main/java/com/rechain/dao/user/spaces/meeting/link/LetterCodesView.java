@@ -12,7 +12,7 @@ public record LetterCodesView(List<Item> items) {
     @Schema(name = "LetterCode")
     public record Item(UUID memberId, @Schema(examples = "7K2M-9QXD-4TBW-H3RC") String code) {
 
-        /** Leaves the code out, so that no log has it. */
+        /** Omits the code to keep it out of logs. */
         @Override
         public String toString() {
             return "Item[" + memberId + "]";

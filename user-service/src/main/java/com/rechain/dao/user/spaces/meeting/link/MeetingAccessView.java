@@ -4,7 +4,7 @@ import com.rechain.dao.user.spaces.members.ballotlink.BallotAccessView;
 import java.util.UUID;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
 
-/** What the link to a meeting gives: a token for that meeting, and whose it is. */
+/** The response to a meeting link: an access token for that meeting, and its member. */
 @Schema(name = "MeetingAccess")
 public record MeetingAccessView(
         @Schema(description = "Takes part in this meeting as a member, and does nothing else")
@@ -17,7 +17,7 @@ public record MeetingAccessView(
         @Schema(description = "The meeting is over: the token reads only its agenda and results")
                 boolean readOnly) {
 
-    /** Leaves the access token out, so that no log has it. */
+    /** Omits the access token to keep it out of logs. */
     @Override
     public String toString() {
         return "MeetingAccessView[" + voter.id() + "]";

@@ -17,7 +17,7 @@ public record MeetingLink(
                 @Size(max = 100)
                 String token) {
 
-    /** Leaves the token out, so that no log has it. */
+    /** Omits the link token to keep it out of logs. */
     @Override
     public String toString() {
         return "MeetingLink[" + meetingId + "]";

@@ -25,14 +25,11 @@ import java.time.Instant;
 import java.util.Optional;
 import java.util.UUID;
 
-/**
- * Exchanges the code of a letter for a link, and a link for an access token. It checks everything
- * each time.
- */
+/** Exchanges a letter code for a link, and a link for an access token, rechecking each time. */
 @ApplicationScoped
 class MeetingLinkExchange {
 
-    /** Minutes are approved by the next meeting, a year later. */
+    /** Links show the minutes until the next annual meeting has approved them. */
     private static final Duration MINUTES_SHOWN = Duration.ofDays(400);
 
     private final Cache<UUID, Status> lastSeen = Caffeine.newBuilder().maximumSize(1_000).build();
@@ -73,7 +70,7 @@ class MeetingLinkExchange {
                     meeting.spaceId(),
                     meeting.step(MeetingStep.StepKind.FINISHED)
                             .or(() -> meeting.step(MeetingStep.StepKind.CANCELED))
-                            // An addendum is a later step.
+                            // Use the last step, because an addendum may follow.
                             .map(_ -> meeting.steps().getLast().at()),
                     meeting.isRehearsal());
         }
@@ -102,7 +99,7 @@ class MeetingLinkExchange {
         };
     }
 
-    /** While proposal-service is down, its last answer counts, so that phones can go on voting. */
+    /** Falls back to the last response if proposal-service is down, so that voting can go on. */
     private Optional<Status> status(UUID spaceId, UUID meetingId) {
         try {
             Optional<Status> status =
@@ -154,7 +151,7 @@ class MeetingLinkExchange {
                         grant.readOnly()));
     }
 
-    /** Not private, to be intercepted. */
+    /** Not private, so that the transaction interceptor applies. */
     @Transactional
     void noteUse(Key key, MeetingGrant grant, Instant now) {
         if (primary.call(c -> MeetingLinkRows.use(c, key, grant.byLetter(), now))) {

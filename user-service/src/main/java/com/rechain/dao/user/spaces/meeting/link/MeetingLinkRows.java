@@ -21,7 +21,7 @@ final class MeetingLinkRows {
     /** The link of one member to one meeting. */
     record Key(UUID meetingId, UUID accountId, UUID linkId) {}
 
-    /** A code that was given out, also one that a reprint has ended. */
+    /** An issued code, including one that a reprint has revoked. */
     record StoredCode(Key key, Instant issuedAt, boolean isUsed) {}
 
     static int insertCodes(Connection connection, Map<Key, LetterCode> codes, Instant now)
@@ -67,7 +67,7 @@ final class MeetingLinkRows {
                 .isPresent();
     }
 
-    /** Notes the use of a link. Returns true once for each. */
+    /** Records the use of a link. Returns true only for its first use. */
     static boolean use(Connection connection, Key key, boolean byLetter, Instant now)
             throws SQLException {
         Sql change =

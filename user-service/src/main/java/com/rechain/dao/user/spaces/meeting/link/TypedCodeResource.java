@@ -41,7 +41,7 @@ public class TypedCodeResource {
                     @Size(max = 100)
                     String code) {
 
-        /** Leaves the code out, so that no log has it. */
+        /** Omits the code to keep it out of logs. */
         @Override
         public String toString() {
             return "LetterCodeRequest";

@@ -64,7 +64,7 @@ class DeskAdmissions {
         this.primary = primary;
     }
 
-    /** Returns the member also if the invitation was accepted before. */
+    /** Idempotent: if the invitation was already accepted, returns that member. */
     @Transactional
     MemberView admit(UUID spaceId, UUID invitationId, @Nullable String name, UUID by) {
         Instant now = ledger.lockExisting(spaceId);
@@ -86,7 +86,7 @@ class DeskAdmissions {
                     .flatMap(id -> roster.member(spaceId, id))
                     .orElseThrow(DeskAdmissions::closed);
         }
-        // Officers must not learn the account behind an invited address.
+        // Only for invited accounts: officers must not learn the account behind an email.
         if (invitation.invitee() instanceof Invitee.Account(UUID accountId)) {
             return admitAccount(invitation, accountId, by, now);
         }
@@ -104,7 +104,7 @@ class DeskAdmissions {
         return member;
     }
 
-    /** The account gets what accepting would give, and is told so. It gets no code. */
+    /** Admits the account as if it had accepted, and notifies it. It gets no letter code. */
     private MemberView admitAccount(Invitation invitation, UUID accountId, UUID by, Instant now) {
         if (!invitations.acceptFor(invitation, accountId)) {
             throw closed();
@@ -123,7 +123,7 @@ class DeskAdmissions {
                         WeightSource.SET));
     }
 
-    /** An officer names only a person whom the invitation does not name. */
+    /** The invitation's name; the name that the officer typed is only a fallback. */
     private static String name(Invitation invitation, @Nullable String typed) {
         return Optional.ofNullable(invitation.offer().name())
                 .or(() -> Optional.ofNullable(typed))

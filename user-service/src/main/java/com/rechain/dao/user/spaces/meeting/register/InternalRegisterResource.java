@@ -21,7 +21,7 @@ import java.util.UUID;
 import org.eclipse.microprofile.openapi.annotations.Operation;
 import org.jspecify.annotations.Nullable;
 
-/** Tells other services who belongs to a space now, with names and weights. */
+/** Serves a space's current members and invitees, with names and weights, to other services. */
 @Path("/internal/v1/spaces/{spaceId}/register")
 @InternalOnly
 @Produces(MediaType.APPLICATION_JSON)
@@ -39,7 +39,7 @@ public class InternalRegisterResource {
         this.register = register;
     }
 
-    /** The accounts that are asked for. */
+    /** The accounts to look up. */
     public record AccountIds(@NotNull @Size(max = 1000) List<@NotNull UUID> ids) {}
 
     @GET

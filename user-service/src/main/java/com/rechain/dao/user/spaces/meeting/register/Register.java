@@ -70,7 +70,7 @@ class Register {
         return new Part(items, next, scale.decimals(), scale.unit());
     }
 
-    /** Filters the accounts to the members. */
+    /** Returns the entries of the accounts that are members. */
     List<Entry> among(UUID spaceId, List<UUID> ids) {
         return ids.isEmpty()
                 ? List.of()
@@ -103,7 +103,7 @@ class Register {
                 null);
     }
 
-    /** Officers need not be admins, so they get no whole address. */
+    /** Hides the domain of the email address, because officers need not be admins. */
     private static Entry invitee(InviteeContact person, Weight weight) {
         String name =
                 Objects.requireNonNullElseGet(

@@ -64,7 +64,7 @@ public class RegisterResource {
         this.caller = caller;
     }
 
-    /** The invitee at the desk. */
+    /** Identifies the invitee at the check-in desk. */
     public record DeskAdmissionRequest(
             @NotNull UUID invitationId,
             @Schema(

@@ -5,7 +5,7 @@ import java.util.UUID;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.jspecify.annotations.Nullable;
 
-/** What the link in a mail about a vote gives: a token for one proposal, and whose ballot it is. */
+/** The response to a ballot link: an access token for one proposal, and its voter. */
 @Schema(name = "BallotAccess")
 public record BallotAccessView(
         @Schema(description = "Reads this proposal and casts a ballot on it, and nothing else")
@@ -29,7 +29,7 @@ public record BallotAccessView(
             @Schema(examples = "Friends of Analytical Engines") String name,
             Visibility visibility) {}
 
-    /** Leaves the access token out, so that no log has it. */
+    /** Omits the access token to keep it out of logs. */
     @Override
     public String toString() {
         return "BallotAccessView[" + voter.id() + "]";

@@ -44,7 +44,7 @@ public class BallotLinkResource {
                             description =
                                     "For 90 days after the vote, gives a token for its result instead of 410")
                     @Nullable Boolean orResult) {
-        /** Leaves the token out, so that no log has it. */
+        /** Omits the link token to keep it out of logs. */
         @Override
         public String toString() {
             return "BallotLinkRequest[" + proposalId + "]";

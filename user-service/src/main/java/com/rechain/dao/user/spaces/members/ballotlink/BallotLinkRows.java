@@ -15,8 +15,7 @@ import org.jspecify.annotations.Nullable;
 /** The rows behind ballot links, in the primary database. */
 @ApplicationScoped
 public class BallotLinkRows {
-    // A link from before the membership or for another address is void, even if revoking has missed
-    // it.
+    // Ignores links older than the membership or for another email, even if they were not revoked.
     private static final String MEMBERS =
             """
             SELECT a.id, COALESCE(a.shared_address, a.email) AS email, l.id AS link_id FROM account a
@@ -49,10 +48,10 @@ public class BallotLinkRows {
         this.primary = primary;
     }
 
-    /** A member who may get links, and their row if they have one. */
+    /** A member who may get links. {@code linkId} is null if they have no link row yet. */
     public record Recipient(UUID accountId, String address, @Nullable UUID linkId) {}
 
-    /** The member whom a link was sent to, by mail or in a letter. */
+    /** The member to whom a link was sent, by mail or in a letter. */
     public record Holder(
             UUID id,
             String handle,
@@ -63,8 +62,8 @@ public class BallotLinkRows {
             boolean byLetter) {}
 
     /**
-     * The members among these accounts who have a shared address. If the space allows links, also
-     * those with a confirmed address and no second factor.
+     * Finds the members among these accounts who get links: those with a shared email address and,
+     * if the space allows links, those with a confirmed one and no second factor.
      */
     List<Recipient> recipients(
             UUID spaceId, List<UUID> accountIds, Instant validUntil, boolean allowsLinks) {
@@ -99,7 +98,7 @@ public class BallotLinkRows {
         primary.call(insert::update);
     }
 
-    /** The holder of a link; empty if the link has ended. */
+    /** The member that a link belongs to; empty if the link is no longer valid. */
     public Optional<Holder> holder(UUID linkId, Instant now) {
         return primary.call(c -> Sql.of(HOLDER).with(linkId, now).first(c, BallotLinkRows::holder));
     }

@@ -20,7 +20,7 @@ import java.util.UUID;
 /** Makes the personal links for the mails about a vote or a meeting. */
 @ApplicationScoped
 public class BallotLinks {
-    /** Longer than any vote. A row with less time left gets a successor. */
+    /** Longer than any vote. If a link row has less time left, a new one is created. */
     private static final Duration NEEDED = Duration.ofDays(400);
 
     /** How long the row behind a link lasts. */
@@ -39,8 +39,8 @@ public class BallotLinks {
     }
 
     /**
-     * The path of each account's link to the page of a proposal or meeting. Accounts that have to
-     * sign in are left out.
+     * Returns each account's link path to a proposal or meeting, creating missing link rows.
+     * Accounts that must sign in are left out.
      */
     @Transactional
     public Map<UUID, String> paths(
@@ -59,7 +59,7 @@ public class BallotLinks {
                 linkId = Ids.next();
                 added.add(new Recipient(one.accountId(), one.address(), linkId));
             }
-            // Browsers keep what is behind the # to themselves, so no log has it.
+            // Browsers do not send the URL fragment, so the token stays out of server logs.
             paths.put(one.accountId(), page + "#" + tokens.of(linkId, subjectId));
         }
         if (!added.isEmpty()) {

@@ -34,9 +34,9 @@ public class InternalBallotLinkResource {
             @NotNull UUID proposalId,
             @NotNull @Size(max = 1000) List<@NotNull UUID> accountIds) {}
 
-    /** What follows the public address in each link, by account. */
+    /** The path of each account's link, relative to the public base URL. */
     public record LinksView(Map<UUID, String> paths) {
-        /** Leaves the paths out, so that no log has the tokens. */
+        /** Omits the paths to keep their tokens out of logs. */
         @Override
         public String toString() {
             return "LinksView[" + paths.size() + "]";

@@ -65,7 +65,7 @@ public class LinkHolders {
             return new ExchangeOutcome.Revoked();
         }
         SpaceView space = spaces.find(new SpaceKey.ById(holder.spaceId())).orElseThrow();
-        // A member without an address cannot sign in, so no setting demands it of them.
+        // Addressless members cannot sign in, so their links work regardless of settings.
         return holder.isAddressless()
                         || (space.ballotLinks() && !factors.of(holder.id()).areAsked())
                 ? new Valid(linkId, holder, space)

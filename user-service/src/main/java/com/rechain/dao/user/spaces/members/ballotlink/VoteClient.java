@@ -22,7 +22,7 @@ import org.eclipse.microprofile.faulttolerance.exceptions.TimeoutException;
 import org.eclipse.microprofile.rest.client.inject.RestClient;
 import org.jboss.logging.Logger;
 
-/** Asks proposal-service about votes and meetings. */
+/** Reads votes and meetings from proposal-service. */
 @ApplicationScoped
 public class VoteClient {
     private static final Logger LOG = Logger.getLogger(VoteClient.class);
@@ -58,23 +58,21 @@ public class VoteClient {
     }
 
     /**
-     * The number of a proposal of the space that names amounts of weight and still needs an
-     * electorate with the present decimals.
-     *
+     * Finds the number of a proposal that has weight amounts and still needs an electorate, which
+     * prevents a change of decimals.
      * @throws ProblemException {@code unavailable} if proposal-service does not answer
      */
     public Optional<Long> waitingWithAmounts(UUID spaceId) {
         return first(() -> proposals.waitingWithAmounts(spaceId).numbers());
     }
 
-    /** The same for the title of a meeting. */
+    /** Finds the title of a meeting whose weight amounts prevent a change of decimals. */
     public Optional<String> meetingWithAmounts(UUID spaceId) {
         return first(() -> proposals.meetingsWithAmounts(spaceId));
     }
 
     /**
-     * A meeting of the space, also a draft.
-     *
+     * Finds a meeting of the space, including drafts.
      * @throws ProblemException {@code unavailable} if proposal-service does not answer
      */
     public Optional<Meeting> meeting(UUID spaceId, UUID meetingId) {
@@ -98,7 +96,10 @@ public class VoteClient {
         }
     }
 
-    /** Retries, because several pooled connections may be stale. Not private, to be intercepted. */
+    /**
+     * Retries, because several pooled connections may be stale. Not private, so that the
+     * interceptors apply.
+     */
     @Timeout(3_000)
     @Retry(maxRetries = 4, jitter = 0, maxDuration = 3_000, retryOn = ProcessingException.class)
     <T> T send(Supplier<T> request) {

@@ -7,10 +7,9 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A stored invitation.
- *
- * @param state as it was stored; {@link #stateAt} also knows whether the invitation has expired
+ * @param state the stored state; {@link #stateAt} also accounts for expiry
  * @param uses how many people have joined by it, if it is an open link
- * @param invitedBy the owner or admin, or the proposal that has decided it
+ * @param invitedBy the id of the owner, admin or proposal that sent it
  */
 public record Invitation(
         UUID id,
@@ -47,7 +46,7 @@ public record Invitation(
                 answeredAt);
     }
 
-    /** Whether accepting it makes the person the same member as {@code other}. */
+    /** Whether it offers the same role and weight as {@code other}. */
     public boolean offersTheSameAs(Offer other) {
         return offer.equalsExceptMessage(other);
     }

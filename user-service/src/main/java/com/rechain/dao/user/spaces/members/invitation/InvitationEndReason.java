@@ -2,11 +2,11 @@ package com.rechain.dao.user.spaces.members.invitation;
 
 /** Why an invitation ended without being answered or revoked. */
 public enum InvitationEndReason {
-    /** Its sender could no longer give its role. */
+    /** Its sender is no longer allowed to grant its role. */
     SENDER_LOST_ROLE,
-    /** The person has got a later one. */
+    /** The person received a newer invitation. */
     REPLACED,
-    /** The person is a member by another way. */
+    /** The person became a member in another way. */
     JOINED_OTHERWISE,
     BANNED,
     /** The person has left or was removed after it was sent. */

@@ -3,8 +3,8 @@ package com.rechain.dao.user.spaces.members.invitation;
 /** How an invitation identifies its recipient. */
 public enum InvitationKind {
     ACCOUNT,
-    /** An e-mail address. It is for the person who proves to read its mail. */
+    /** An email address. The invitation is for the person who proves access to it. */
     ADDRESS,
-    /** A link. It is for everyone who has it. */
+    /** An open link that anyone can use. */
     LINK
 }

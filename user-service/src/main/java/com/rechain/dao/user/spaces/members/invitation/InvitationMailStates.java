@@ -15,7 +15,7 @@ public class InvitationMailStates {
     // Sending an invitation again revokes the link of the earlier mail.
     private static final String INVITATIONS =
             "SELECT subject_id FROM mail_link WHERE kind = 'ACCEPT_INVITATION' AND revoked_at IS NULL AND id IN ";
-    // Reports can arrive twice and in any order, so only a delay can be replaced.
+    // Reports can arrive twice and in any order, so only DELAYED is overwritten.
     private static final String STORE =
             """
             UPDATE invitation SET mail_state = ?
@@ -31,8 +31,7 @@ public class InvitationMailStates {
     }
 
     /**
-     * Notes the state of the mails with these links. Unknown and revoked links are skipped.
-     *
+     * Records the state of the mails with these links. Skips unknown and revoked links.
      * @param state the name of a {@link MailProblem}, or {@code SENT}
      */
     public void report(String state, List<UUID> linkIds) {
@@ -47,7 +46,7 @@ public class InvitationMailStates {
         }
     }
 
-    /** Notes that an invited account cannot get a mail. */
+    /** Records that an invited account has no confirmed email address. */
     void noAddress(Invitation invitation) {
         store(MailProblem.NO_ADDRESS.name(), invitation.sentAt(), List.of(invitation.id()));
     }

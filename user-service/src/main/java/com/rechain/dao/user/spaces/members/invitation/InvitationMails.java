@@ -27,13 +27,10 @@ import java.util.Optional;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Makes the links by which invited people accept. People who were invited by address get theirs in
- * a mail of its own.
- */
+/** Creates the links for accepting invitations, and mails them to invited email addresses. */
 @ApplicationScoped
 public class InvitationMails implements InvitationResender {
-    /** So many mails may go out for one space in 24 hours. */
+    /** The maximum number of invitation mails per space in 24 hours. */
     public static final int MAX_PER_DAY = 10_000;
 
     private static final String SENT =
@@ -41,7 +38,7 @@ public class InvitationMails implements InvitationResender {
             SELECT COUNT(*) FROM invitation i JOIN mail_link l ON l.subject_id = i.id
             WHERE i.space_id = ? AND i.sent_at > ? AND l.created_at > ?\
             """;
-    // A proposal can invite too. It has no name here.
+    // The inviter may be a proposal, and then has no account row or name.
     private static final String FACTS =
             """
             SELECT s.name, inviter.display_name, inviter.wallet_address, reader.locale AS reader_locale, inviter.locale AS inviter_locale,
@@ -66,9 +63,7 @@ public class InvitationMails implements InvitationResender {
             "SELECT i.* FROM invitation i WHERE i.mailbox = ? AND %s AND NOT EXISTS (SELECT 1 FROM account WHERE email_key = ? AND email_verified_at IS NOT NULL) ORDER BY i.sent_at DESC LIMIT 1"
                     .formatted(KeptMemberships.IS_KEEPING);
 
-    /**
-     * How long the link lasts that a member asks for whose membership is kept for their address.
-     */
+    /** The lifetime of a link that is requested to claim a reserved membership. */
     private static final Duration ASKED_FOR = Duration.ofDays(7);
 
     private final MailLinks links;
@@ -110,9 +105,8 @@ public class InvitationMails implements InvitationResender {
     }
 
     /**
-     * Makes the link for an invited account. The mail about the invitation takes it along.
-     *
-     * @return its id; empty if the account has confirmed no address
+     * Creates the accept link for the mail to an invited account.
+     * @return the link's id; empty if the account has no confirmed email address
      */
     Optional<UUID> link(Invitation invitation, UUID accountId) {
         Optional<String> confirmed = contacts.address(accountId);
@@ -130,7 +124,7 @@ public class InvitationMails implements InvitationResender {
                 .map(MailLink::id);
     }
 
-    /** Mails a link to a person who was invited by address. */
+    /** Mails a link to a person who was invited by email address. */
     void send(Invitation invitation, String address) {
         Facts facts = facts(invitation, address);
         links.offer(
@@ -160,7 +154,7 @@ public class InvitationMails implements InvitationResender {
                         () -> offerKeptMembership(address));
     }
 
-    /** Makes a new link, because a membership is kept also after its invitation has expired. */
+    /** Mails a new link, because a membership stays reserved after its invitation expires. */
     private void offerKeptMembership(EmailAddress address) {
         Sql keeping = Sql.of(KEEPING).with(address.mailbox(), address.key());
         primary.call(c -> keeping.first(c, InvitationRows::invitation))
@@ -180,7 +174,7 @@ public class InvitationMails implements InvitationResender {
     private Facts asked(Invitation invitation, EmailAddress address) {
         Facts facts = facts(invitation, address.text());
         Map<String, String> words = new HashMap<>(facts.words());
-        // A mail that its reader has asked for is sent also after unsubscribing.
+        // A mail that the recipient requested is sent even if they have unsubscribed.
         words.put("requestedByReader", "true");
         return new Facts(facts.locale(), words);
     }
@@ -189,7 +183,7 @@ public class InvitationMails implements InvitationResender {
         return Duration.between(clock.instant(), invitation.expiresAt());
     }
 
-    /** The language of a mail, and the words for its text. */
+    /** The language of a mail, and the variables for its template. */
     private record Facts(@Nullable String locale, Map<String, String> words) {}
 
     private Facts facts(Invitation invitation, String address) {
@@ -201,7 +195,7 @@ public class InvitationMails implements InvitationResender {
                 .orElseGet(() -> new Facts(null, Map.of()));
     }
 
-    /** What a reader with an account has chosen comes first, and the inviter's own choice last. */
+    /** For language and time zone, prefers the recipient's settings and uses the inviter's last. */
     private static Facts facts(ResultSet row, Offer offer) throws SQLException {
         Map<String, String> words = new HashMap<>();
         words.put("space", row.getString("name"));

@@ -108,7 +108,7 @@ public final class InvitationRows {
         return Sql.of(CLOSE).with(state, by, now, id).update(connection) == 1;
     }
 
-    /** Closes those of the invitations that are pending. */
+    /** Closes the pending invitations among {@code ids}. */
     static int end(Connection connection, List<UUID> ids, InvitationEnding ending, Instant now)
             throws SQLException {
         return Sql.of(END)
@@ -126,14 +126,14 @@ public final class InvitationRows {
                 .update(connection);
     }
 
-    /** Counts a person who has joined by an open link. */
+    /** Increments the use count of an open link. */
     public static int countUse(Connection connection, UUID id) throws SQLException {
         return Sql.of("UPDATE invitation SET uses = uses + 1 WHERE id = ?")
                 .with(id)
                 .update(connection);
     }
 
-    /** Lets a closed account's invitations expire, and forgets its addresses and names. */
+    /** Revokes a closed account's pending invitations, and erases its emails and names. */
     static int forget(Connection connection, UUID accountId, Instant now) throws SQLException {
         int revoked =
                 Sql.of(

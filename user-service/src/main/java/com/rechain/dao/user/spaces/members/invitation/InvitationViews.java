@@ -13,7 +13,7 @@ import java.util.Optional;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
-/** Reads invitations as they are shown to those who invite, with the names of accounts. */
+/** Reads invitations for owners and admins, with the names of invited accounts. */
 @ApplicationScoped
 public class InvitationViews {
     private static final String SELECT =

@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 /** Writes invitations, each together with its event or its mail. Callers check the rules. */
 @ApplicationScoped
 public class Invitations implements AccountClosingStep {
-    /** How long an invitation can be accepted, if its sender chooses nothing else. */
+    /** How long an invitation is valid by default. */
     public static final Duration USUAL_TIME = Duration.ofDays(30);
 
     private static final int BATCH = 1_000;
@@ -58,10 +58,7 @@ public class Invitations implements AccountClosingStep {
         this.clock = clock;
     }
 
-    /**
-     * The time for a personal invitation: {@code wanted}, or enough to outlast an announced
-     * meeting.
-     */
+    /** The lifetime of a personal invitation: {@code wanted}, extended past announced meetings. */
     public Duration outlastingMeetings(UUID spaceId, Duration wanted) {
         Instant now = clock.instant();
         return primary.call(c ->
@@ -73,9 +70,8 @@ public class Invitations implements AccountClosingStep {
     }
 
     /**
-     * Writes a new invitation. Whether the space may invite is for the caller to check.
-     *
-     * @param waiting the pending one of the same person, which is revoked
+     * Stores and sends a new invitation. The caller checks the space's limits.
+     * @param waiting the same person's pending invitation, which is revoked; null if none
      */
     @Transactional(TxType.MANDATORY)
     public Invitation replace(
@@ -122,9 +118,7 @@ public class Invitations implements AccountClosingStep {
         return view(invitation.id());
     }
 
-    /**
-     * Does the same as {@link #resend}. Whether the space may invite is for the caller to check.
-     */
+    /** Like {@link #resend}, but the caller checks the space's limits. */
     @Transactional(TxType.MANDATORY)
     public void renew(Invitation invitation) {
         revokeLinks(invitation);
@@ -138,7 +132,7 @@ public class Invitations implements AccountClosingStep {
         announce(again);
     }
 
-    /** Tells the invited person, by an event or by mail. Open links are passed on by hand. */
+    /** Notifies the invitee by an event or a mail. Open links are shared manually. */
     private void announce(Invitation invitation) {
         switch (invitation.invitee()) {
             case Invitee.Account(UUID id) ->
@@ -159,24 +153,19 @@ public class Invitations implements AccountClosingStep {
         return closeKeepingLinks(invitation, state, by);
     }
 
-    /**
-     * Closes a pending invitation for a person who has not answered, and may still use its mail.
-     */
+    /** Accepts an invitation on the invitee's behalf, keeping its links valid; false if closed. */
     @Transactional(TxType.MANDATORY)
     public boolean acceptFor(Invitation invitation, UUID memberId) {
         return closeKeepingLinks(invitation, InvitationState.ACCEPTED, memberId);
     }
 
-    /**
-     * Mails an invitation that keeps the membership of a member without an account for this
-     * address.
-     */
+    /** Reserves a member's membership for an email address, and mails an invitation to it. */
     @Transactional(TxType.MANDATORY)
     public void keepFor(
             UUID spaceId, UUID memberId, Invitee.Address to, Offer offer, UUID inviter) {
         Invitation sent =
                 replace(null, spaceId, to, offer, outlastingMeetings(spaceId, USUAL_TIME), inviter);
-        // It was open at no instant, so no electorate counts it beside the member.
+        // Close it at its creation time, so no electorate counts it beside the member.
         primary.call(c ->
                 InvitationRows.close(
                         c, sent.id(), InvitationState.ACCEPTED, memberId, sent.createdAt()));
@@ -192,7 +181,7 @@ public class Invitations implements AccountClosingStep {
         return wasOpen;
     }
 
-    /** Closes those of the invitations that are pending, and makes their mails useless. */
+    /** Closes the pending invitations among {@code ids}, and revokes their links. */
     @Transactional(TxType.MANDATORY)
     public void end(List<UUID> ids, InvitationEnding ending) {
         for (int from = 0; from < ids.size(); from += BATCH) {

@@ -3,15 +3,14 @@ package com.rechain.dao.user.spaces.members.invitation;
 import com.rechain.dao.user.shared.text.email.EmailAddress;
 import java.util.UUID;
 
-/** Whom an invitation is for. */
+/** The recipient of an invitation. */
 public sealed interface Invitee {
     record Account(UUID id) implements Invitee {}
 
     /**
-     * The person who reads the mail of an address.
-     *
-     * @param text as it was written
-     * @param mailbox the same for all spellings
+     * The owner of an email address.
+     * @param text the address as it was written
+     * @param mailbox the normalized address
      */
     record Address(String text, String mailbox) implements Invitee {
         public static Address of(EmailAddress email) {
@@ -22,7 +21,7 @@ public sealed interface Invitee {
     /** Everyone who has the link. */
     record LinkHolder() implements Invitee {}
 
-    /** Whether an account can accept whose holder has the invitation. */
+    /** Whether this account may accept: any may, unless a different account was invited. */
     default boolean canBe(UUID accountId) {
         return !(this instanceof Account(UUID id)) || id.equals(accountId);
     }

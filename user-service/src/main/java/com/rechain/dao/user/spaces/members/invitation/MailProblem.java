@@ -4,20 +4,20 @@ import org.jspecify.annotations.Nullable;
 
 /** Why the latest mail about an invitation has not been delivered. */
 public enum MailProblem {
-    /** The mail server has not accepted it yet. It is tried again. */
+    /** The mail server has not accepted it yet. It will be retried. */
     DELAYED,
     /** The mail server says that the address does not exist. */
     REFUSED,
-    /** The mail server has not accepted it in all the time that it was tried. */
+    /** The mail server did not accept it before the retries ran out. */
     GIVEN_UP,
-    /** This platform sends no mail. */
+    /** Sending mail is disabled on this installation. */
     TURNED_OFF,
     /** The invited account has no confirmed address. It sees the invitation in the app. */
     NO_ADDRESS,
     /** The person has turned off mails about invitations. */
     UNSUBSCRIBED;
 
-    /** Stands in the column if a delayed mail was delivered after all. */
+    /** The column value for a delayed mail that was delivered after all. */
     static final String SENT = "SENT";
 
     /** Selects the invitations of the table {@code i} that have a problem and no answer. */

@@ -8,17 +8,16 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The role, weight and message that an invitation offers.
- *
- * @param weight null for the weight that the space gives
+ * @param weight null for the space's default weight
  * @param message a few words for the person; may be empty
- * @param name what the inviter calls the person; only for an invitation by address
- * @param locale the language of the person, as a BCP 47 tag; only for an invitation by address
+ * @param name the person's name; only for an invitation by email address
+ * @param locale the person's language, as a BCP 47 tag; only for an invitation by email address
  */
 public record Offer(
         SpaceRole role,
         @Nullable Weight weight,
         String message,
-        // Without nulls, so that a request without them keeps the hash of its idempotency key.
+        // Nulls are omitted, so that the idempotency hash of older requests stays the same.
         @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable String name,
         @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable String locale) {
 
@@ -27,12 +26,12 @@ public record Offer(
         this(role, weight, message, null, null);
     }
 
-    /** This offer as it is stored. Accounts have a name and a language of their own. */
+    /** The offer to store. Keeps name and language only for invitations by email address. */
     Offer to(Invitee invitee) {
         return invitee instanceof Invitee.Address ? this : new Offer(role, weight, message);
     }
 
-    /** Whether both make the person the same member. */
+    /** Whether both have the same role and weight. */
     boolean equalsExceptMessage(Offer other) {
         return role == other.role && Objects.equals(weight, other.weight);
     }

@@ -36,7 +36,7 @@ public class OpenLinks {
         return Base64.getUrlEncoder().withoutPadding().encodeToString(token);
     }
 
-    /** The id of the invitation with this token; empty if we did not make the token. */
+    /** The id of the invitation with this token; empty if the token is not authentic. */
     public Optional<UUID> read(String token) {
         if (!FORM.matcher(token).matches()) {
             return Optional.empty();

@@ -6,7 +6,7 @@ import com.rechain.dao.user.identity.account.extension.AccountClosingStep;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.util.UUID;
 
-/** Deletes the requests of an account that is closed, with what the person has written. */
+/** Deletes the join requests of a closed account, including their messages. */
 @ApplicationScoped
 class JoinRequestErasure implements AccountClosingStep {
     private final Primary primary;

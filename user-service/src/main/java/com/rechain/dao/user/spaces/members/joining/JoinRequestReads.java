@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
-/** Reads from the replica who waits to join a space. */
+/** Reads the pending join requests of a space from the replica. */
 @ApplicationScoped
 class JoinRequestReads {
     private static final UUID BEFORE_ALL = new UUID(0, 0);

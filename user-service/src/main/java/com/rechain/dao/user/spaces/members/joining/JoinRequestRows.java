@@ -62,7 +62,7 @@ final class JoinRequestRows {
         return Sql.of(DECIDE).with(state, by, now, spaceId, accountId).update(connection) == 1;
     }
 
-    /** What has become of the person's last request; empty if there was none. */
+    /** The state of the person's last request; empty if there was none. */
     static Optional<JoinRequestState> state(Connection connection, UUID spaceId, UUID accountId)
             throws SQLException {
         return Sql.of("SELECT state FROM join_request WHERE space_id = ? AND account_id = ?")

@@ -36,7 +36,7 @@ import java.util.UUID;
 
 /**
  * Lets people ask to join a space, and owners and admins admit or refuse them. Every change holds
- * the lock of the space's roster, so that two decisions about one person come one after the other.
+ * the roster lock, which serializes concurrent decisions about a person.
  */
 @ApplicationScoped
 class JoinRequestService {
@@ -118,7 +118,7 @@ class JoinRequestService {
         return new Ended();
     }
 
-    /** Makes a person a member who has asked. Doing it again changes nothing. */
+    /** Admits a person who has asked to join. Idempotent. */
     @Transactional
     JoinRequestOutcome admit(SpaceKey key, UUID editorId, UUID accountId, AdmitRequest how) {
         SpaceView space = spaces.findVisible(key, editorId).orElse(null);
@@ -156,7 +156,7 @@ class JoinRequestService {
         return new Admitted(member);
     }
 
-    /** Refuses a person who has asked. They can ask again. Doing it again changes nothing. */
+    /** Refuses a person who has asked to join. Idempotent. They can ask again. */
     @Transactional
     JoinRequestOutcome refuse(SpaceKey key, UUID editorId, UUID accountId) {
         SpaceView space = spaces.findVisible(key, editorId).orElse(null);

@@ -15,8 +15,8 @@ import java.time.Instant;
 import java.util.UUID;
 
 /**
- * Gives roles that a proposal has decided. Unlike an admin, a proposal can give every role to
- * everyone. People who have left, were removed or have declined must agree first.
+ * Grants the roles that a proposal has decided. Unlike an admin, a proposal can grant any role to
+ * anyone. People who have left, were removed or have declined must agree first.
  */
 @ApplicationScoped
 public class DecidedRoles {
@@ -56,8 +56,8 @@ public class DecidedRoles {
     }
 
     /**
-     * Gives {@code role} to an account. If it never was a member, it becomes one with the weight
-     * that the space gives.
+     * Grants {@code role} to an account. If it never was a member, it joins with the space's
+     * default weight.
      */
     @Transactional
     public Outcome give(UUID spaceId, UUID accountId, SpaceRole role, UUID proposalId) {

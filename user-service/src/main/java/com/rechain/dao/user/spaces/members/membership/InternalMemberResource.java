@@ -16,7 +16,7 @@ import java.time.Instant;
 import java.util.UUID;
 import org.eclipse.microprofile.openapi.annotations.Operation;
 
-/** Tells other services the current role and weight of a member, read from the primary. */
+/** Serves the current role and weight of a member to other services, from the primary. */
 @Path("/internal/v1/spaces/{spaceId}/members/{userId}")
 @InternalOnly
 @Produces(MediaType.APPLICATION_JSON)
@@ -28,7 +28,7 @@ public class InternalMemberResource {
         this.memberships = memberships;
     }
 
-    /** What other services need to know of a member. */
+    /** The fields of a member that other services need. */
     public record MemberSummary(UUID userId, SpaceRole role, Weight weight, Instant joinedAt) {}
 
     @GET

@@ -8,7 +8,7 @@ public sealed interface JoinOutcome {
 
     record AlreadyMember(MemberView member) implements JoinOutcome {}
 
-    /** The space has a request to decide about first, or the caller was removed from it. */
+    /** The caller must ask to join: the space requires it, or the caller was removed. */
     record ByRequest() implements JoinOutcome {}
 
     record ByInvitation() implements JoinOutcome {}

@@ -44,9 +44,8 @@ class MemberAdditions {
     }
 
     /**
-     * Makes an account a member that is not one, or invites it.
-     *
-     * @param weight null for the weight that the space gives
+     * Adds or invites an account that is not a member.
+     * @param weight null for the space's default weight
      */
     @Transactional(TxType.MANDATORY)
     Addition add(

@@ -21,7 +21,7 @@ import org.eclipse.microprofile.openapi.annotations.Operation;
 import org.eclipse.microprofile.openapi.annotations.responses.APIResponseSchema;
 import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 
-/** Keeps member numbers and postal addresses over HTTP. */
+/** Reads and changes member numbers and postal addresses over HTTP. */
 @Path("/api/v1/spaces/{idOrSlug}/register/{personId}")
 @Tag(name = "spaces")
 @Authenticated

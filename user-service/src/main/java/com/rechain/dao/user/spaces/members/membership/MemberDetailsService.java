@@ -50,7 +50,7 @@ class MemberDetailsService {
     @Transactional
     MemberDetails change(SpaceKey key, UUID editorId, UUID personId, MemberDetails change) {
         UUID spaceId = access.require(key, editorId).space().id();
-        // An invitation is not accepted meanwhile.
+        // The lock keeps the invitation from being accepted during the update.
         ledger.lockExisting(spaceId);
         requireInRegister(spaceId, personId);
         details.store(spaceId, Map.of(personId, change));

@@ -133,8 +133,8 @@ public class MembershipService {
     }
 
     /**
-     * Changes the role or weight of a member. An account that never was a member becomes one. Who
-     * has left, was removed or has declined an invitation gets an invitation instead.
+     * Changes the role or weight of a member. An account that never was a member becomes one. A
+     * person who has left, was removed or has declined an invitation is invited instead.
      */
     @Transactional
     public PutMemberOutcome put(SpaceKey key, UUID editorId, UUID accountId, MemberChange change) {

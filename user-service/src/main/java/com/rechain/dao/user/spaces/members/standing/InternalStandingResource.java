@@ -12,7 +12,7 @@ import jakarta.ws.rs.core.MediaType;
 import java.util.List;
 import org.eclipse.microprofile.openapi.annotations.Operation;
 
-/** Tells notification-service what the readers of its mails are to their spaces now. */
+/** Serves the current standing of mail recipients in their spaces to notification-service. */
 @Path("/internal/v1/standings")
 @InternalOnly
 @Produces(MediaType.APPLICATION_JSON)
@@ -24,11 +24,11 @@ public class InternalStandingResource {
         this.standings = standings;
     }
 
-    /** The people who are asked for. */
+    /** The account and space pairs to look up. */
     public record StandingsRequest(
             @NotNull @Size(min = 1, max = 1000) List<@NotNull @Valid AccountInSpace> people) {}
 
-    /** The standing of each of them, in any order. */
+    /** The standing of each requested pair, in any order. */
     public record StandingsView(List<StandingView> standings) {}
 
     @POST

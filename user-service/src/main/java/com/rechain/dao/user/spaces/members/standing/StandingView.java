@@ -5,12 +5,11 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What an account is to a space at this moment.
- *
+ * An account's current relationship to a space.
  * @param role null unless it is a member
  * @param seesSpace whether it is a member, or the space is not private
- * @param requesting whether its request to join waits for a decision
- * @param invited whether it has an invitation, made out to the account, that it can accept
+ * @param requesting whether it has a pending request to join
+ * @param invited whether it has an open invitation addressed to the account itself
  */
 public record StandingView(
         UUID spaceId,

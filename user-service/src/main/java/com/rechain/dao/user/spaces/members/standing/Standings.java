@@ -18,7 +18,7 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.function.Function;
 
-/** Reads from the primary what accounts are to spaces, with at most four queries for all. */
+/** Reads the standings of accounts in spaces from the primary, in at most four queries. */
 @ApplicationScoped
 class Standings {
     private static final String NOT_PRIVATE =
@@ -45,7 +45,6 @@ class Standings {
 
     private record MemberRow(AccountInSpace who, SpaceRole role, MembershipState state) {}
 
-    /** The standing of each of them. */
     List<StandingView> of(List<AccountInSpace> asked) {
         return primary.call(connection -> {
             List<StandingView> standings = new ArrayList<>();
@@ -104,7 +103,7 @@ class Standings {
                 .toList();
     }
 
-    /** Also finds other combinations of these accounts and spaces. */
+    /** Filters by account and by space separately, so it may also match other pairs. */
     private static Sql about(Sql select, Collection<AccountInSpace> people) {
         Object[] accounts = ids(people, AccountInSpace::accountId);
         Object[] spaces = ids(people, AccountInSpace::spaceId);

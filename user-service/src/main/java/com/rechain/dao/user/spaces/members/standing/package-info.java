@@ -1,4 +1,4 @@
-/** Tells notification-service who is a member, has asked to join or is invited, before it mails. */
+/** Lets notification-service check who is a member, applicant or invitee before it sends mail. */
 @NullMarked
 package com.rechain.dao.user.spaces.members.standing;
 

@@ -6,7 +6,7 @@ import com.rechain.dao.user.spaces.core.weight.Weight;
 import java.time.Instant;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
 
-/** A space with what the caller is in it. */
+/** A space with the caller's role and weight in it. */
 @Schema(name = "OwnSpace")
 public record OwnSpaceView(
         SpaceView space,

@@ -24,7 +24,7 @@ import java.util.Optional;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
-/** Reads from the replica which spaces a person belongs to. */
+/** Reads a person's spaces and memberships, and space overviews, mostly from the replica. */
 @ApplicationScoped
 class OwnSpacesReads {
     private static final String SPACES =
@@ -71,7 +71,7 @@ class OwnSpacesReads {
         return reads.read(required, c -> Sql.of(ID).with(slug).first(c, row -> Columns.id(row, 1)));
     }
 
-    /** The overview of any space, also of a private one. */
+    /** Reads the overview of any space, even a private one. The caller checks access. */
     Versioned<Optional<SpaceOverview>> withoutMembership(UUID id, long required) {
         return reads.read(
                 required,
@@ -94,7 +94,7 @@ class OwnSpacesReads {
         return reads.read(required, c -> membership(c, spaceId, accountId));
     }
 
-    /** From the primary, which has a removal at once. */
+    /** Reads the primary first, so that a removal takes effect immediately. */
     Optional<OwnMembership> currentMembership(UUID spaceId, UUID accountId) {
         return newest.read(c -> membership(c, spaceId, accountId));
     }

@@ -19,7 +19,7 @@ import org.eclipse.microprofile.openapi.annotations.responses.APIResponseSchema;
 import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 import org.jspecify.annotations.Nullable;
 
-/** Lists over HTTP the spaces that the caller belongs to. */
+/** Lists the caller's spaces over HTTP. */
 @Path("/api/v1/users/me/spaces")
 @Tag(name = "users")
 @Authenticated

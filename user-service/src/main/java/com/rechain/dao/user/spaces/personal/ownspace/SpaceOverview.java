@@ -12,7 +12,7 @@ import java.util.UUID;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.jspecify.annotations.Nullable;
 
-/** What the pages of a space need to know of it and of their reader. */
+/** A space, its settings and the viewer's membership, for the pages of that space. */
 @JsonInclude(JsonInclude.Include.ALWAYS)
 @JsonPropertyOrder({"space", "settings", "admins", "membership"})
 public record SpaceOverview(
@@ -24,7 +24,7 @@ public record SpaceOverview(
         @Schema(description = "Null if the caller is not a member")
                 @Nullable OwnMembership membership) {
 
-    /** What the caller is in a space. */
+    /** The caller's membership in a space. */
     public record OwnMembership(
             SpaceRole role,
             @Schema(implementation = String.class, examples = "250", pattern = Weight.FORM)

@@ -45,7 +45,7 @@ class SpaceOverviews {
     private final Freshness freshness;
     private final ResponseCacheFactory json;
 
-    /** The JSON of an overview up to the value of its membership. */
+    /** The overview JSON that all viewers share: everything before the membership value. */
     @SuppressWarnings("ArrayRecordComponent") // shared read-only bytes
     private record Shared(boolean isPrivate, byte[] beginning) {}
 
@@ -62,7 +62,7 @@ class SpaceOverviews {
                     .toList();
         }
 
-        /** What {@link #parse} reads. */
+        /** The text that {@link #parse} accepts. */
         @Override
         public String toString() {
             return spaceId + " " + accountId;

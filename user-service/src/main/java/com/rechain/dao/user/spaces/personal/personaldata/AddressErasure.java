@@ -17,9 +17,8 @@ import java.util.List;
 import java.util.UUID;
 
 /**
- * Removes the address of a closed account from invitations and links that were mailed there. They
- * cannot be used any more. An address that was never confirmed may belong to another person, so its
- * invitations stay.
+ * Erases a closed account's email address from the invitations and links sent to it, and revokes
+ * them. An unconfirmed address may belong to another person, so its invitations stay.
  */
 @ApplicationScoped
 class AddressErasure implements AccountClosingStep {
@@ -66,9 +65,8 @@ class AddressErasure implements AccountClosingStep {
         details.forget(invitations);
         Sql.of(REVOKE).with(now, mailbox).update(connection);
         Sql.of(FORGET_INVITATIONS).with(mailbox).update(connection);
-        // Links that were asked for before an account had the address. Those of other accounts
-        // stay:
-        // one of them may undo a theft.
+        // Erase links requested before an account had the address. Links of other accounts stay,
+        // because one of them may be needed to recover a stolen account.
         return Sql.of(FORGET_LINKS)
                 .with(now)
                 .add("account_id IS NULL AND address IN (?, ?)", address.text(), address.key())

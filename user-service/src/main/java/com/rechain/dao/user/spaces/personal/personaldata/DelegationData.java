@@ -17,7 +17,7 @@ import java.util.List;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
-/** All delegations that a person has given, also earlier ones. */
+/** Exports all current and past delegations that a person has given. */
 @ApplicationScoped
 class DelegationData implements PersonalData {
     private static final String SETS =
@@ -31,7 +31,7 @@ class DelegationData implements PersonalData {
             WHERE space_id = ? AND delegator_id = ? AND scope = ? AND effective_at = ?\
             """;
 
-    /** What the person delegated for a scope at an instant. Without delegates, it ended there. */
+    /** A person's delegation for a scope from an instant on. No delegates means it ended. */
     record OwnDelegation(UUID spaceId, String scope, Instant since, @Nullable Instant expiresAt) {}
 
     /** A delegate and their share. */

@@ -18,8 +18,8 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How a person came into spaces and out of them: invitations, requests and removals. Invitations
- * that the person has sent are left out, because they have the addresses of others.
+ * Exports a person's invitations, join requests and removals. Invitations that the person has sent
+ * are left out, because they contain other people's email addresses.
  */
 @ApplicationScoped
 class JoiningData implements PersonalData {
@@ -52,7 +52,7 @@ class JoiningData implements PersonalData {
         this.accounts = accounts;
     }
 
-    /** An invitation to the person or to their confirmed address. */
+    /** An invitation to the person's account or confirmed email address. */
     record OwnInvitation(
             UUID id,
             UUID spaceId,

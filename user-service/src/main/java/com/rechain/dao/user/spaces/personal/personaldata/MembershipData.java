@@ -17,10 +17,10 @@ import java.time.Instant;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
-/** The present and former memberships of a person, each with all weights and roles that it had. */
+/** Exports a person's current and former memberships, with their weight and role history. */
 @ApplicationScoped
 class MembershipData implements PersonalData {
-    // Former members do not learn the present name of a private space.
+    // Hides the current name of a private space from former members.
     private static final String MEMBERSHIPS =
             """
             SELECT m.space_id, IF(m.state = 'ACTIVE' OR s.visibility <> 'PRIVATE', s.name, NULL) AS space_name,

@@ -12,13 +12,13 @@ import java.time.Duration;
 import java.time.Instant;
 
 /**
- * Removes addresses, names and member numbers from old invitations. Many invitees never had an
- * account that they could close. An invitation that reserves a membership keeps its email address.
+ * Erases email addresses, names and register details from old invitations, because many invitees
+ * never had an account to close. An invitation that reserves a membership keeps its email address.
  */
 @ApplicationScoped
 class OldInvitationErasure {
     private static final Duration KEPT = Duration.ofDays(90);
-    // Each invitation is looked at for a month, and then never again.
+    // Each run scans only this window of expiry dates; older invitations are skipped.
     private static final Duration LOOKED_AT = Duration.ofDays(30);
     private static final String FORGET =
             """
@@ -45,11 +45,11 @@ class OldInvitationErasure {
         this.clock = clock;
     }
 
-    /** Removes the addresses of invitations that expired 90 days ago, used or not. */
+    /** Erases the personal data of invitations that expired 90 days ago, used or not. */
     @Scheduled(every = "6h", delayed = "25m")
     void forget() {
         Instant until = clock.instant().minus(KEPT);
-        // In steps, so that locks are short.
+        // Work in batches, so that locks are held only briefly.
         work.drain(() -> forget(until) + forgetDetails(until) > 0);
     }
 

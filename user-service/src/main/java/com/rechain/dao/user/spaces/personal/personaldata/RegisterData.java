@@ -21,7 +21,7 @@ import java.util.List;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
-/** The numbers and postal addresses that spaces keep for a person, as a member or as an invitee. */
+/** Exports and erases the member numbers and postal addresses of a member or invitee. */
 @ApplicationScoped
 class RegisterData implements PersonalData, AccountClosingStep {
     private static final String INVITATIONS =
@@ -48,8 +48,7 @@ class RegisterData implements PersonalData, AccountClosingStep {
 
     /**
      * The entry in the register of one space.
-     *
-     * @param id of the account, or of an invitation
+     * @param id the id of the account, or of an invitation
      */
     record OwnEntry(
             UUID spaceId, UUID id, @Nullable String number, @Nullable String postalAddress) {
@@ -76,7 +75,7 @@ class RegisterData implements PersonalData, AccountClosingStep {
         document.list("registerEntries", entries);
     }
 
-    /** {@link AddressErasure} does the same for the invitations to the account's address. */
+    /** Erases the entries. {@link AddressErasure} handles invitations to the account's email. */
     @Override
     public void close(UUID accountId) {
         List<UUID> ids =

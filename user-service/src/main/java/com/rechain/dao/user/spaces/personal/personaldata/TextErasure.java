@@ -21,7 +21,7 @@ class TextErasure implements AccountClosingStep {
     private static final String REASONS = "UPDATE removal SET reason = '' WHERE account_id = ?";
     private static final String RESPONSES =
             "SELECT scope_id, caller_id, request_key FROM idempotency_key WHERE caller_id = ?";
-    // Registrations have no caller yet.
+    // A registration has no caller id, so its response is found by its location.
     private static final String REGISTRATION = " AND location = ?";
     private static final String DELETE_RESPONSE =
             "DELETE FROM idempotency_key WHERE scope_id = ? AND caller_id = ? AND request_key = ?";
@@ -49,7 +49,7 @@ class TextErasure implements AccountClosingStep {
                 Sql.of(RESPONSES).with(NO_ACCOUNT).add(REGISTRATION, "/api/v1/users/" + accountId));
     }
 
-    /** Reads without locks first, so that it does not wait for requests that are being answered. */
+    /** Selects without locks first, so that it does not wait for requests in progress. */
     private static int deleteResponses(Connection connection, Sql select) throws SQLException {
         List<ResponseKey> keys =
                 select.list(

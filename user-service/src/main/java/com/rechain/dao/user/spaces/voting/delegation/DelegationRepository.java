@@ -42,7 +42,7 @@ class DelegationRepository {
         this.invalidations = invalidations;
     }
 
-    /** A member who changes delegations, and the instant from which the change counts. */
+    /** A member who changes delegations, and the instant at which the change takes effect. */
     record Delegator(UUID spaceId, UUID accountId, Instant effectiveAt) {}
 
     List<LiveDelegation> givenBy(Delegator delegator) {

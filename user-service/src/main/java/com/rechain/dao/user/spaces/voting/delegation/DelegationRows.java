@@ -22,8 +22,7 @@ import java.util.UUID;
  * space.
  */
 public final class DelegationRows {
-    // The last set of each delegator and scope, and its parts, without those that have expired or
-    // ended.
+    // Selects each delegator's latest set per scope with its parts, unless expired or ended.
     public static final String LIVE =
             """
             SELECT s.delegator_id, s.scope, s.effective_at, s.expires_at, p.delegate_id, p.basis_points, COALESCE((

@@ -26,7 +26,7 @@ public record PutDelegationsRequest(
                         description = "When the delegations end. Without it they do not expire")
                 @Nullable String expiresAt) {
 
-    /** A delegate and the part of my weight that the delegate may vote with. */
+    /** A delegate and the share of the caller's weight that they may vote with. */
     @Schema(name = "DelegationShare")
     public record Share(
             @Schema(required = true) @NotNull UUID delegateId,
@@ -44,7 +44,7 @@ public record PutDelegationsRequest(
         return !complete() || delegates.stream().allMatch(share -> seen.add(share.delegateId()));
     }
 
-    /** Whether the shares add up to the whole weight at most. */
+    /** Whether the shares add up to at most 100%. */
     @AssertTrue(message = "must not delegate more than 10000 basis points in total")
     @Schema(hidden = true)
     boolean isAtMostTheWhole() {

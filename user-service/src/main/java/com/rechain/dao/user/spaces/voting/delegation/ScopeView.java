@@ -41,17 +41,14 @@ public record ScopeView(
                 && (proposalId != null) == (kind == Kind.PROPOSAL);
     }
 
-    /**
-     * Whether the topic is short enough for a label. Converting it to the form of labels may
-     * lengthen it.
-     */
+    /** Whether the topic fits a label after lower-casing, which may lengthen it. */
     @AssertTrue(message = "must have a topic whose lower-case form has at most 40 characters")
     @Schema(hidden = true)
     boolean isShort() {
         return topic == null || label(topic).codePoints().count() <= MAX_LABEL_LENGTH;
     }
 
-    /** The scope, with its topic in the form that labels have. */
+    /** Converts to a scope, normalizing the topic like a label. */
     Scope scope() {
         return switch (kind) {
             case SPACE -> new Scope.Space();
@@ -69,7 +66,7 @@ public record ScopeView(
         };
     }
 
-    /** {@code text} in the form in which proposals store their labels. */
+    /** Normalizes {@code text} in the way that proposals store their labels. */
     public static String label(String text) {
         return WrittenText.cleanLine(text).toLowerCase(Locale.ROOT);
     }

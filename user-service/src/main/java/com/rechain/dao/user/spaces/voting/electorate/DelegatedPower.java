@@ -11,9 +11,8 @@ import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The weight that a member delegates to others and gets from them directly. How far weight is
- * passed on, and how much one delegate may have, is decided by the rules of a proposal when its
- * vote starts.
+ * The weight that a member delegates to others and receives from them directly. A proposal's rules
+ * decide, when its vote starts, how far weight is passed on and how much one delegate may have.
  */
 @Schema(name = "DelegatedPower")
 @JsonInclude(JsonInclude.Include.NON_NULL)
@@ -51,7 +50,7 @@ public record DelegatedPower(
     public enum NoAmount {
         /** The delegator has a delegation for a narrower scope, or for a topic that comes first. */
         NARROWER_DELEGATION,
-        /** It is for another topic or proposal than the request names. */
+        /** The delegation is for a different topic or proposal than the request names. */
         OTHER_SCOPE,
         /** The delegator has no weight. */
         NO_WEIGHT,

@@ -24,13 +24,12 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Exports who may vote at an instant, and with which weight. The ledger is settled through that
- * instant first, so that all pages and all repetitions show the same electorate.
+ * Exports the voters and their weights at an instant. The ledger is settled through that instant
+ * first, so that all pages and all repeated requests show the same electorate.
  */
 @ApplicationScoped
 public class ElectorateService {
-    // Both steps use the primary key (space, account, time). The first one jumps from account to
-    // account.
+    // Both steps use the primary key (space, account, time); the first is a loose index scan.
     private static final String PAGE =
             """
             SELECT c.account_id, c.weight
@@ -91,7 +90,7 @@ public class ElectorateService {
         return weight(spaceId, accountId, end.minus(1, ChronoUnit.MICROS));
     }
 
-    /** The present weight of the first 10,000 accounts, which is read within a request. */
+    /** A lower bound of the total weight. Sums only the first 10,000 accounts, to stay fast. */
     public BigInteger leastTotal(UUID spaceId) {
         return page(spaceId, clock.instant(), Ids.BEFORE_ALL, 10_000).entries().stream()
                 .map(entry -> new BigInteger(entry.weight().toString()))

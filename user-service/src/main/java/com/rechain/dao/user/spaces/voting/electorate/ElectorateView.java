@@ -8,11 +8,10 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A page of an electorate, by user id.
- *
  * @param next the {@code after} of the next page; null on the last one. A page before the last can
- *     have fewer entries than the limit, even none.
+ * have fewer entries than the limit, even none.
  * @param weightDecimals the decimals that the weights had at that instant
- * @param hasDelegations false if nobody has ever delegated in the space
+ * @param hasDelegations false if the space has never had a delegation
  */
 public record ElectorateView(
         Instant at,

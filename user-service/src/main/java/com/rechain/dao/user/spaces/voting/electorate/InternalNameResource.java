@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.UUID;
 import org.eclipse.microprofile.openapi.annotations.Operation;
 
-/** Tells voting-service the names of voters, for auditors. It never tells an address. */
+/** Serves the names of voters to voting-service, for auditors. Never returns email addresses. */
 @Path("/internal/v1/spaces/{spaceId}/names")
 @InternalOnly
 @Produces(MediaType.APPLICATION_JSON)

@@ -21,8 +21,8 @@ import java.util.UUID;
 import org.eclipse.microprofile.openapi.annotations.Operation;
 
 /**
- * Tells other services the weight of an account immediately before an instant, read from the
- * primary. During an upgrade, instances of proposal-service from the version before ask here.
+ * Serves an account's weight immediately before an instant, from the primary. During an upgrade,
+ * instances of the previous proposal-service release call it.
  */
 @Path("/internal/v1/spaces/{spaceId}/weights/{userId}")
 @InternalOnly

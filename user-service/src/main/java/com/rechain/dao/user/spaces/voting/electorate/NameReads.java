@@ -19,7 +19,7 @@ class NameReads {
     private static final String ACCOUNTS =
             "SELECT id, display_name, wallet_address FROM account WHERE status <> 'DELETED' AND id IN ";
 
-    // The account behind an invited address stays unknown until it has accepted.
+    // Hides the account behind an invited email address until it has accepted.
     private static final String INVITED =
             """
             SELECT frozen.id, COALESCE(a.display_name, i.invitee_name), a.wallet_address FROM invitation frozen
@@ -29,7 +29,7 @@ class NameReads {
             WHERE frozen.space_id = ? AND frozen.id IN \
             """;
 
-    /** Lists of members often have the address in the column of names too. */
+    /** Strips emails from names: imported lists often have them in the name column. */
     private static final Pattern ADDRESS = Pattern.compile("\\S+@\\S+\\.\\S+");
 
     private final ReplicaReads reads;

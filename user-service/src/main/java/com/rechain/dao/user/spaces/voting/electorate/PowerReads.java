@@ -28,7 +28,7 @@ public class PowerReads implements VotingPower {
         this.reads = reads;
     }
 
-    /** Whose power is wanted, in which space, for which proposals, and when. */
+    /** The space, account, proposal scope and instant to compute voting power for. */
     public record Query(UUID spaceId, UUID accountId, Occasion occasion, Instant at) {}
 
     @Override

@@ -1,6 +1,6 @@
 /**
- * Who may vote in a space, and with which weight. Exports the electorate of a vote to
- * voting-service, tells other services the weight of a member, and explains it to people.
+ * The voters of a space and their weights. Exports the electorate of a vote to voting-service,
+ * serves a member's weight to other services, and explains it to people.
  */
 @NullMarked
 package com.rechain.dao.user.spaces.voting.electorate;

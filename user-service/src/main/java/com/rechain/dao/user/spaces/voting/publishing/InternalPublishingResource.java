@@ -17,8 +17,8 @@ import java.util.UUID;
 import org.eclipse.microprofile.openapi.annotations.Operation;
 
 /**
- * Tells proposal-service the role and weight of an author and the settings of the space, before it
- * publishes a proposal. Changes nothing.
+ * Serves an author's role and weight and the space's settings to proposal-service, before it
+ * publishes a proposal.
  */
 @Path("/internal/v1/spaces/{spaceId}/publishing")
 @InternalOnly

@@ -9,16 +9,15 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What proposal-service needs to know to decide whether a user may publish a proposal.
- *
+ * The facts that proposal-service needs to decide whether a user may publish a proposal.
  * @param role null if the user is not a member
- * @param weight null if the settings require none of this user
+ * @param weight null if the settings require no weight of this user
  * @param refusedChanges the changes of settings that would be refused now
  * @param closedReason why operators have closed the space; null if it is open
  * @param mostOpenProposals how many proposals of the space can be undecided at the same time
- * @param leastTotalWeight what all members weigh at least; null unless the vote is secret
- * @param token the rule that every vote of a token space gets
- * @param tokenProblem why the token allows no vote now, for people
+ * @param leastTotalWeight a lower bound of the total weight; null unless the vote is secret
+ * @param token the ERC-20 token rule that every vote of a token space gets
+ * @param tokenProblem a human-readable reason why the token allows no vote now
  */
 public record PublishingFacts(
         @Nullable SpaceRole role,
@@ -35,9 +34,8 @@ public record PublishingFacts(
 
     /**
      * A change that would be refused.
-     *
      * @param index the position in {@link PublishingQuestion#changes}, counted from 0
-     * @param why the reason, for people
+     * @param why a human-readable reason
      */
     public record RefusedChange(int index, String why) {}
 }

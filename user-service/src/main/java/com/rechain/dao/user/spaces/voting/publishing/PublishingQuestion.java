@@ -8,9 +8,8 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The question whether {@code userId} may publish a proposal.
- *
- * @param before the weight immediately before this instant counts
+ * Asks whether {@code userId} may publish a proposal.
+ * @param before the author's weight is read immediately before this instant
  * @param changes the changes of settings that the proposal contains
  * @param secret whether the proposal asks for a secret vote
  */

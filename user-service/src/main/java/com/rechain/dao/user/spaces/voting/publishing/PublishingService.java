@@ -21,7 +21,7 @@ import java.util.Optional;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
-/** Collects from the primary database what decides whether a user may publish a proposal. */
+/** Collects the facts that decide whether a user may publish a proposal, from the primary. */
 @ApplicationScoped
 public class PublishingService {
     private static final String NO_THRESHOLD = "0";

@@ -18,7 +18,7 @@ public interface PublishingWeights extends KindSpecific {
     /** A lower bound of the total weight; null unless a secret vote needs it. */
     @Nullable String leastTotal(SettingsView space, boolean isSecret);
 
-    /** Why the weights allow no vote at {@code now}, as a message for people; null if they do. */
+    /** A human-readable reason why no vote can be held at {@code now}; null if one can. */
     default @Nullable String obstacle(SettingsView space, Instant now, boolean isSecret) {
         return null;
     }

@@ -1,4 +1,4 @@
-/** Tells proposal-service in one response what it needs to decide whether a user may publish. */
+/** Gives proposal-service all facts for a publishing decision in one response. */
 @NullMarked
 package com.rechain.dao.user.spaces.voting.publishing;
 

@@ -16,8 +16,8 @@ import org.eclipse.microprofile.openapi.annotations.Operation;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tells notification-service the members with a role and the former members of a space. All others
- * are plain members, and can be many.
+ * Serves the owners, admins and former members of a space to notification-service. Plain members
+ * are left out because there can be many.
  */
 @Path("/internal/v1/spaces/{spaceId}/roster")
 @InternalOnly
@@ -32,7 +32,7 @@ public class InternalRosterResource {
         this.roster = roster;
     }
 
-    /** A page of them; it is empty if there is no such space. */
+    /** Returns one page, which is empty if there is no such space. */
     @GET
     @Operation(hidden = true)
     public RosterView roster(

@@ -27,7 +27,7 @@ class RosterExport {
         this.primary = primary;
     }
 
-    /** Up to {@code limit} of them with ids above {@code after}. */
+    /** Returns up to {@code limit} entries with ids above {@code after}. */
     RosterView page(UUID spaceId, @Nullable UUID after, int limit) {
         List<Entry> entries =
                 primary.call(connection ->

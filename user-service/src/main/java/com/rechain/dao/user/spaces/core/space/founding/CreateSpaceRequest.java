@@ -20,9 +20,8 @@ import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The body of a request that creates a space. Fields that are younger than the first release are
- * left out if they are null, so that requests without them keep their hash under an idempotency
- * key.
+ * The body of a request that creates a space. Fields added after the first release are omitted if
+ * null, so that the idempotency hash of older requests does not change.
  */
 public record CreateSpaceRequest(
         @Schema(required = true, examples = "analytical-engines", minLength = 3, maxLength = 48)
@@ -93,7 +92,7 @@ public record CreateSpaceRequest(
                 @Nullable TokenRequest token) {
     /** Normalizes the texts. */
     public CreateSpaceRequest {
-        // Validation comes later, and refuses null with the name of the field.
+        // The name may be null here; validation runs later and reports it.
         if (name != null) {
             name = WrittenText.cleanLine(name);
         }

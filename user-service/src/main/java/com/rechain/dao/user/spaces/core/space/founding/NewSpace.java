@@ -11,12 +11,11 @@ import com.rechain.dao.user.spaces.core.template.SpaceTemplate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The values of a space that is created.
- *
- * @param template what chooses its first settings; null for the default settings
- * @param timeZone the time zone of its votes, if a template is used; null for that of the founder
- * @param token null unless a token gives its weights
- * @param proposalThreshold the weight that publishing needs in a token space; null for the default
+ * The values of a space to create.
+ * @param template chooses its first settings; null for the default settings
+ * @param timeZone the time zone of its votes, if a template is used; null for the founder's
+ * @param token the ERC-20 token that gives its weights; null in a member space
+ * @param proposalThreshold the weight needed to publish in a token space; null for the default
  */
 public record NewSpace(
         Slug slug,

@@ -12,7 +12,7 @@ import java.util.List;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.jspecify.annotations.Nullable;
 
-/** The token of a new space. */
+/** The ERC-20 token of a new space. */
 @Schema(name = "NewSpaceToken")
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record TokenRequest(

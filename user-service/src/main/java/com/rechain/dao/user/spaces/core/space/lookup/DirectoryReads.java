@@ -20,10 +20,10 @@ import org.jspecify.annotations.Nullable;
 public class DirectoryReads {
     private static final int SHOWN = 6;
 
-    /** Smaller spaces may be trials, and reach the start page only by an operator's choice. */
+    /** Smaller spaces may be trials; the start page shows them only if they are featured. */
     private static final int MIN_JOINED_MEMBERS = 5;
 
-    // SpaceSizes counts at most 10,000 joined members, so size never outweighs a mark.
+    // SpaceSizes counts at most 10,000 joins, so placement and "official" outrank size.
     private static final String RANKED =
             """
             SELECT * FROM (
@@ -44,7 +44,7 @@ public class DirectoryReads {
 
     private record Ranked(SpaceView space, Placement placement, long score) {}
 
-    /** One page. Of spaces with the same rank, the older comes first. */
+    /** Returns one page. If two spaces have the same rank, the older comes first. */
     public Page<SpaceView> list(SpaceFilter filter, int limit, @Nullable String cursor) {
         Sql select = select(filter, limit + 1, cursor);
         return page(reads.read(c -> select.list(c, DirectoryReads::ranked)), limit);

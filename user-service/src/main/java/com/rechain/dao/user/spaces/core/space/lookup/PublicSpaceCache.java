@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 
-/** Caches, as ready responses, the spaces that are not private and the lists of public ones. */
+/** Caches serialized responses for non-private spaces and for the lists of public spaces. */
 @Startup
 @ApplicationScoped
 public class PublicSpaceCache {
@@ -70,7 +70,7 @@ public class PublicSpaceCache {
         return List.of(Tags.of("space", space.id()), Tags.of("space", space.slug()), LIST);
     }
 
-    /** The tags by which shared caches on the way can purge responses about a space. */
+    /** The tags by which a CDN or proxy can purge responses about a space. */
     public static List<String> sharedCacheTags(UUID spaceId) {
         return List.of(Tags.of("space", spaceId));
     }

@@ -4,10 +4,10 @@ import com.rechain.dao.user.shared.text.Slug;
 import java.util.Optional;
 import java.util.UUID;
 
-/** The id or slug that a request names a space by. No text can be both. */
+/** The id or slug that identifies a space in a request. No text is valid as both. */
 public sealed interface SpaceKey {
     record ById(UUID id) implements SpaceKey {
-        /** What {@link #parse} reads. */
+        /** The text that {@link #parse} accepts. */
         @Override
         public String toString() {
             return id.toString();
@@ -15,7 +15,7 @@ public sealed interface SpaceKey {
     }
 
     record BySlug(String slug) implements SpaceKey {
-        /** What {@link #parse} reads. */
+        /** The text that {@link #parse} accepts. */
         @Override
         public String toString() {
             return slug;
@@ -25,7 +25,7 @@ public sealed interface SpaceKey {
     /** Text that is neither an id nor a slug. */
     record Invalid() implements SpaceKey {}
 
-    /** The key in a part of a URL. */
+    /** Parses a URL path segment. */
     static SpaceKey parse(String idOrSlug) {
         Optional<Slug> slug = Slug.parse(idOrSlug);
         if (slug.isPresent()) {

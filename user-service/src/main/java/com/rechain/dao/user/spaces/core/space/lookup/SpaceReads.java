@@ -50,7 +50,7 @@ public class SpaceReads {
         return list(freshness.required(), filter, limit, cursor).value();
     }
 
-    /** The same, showing every commit up to {@code required}. */
+    /** A page of the public spaces, including every commit up to {@code required}. */
     Versioned<Page<SpaceView>> list(
             long required, SpaceFilter filter, int limit, @Nullable String cursor) {
         UUID before = Cursor.before(cursor);
@@ -76,7 +76,7 @@ public class SpaceReads {
                 .orElseThrow(() -> new ProblemException(NotFound.space()));
     }
 
-    /** The space if everyone may see it, showing every commit up to {@code required}. */
+    /** The space unless it is private, including every commit up to {@code required}. */
     Versioned<Optional<SpaceView>> open(SpaceKey key, long required) {
         return find(required, key, ANONYMOUS);
     }

@@ -6,7 +6,7 @@ import java.sql.SQLException;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.jspecify.annotations.Nullable;
 
-/** The token that gives the weights of a space. */
+/** The ERC-20 token that gives the weights of a space. */
 public record SpaceToken(
         @Schema(examples = "1") long chainId,
         @Schema(examples = Addresses.EXAMPLE) String contract) {

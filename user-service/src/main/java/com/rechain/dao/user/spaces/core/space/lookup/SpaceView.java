@@ -13,8 +13,7 @@ import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A space as it is shown.
- *
+ * A space in API responses.
  * @param closed whether an operator of the platform has closed it
  */
 @Schema(name = "Space")

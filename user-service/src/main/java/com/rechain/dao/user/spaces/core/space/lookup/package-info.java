@@ -1,6 +1,6 @@
 /**
- * Finds spaces by id or slug and shows them to those who may see them. Spaces that are not private
- * are cached as ready responses.
+ * Finds spaces by id or slug and checks that the caller may see them. Responses for spaces that are
+ * not private are cached.
  */
 @NullMarked
 package com.rechain.dao.user.spaces.core.space.lookup;

@@ -13,8 +13,9 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The value must be JSON that can be written in one way only: texts without control characters, and
- * whole numbers that every parser reads alike. So its canonical form needs no further rules.
+ * Restricts a value to JSON with only one possible serialization: strings without control
+ * characters, and integers that every parser reads exactly. Its canonical form then needs no
+ * further rules.
  */
 @Target({ElementType.FIELD, ElementType.PARAMETER, ElementType.RECORD_COMPONENT})
 @Retention(RetentionPolicy.RUNTIME)

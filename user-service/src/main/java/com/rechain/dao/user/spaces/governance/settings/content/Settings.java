@@ -19,14 +19,13 @@ import org.jspecify.annotations.Nullable;
 /**
  * The governance settings of a space: its requirements for proposals. A proposal keeps the settings
  * that were valid when it was published.
- *
  * @param defaultRules the voting rules that differ from the defaults of the voting system. They are
- *     valid at least for the basic system, and proposal-service checks them again for the system of
- *     each proposal
+ * valid at least for the basic system, and proposal-service checks them again for the system of
+ * each proposal
  * @param onlyByProposal whether only proposals can change these settings
- * @param voting null for spaces that leave this to the authors of proposals. Settings without it
- *     keep their hash
- * @param token null unless a token gives the weights
+ * @param voting null if proposal authors choose the duration and time zone. Null is omitted from
+ * the JSON, so the hash of older settings does not change
+ * @param token null unless an ERC-20 token gives the weights
  */
 @Schema(name = "SpaceSettings")
 @JsonInclude(JsonInclude.Include.NON_NULL)
@@ -48,10 +47,7 @@ public record Settings(
                 @Nullable TokenSettings token) {
     private static final long TWO_WEEKS = 14L * 24 * 60 * 60;
 
-    /**
-     * The settings of a new space. Every member may propose, only owners may propose actions,
-     * without delays.
-     */
+    /** The defaults: every member may propose, only owners may add actions, and no delays. */
     public static final Settings DEFAULT =
             new Settings(
                     new Proposing(SpaceRole.MEMBER, SpaceRole.OWNER, "0", null, null),
@@ -103,9 +99,7 @@ public record Settings(
                     @Min(1)
                     @Max(10_000)
                     @Nullable Integer perAuthorPerDay) {
-        /**
-         * Whether members with the role {@code other} may publish proposals, or those with actions.
-         */
+        /** Whether the role {@code other} may publish a proposal, with or without actions. */
         boolean admits(SpaceRole other, boolean withActions) {
             SpaceRole acting = actionsRole == null ? SpaceRole.OWNER : actionsRole;
             return other.isAtLeast(role) && (!withActions || other.isAtLeast(acting));

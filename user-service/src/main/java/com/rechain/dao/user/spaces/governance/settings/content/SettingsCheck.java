@@ -26,10 +26,10 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
- * Keeps a space from locking itself out. The rules must be valid for a vote, and at least one
- * member must be able to publish a proposal and get it signed. A space that was founded from a
- * template cannot lose its quorum by a field that was left out. Reads the primary. A change of
- * settings holds the lock of the roster meanwhile, a preview does not.
+ * Rejects settings that would lock a space out. The voting rules must be valid, and at least one
+ * member must be able to publish a proposal and get it signed. A space created from a template must
+ * keep an explicit quorum. Reads the primary. A real change holds the roster lock during the check;
+ * a preview does not.
  */
 @ApplicationScoped
 public class SettingsCheck {
@@ -95,7 +95,7 @@ public class SettingsCheck {
                 : Optional.empty();
     }
 
-    /** Without a quorum in the rules it would be 0, and one ballot could decide. */
+    /** Requires a quorum in spaces from a template. A missing one is 0: one ballot decides. */
     private Optional<Problem> quorum(UUID spaceId, Settings wanted) {
         Map<String, Object> rules = wanted.defaultRules();
         if (rules != null && (rules.containsKey("quorum") || rules.containsKey("preset"))) {
@@ -124,9 +124,7 @@ public class SettingsCheck {
                 .because(errors);
     }
 
-    /**
-     * If only proposals can change the settings, a member must be able to publish one with actions.
-     */
+    /** Checks that a member can still publish a proposal, with actions if onlyByProposal. */
     private Optional<Problem> usable(UUID spaceId, Settings wanted) {
         Optional<Problem> lockout = policy(wanted).refuseLockout(wanted);
         if (lockout.isPresent()) {
@@ -174,7 +172,7 @@ public class SettingsCheck {
         return primary.call(c -> author.first(c, _ -> role)).isPresent();
     }
 
-    /** How many members may sign. Counts up to {@code most}. */
+    /** Counts the members who may sign, stopping at the given maximum. */
     private int signers(UUID spaceId, SpaceRole least, int most) {
         List<SpaceRole> roles = roles(role -> role.isAtLeast(least));
         String placeholders = String.join(", ", Collections.nCopies(roles.size(), "?"));

@@ -27,7 +27,7 @@ public interface SettingsPolicy extends KindSpecific {
         return Optional.empty();
     }
 
-    /** Returns the form to store of settings that {@link #refuseChange} has accepted. */
+    /** Normalizes settings for storage after {@link #refuseChange} has accepted them. */
     default Settings canonical(Settings settings) {
         return settings;
     }

@@ -17,7 +17,7 @@ import java.util.Locale;
 import java.util.Optional;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
 
-/** The token of a space, in the form that the rules of its votes have. */
+/** The ERC-20 token of a space, in the format that voting rules use. */
 @Schema(description = "Only minimum, excluded and delegation can change.")
 public record TokenSettings(
         @Schema(examples = "1") @NotNull String chainId,
@@ -55,7 +55,7 @@ public record TokenSettings(
                 Long.toString(rule.leadSeconds()));
     }
 
-    /** The rule of settings that have passed their check, with addresses in canonical form. */
+    /** Converts validated settings to a rule, with wallet addresses in canonical form. */
     public TokenRule rule() {
         return new TokenRule(
                 Long.parseLong(chainId),
@@ -75,7 +75,7 @@ public record TokenSettings(
                 Long.parseLong(leadSeconds));
     }
 
-    /** The first field that does not allow these settings to replace {@code present}. */
+    /** Returns the first error that prevents these settings from replacing {@code present}. */
     public Optional<FieldError> faultAfter(TokenSettings present) {
         return fixed("chainId", chainId, present.chainId)
                 .or(() -> fixed("contract", contract, present.contract))

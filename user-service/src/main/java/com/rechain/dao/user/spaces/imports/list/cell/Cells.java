@@ -61,7 +61,7 @@ public final class Cells {
         return String.join(" ", nameWords(name).stream().sorted().toList());
     }
 
-    /** Whether both texts are there, and are not the same. */
+    /** Whether both texts are non-empty and different. */
     public static boolean differ(String one, String other) {
         return !one.isEmpty() && !other.isEmpty() && !one.equals(other);
     }
@@ -70,12 +70,12 @@ public final class Cells {
         return cell.chars().anyMatch(Character::isDigit);
     }
 
-    /** Spreadsheets drop the zeros of the member number 0042. */
+    /** Normalizes a member number. Strips leading zeros, because spreadsheets drop them. */
     public static String numberKey(String number) {
         return plain(number).replaceFirst("^0+", "");
     }
 
-    /** The words as one text: people write User ID, user_id and E-Mail. */
+    /** Joins the normalized words, so that "User ID" and "user_id" compare equal. */
     public static String plain(String text) {
         return String.join("", words(text));
     }

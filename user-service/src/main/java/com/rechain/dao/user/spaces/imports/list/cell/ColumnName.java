@@ -37,14 +37,14 @@ public record ColumnName(Meaning meaning, Match match) {
     private static final Set<String> COUNT_WORDS =
             Cells.plainSet("number no of total held voting Anzahl Zahl der nombre número de عدد");
 
-    /** Headers with these words have numbers that are no amounts. */
+    /** Headers with these words mark numbers that are not amounts. */
     private static final Set<String> LABEL_WORDS =
             Cells.plainSet(
                     "no nr num id certificate phone telephone mobile tel Telefon teléfono zip postcode"
                             + " PLZ year Jahr año année date Datum fecha since seit Mitgliedsnummer Nummer"
                             + " numéro رقم");
 
-    /** What {@code header} says. */
+    /** Guesses the meaning of a column from its header. */
     public static ColumnName of(String header) {
         Meaning documented = API.get(header.toLowerCase(Locale.ROOT).replaceAll("[ _-]", ""));
         if (documented != null) {
@@ -70,10 +70,10 @@ public record ColumnName(Meaning meaning, Match match) {
         return new ColumnName(Meaning.WEIGHT, counts ? Match.NAME : Match.WORD);
     }
 
-    /** Whether the header is that of member numbers, telephone numbers or the like. */
+    /** Whether a header marks identifiers, such as member or telephone numbers. */
     public static boolean isLabel(String header) {
         List<String> words = Cells.words(header);
-        // "No. of shares" counts shares; "Share no." names one.
+        // "No. of shares" is an amount; "Share no." is an identifier.
         boolean counts = words.size() > 1 && isWeightWord(words.getLast());
         boolean isNumber =
                 header.matches("(?s).*[#°].*") || words.reversed().indexOf("number") == 0;

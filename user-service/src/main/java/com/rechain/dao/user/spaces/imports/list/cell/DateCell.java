@@ -8,7 +8,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** Reads dates just well enough to tell whether they have passed. */
+/** Parses dates just well enough to decide whether they have passed. */
 public final class DateCell {
     private static final Pattern YEAR_FIRST =
             Pattern.compile("(\\d{4})[-/.](\\d\\d?)[-/.](\\d\\d?)(?:[T ].*)?");
@@ -39,7 +39,7 @@ public final class DateCell {
         return date.usePattern(ONLY_YEAR).matches() ? day(part(date, 1), 12, 31) : Optional.empty();
     }
 
-    /** 0 unless both cells are dates. */
+    /** The difference in calendar years; 0 unless both cells are dates. */
     public static int yearsBetween(String one, String other) {
         return latest(one)
                 .flatMap(day -> latest(other).map(then -> Math.abs(day.getYear() - then.getYear())))

@@ -8,16 +8,13 @@ import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Brings fractions such as 1/4 and 3/10 to one denominator. */
+/** Converts fractions such as 1/4 and 3/10 to a common denominator. */
 public final class Fractions {
     private static final Pattern FRACTION = Pattern.compile("(\\d{1,9}) ?/ ?([1-9]\\d{0,8})");
 
     private Fractions() {}
 
-    /**
-     * The new numerator of each cell. Empty unless they add up to 1, which rules out a mistyped
-     * denominator.
-     */
+    /** Maps each cell to its new numerator. Empty unless the sum is 1, which catches typos. */
     public static Map<String, BigInteger> numerators(List<String> cells) {
         Map<String, MatchResult> fractions = new HashMap<>();
         BigInteger common = BigInteger.ONE;

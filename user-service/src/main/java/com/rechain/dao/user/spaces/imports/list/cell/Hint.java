@@ -45,15 +45,15 @@ public enum Hint {
             old previous prior last-year alt alte bisher* Vorjahr ancien* anterior* antigu* سابق*
             قديم*
             """),
-    /** Marks the column that counts. */
+    /** Marks the column that is up to date. */
     NEW("new current general* générau* neu neue aktuell* nouve* actuel* nuev* actual جديد* حالي*"),
-    /** Headers of numbers that name something. */
+    /** Headers of identifying numbers. */
     NUMBERING(
             """
             no nr num n id ref code *nummer *nr numéro house flat apt apartment unit lot plot Wohnung
             Parzelle licen* matricule código DNI رقم
             """),
-    /** Headers of details that give no vote and take none. */
+    /** Headers of personal details that do not affect voting. */
     PERSONAL(
             """
             *phone* tel mobil* cell fax state country floor age *birth* born DOB gender sex joined*
@@ -75,7 +75,7 @@ public enum Hint {
             statut état situation qualité catégorie estado situación condición tipo categoría حالة
             وضع صفة نوع فئة عضوية
             """),
-    /** Headers under which "no" takes the vote. */
+    /** Headers of yes/no columns in which "no" means no right to vote. */
     ENTITLED(
             """
             vot* eligib* entitled activ* member current *stimm* *berechtigt* Wahlrecht aktiv*
@@ -108,7 +108,7 @@ public enum Hint {
             مشطوب* منتهي* مجمد* غير-نشط* لا-يحق
             verst ruht privado-de-voto privado-del-derecho impedid* voix-consultative
             """),
-    /** Says the same as a status or a heading, but has other meanings elsewhere. */
+    /** Like GONE, but only in a status or a heading: elsewhere these words are ambiguous. */
     FORMER(
             """
             left leavers former past ex sold archived removed waiting applicant* guest* tenant*
@@ -128,11 +128,11 @@ public enum Hint {
             Vollmitglied Eigentümer* actif membre à-jour alta socio socia vigente نشط* فعال* عامل
             ساري*
             """),
-    /** Cells that show a column to hold a status, under any header. */
+    /** Cell values that identify a status column, whatever its header. */
     ACTIVE("activ* current aktiv* actif alta vigente نشط* فعال* ساري*"),
     /** Headers that mean a vote, or a part in a choir. */
     VOICE("Stimme Stimmlage Stimmgruppe voix صوت"),
-    /** Whom or what a number names. */
+    /** Words for "member", as in the header of a member number. */
     MEMBER("member* Mitgl* adhérent membre socio عضو*"),
     LOT("lot appartement vivienda"),
     /** Headers of offices, titles and employers. */
@@ -141,13 +141,13 @@ public enum Hint {
                     + " fonction société rol cargo empresa دور منصب"),
     /** As in "Votes per share". */
     RATE("per pro je par por لكل"),
-    /** Titles that give each member one vote. */
+    /** Titles that say "one member, one vote". */
     ONE_EACH(
             "member-one-vote member-has-one-vote one-vote-each Mitglied-hat-eine-Stimme Kopfprinzip"
                     + " personne-une-voix membre-une-voix socio-un-voto عضو-صوت-واحد"),
-    /** A tick. */
+    /** Values that mean yes. */
     YES("yes y true x 1 ja j wahr oui o vrai sim sí s verdadero نعم"),
-    /** The opposite of a tick. */
+    /** Values that mean no. */
     NO("no n false 0 nein falsch non faux não falso لا"),
     /** Begins the row with the sum. */
     TOTAL(
@@ -192,7 +192,7 @@ public enum Hint {
         return Stream.of(hints).anyMatch(hint -> hint.parts.stream().anyMatch(words::contains));
     }
 
-    /** The words between blanks, without the Arabic article. */
+    /** The normalized words, each surrounded by spaces, without the Arabic article. */
     private static String spaced(String text) {
         return (" " + String.join(" ", Cells.words(text)) + " ").replace(" ال", " ");
     }

@@ -9,7 +9,7 @@ import java.util.stream.Stream;
 
 /** Reads the language of a person in a table: a tag such as de-CH, or a name such as Deutsch. */
 public final class LanguageCell {
-    /** Those of the web app and of mails. Each can be named in any of them. */
+    /** The languages of the web app and emails. A cell may name each in any of them. */
     private static final List<Locale> LANGUAGES =
             Stream.of("en", "de", "es", "fr", "ar").map(Locale::forLanguageTag).toList();
 

@@ -63,12 +63,12 @@ public enum Meaning {
         return headers.contains(plain);
     }
 
-    /** Whether it is read, and is more than a detail for the register. */
+    /** Whether the column is imported and is not just a register detail. */
     public boolean decidesVote() {
         return compareTo(IGNORED) < 0;
     }
 
-    /** Whether the column says who is meant. A list has one such column. */
+    /** Whether the column identifies the person. A list has one such column. */
     public boolean isPerson() {
         return this == USER_ID || this == EMAIL || this == HANDLE;
     }
@@ -78,7 +78,7 @@ public enum Meaning {
         return this == NAME || this == FIRST_NAME || this == LAST_NAME;
     }
 
-    /** Whether a list cannot have both. */
+    /** Whether a list cannot have columns with both meanings. */
     public boolean excludes(Meaning other) {
         return isPerson() ? other.isPerson() : this == other && this != IGNORED;
     }

@@ -15,9 +15,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A cell parsed as a non-negative number. 1.250 is ambiguous, and 12,5 is not.
- *
- * @param withPoint its value if a point is the decimal mark; null if it cannot be read so
- * @param withComma the same for a comma
+ * @param withPoint its value with a decimal point; null if it cannot be parsed that way
+ * @param withComma its value with a decimal comma; null if it cannot be parsed that way
  */
 public record NumberCell(@Nullable BigDecimal withPoint, @Nullable BigDecimal withComma) {
     private static final NumberCell NONE = new NumberCell(null, null);
@@ -38,7 +37,7 @@ public record NumberCell(@Nullable BigDecimal withPoint, @Nullable BigDecimal wi
     private static final Pattern POINT = form("\\.", ",");
     private static final Pattern COMMA = form(",", "\\.");
 
-    /** Groups have three digits. In India, all but the last have two. */
+    /** Builds a number pattern. Digits come in groups of three, or of two in Indian style. */
     private static Pattern form(String mark, String separator) {
         return Pattern.compile(
                 "(\\d*|[1-9]\\d{0,2}(?:[%2$s' ]\\d{3})+|[1-9]\\d?(?:%2$s\\d\\d)+%2$s\\d{3})(?:%1$s(\\d+))?"
@@ -110,7 +109,7 @@ public record NumberCell(@Nullable BigDecimal withPoint, @Nullable BigDecimal wi
         return !equals(NONE);
     }
 
-    /** Whether a cell is a number in any reading. */
+    /** Whether a cell is a number with either decimal mark. */
     public static boolean isOne(String cell) {
         return !of(cell, "").equals(NONE);
     }

@@ -9,29 +9,28 @@ import java.util.stream.Stream;
 
 /**
  * The person that a cell names.
- *
- * @param text the address, handle or id, without what stood around it
+ * @param text the email address, handle or id, without surrounding text
  * @param name the name beside an address, as in {@code Ada <ada@example.org>}; may be empty
  */
 public record PersonCell(PersonReference person, String text, String name) {
     private static final int MAX_LENGTH = 600;
     private static final String ADDRESS = "(?i:mailto:)?(?<address>[^\\s<>()\\[\\]\",;:]+?)";
 
-    /** Each has the groups {@code address} and {@code name}. */
+    /** The ways to write an email address. Each captures {@code address} and {@code name}. */
     private static final List<Pattern> FORMS =
             Stream.of(
                             "(?<name>[^<>]*?)\\s*[<\\[(]\\s*'?" + ADDRESS + "'?\\s*[>\\])]",
                             "['\"]?" + ADDRESS + "['\"]?\\.?(?:\\s*\\((?<name>[^@]*)\\))?",
                             "(?<name>[^@]+?)(?::|\\s[-–])\\s+" + ADDRESS,
-                            // One word before a blank could be a part of the address.
+                            // Requires two words: a single one could be part of a mistyped address.
                             "(?<name>\\p{Lu}[^@\\s]*\\s[^@]*?\\p{Lu}[^@\\s]*)\\s+" + ADDRESS)
                     .map(Pattern::compile)
                     .toList();
 
     private static final Pattern BULLET = Pattern.compile("^(?:[-*•–]|\\d{1,4}[.)])\\s+");
-    // Exports put an apostrophe before a text that a spreadsheet would calculate.
+    // Exports put an apostrophe before text that a spreadsheet would run as a formula.
     private static final Pattern GUARD = Pattern.compile("^'(?=[=+@-])");
-    // A domain, an error of a formula, or a number that has slipped into the column.
+    // Cells that do not mean "no address": a domain, a formula error or a misplaced number.
     private static final Pattern NOT_NONE =
             Pattern.compile("[\\p{L}\\d]{2}\\.\\p{L}{2}|^#|^[1-9]\\d{0,4}([.,]\\d+)?$");
     private static final Pattern NAME =
@@ -43,7 +42,7 @@ public record PersonCell(PersonReference person, String text, String name) {
     private static final Pattern NEARLY_ADDRESS =
             Pattern.compile("@|[(\\[]at[)\\]]|\\p{L}\\.\\p{Ll}{2,}$");
 
-    /** Stands in a row that has no address. */
+    /** A placeholder for a row that has no email address. */
     public static PersonCell withoutAddress(String name) {
         return new PersonCell(new PersonReference(PersonReference.Kind.EMAIL, ""), "", name);
     }
@@ -67,7 +66,7 @@ public record PersonCell(PersonReference person, String text, String name) {
                                 : address(cell));
     }
 
-    /** The address in a cell, also in the forms of mail programs. */
+    /** Extracts the email address from a cell, also in forms such as {@code Ada <…>}. */
     public static Optional<PersonCell> address(String cell) {
         if (cell.length() > MAX_LENGTH || cell.indexOf('@') < 0) {
             return Optional.empty();
@@ -86,9 +85,7 @@ public record PersonCell(PersonReference person, String text, String name) {
         return cell.length() <= MAX_LENGTH && TYPED_HANDLE.matcher(bare(cell)).matches();
     }
 
-    /**
-     * Whether a cell of addresses has nothing of one: it is empty, or says "by post" or the like.
-     */
+    /** Whether an email cell means "no address": it is empty, or says "by post" or the like. */
     public static boolean saysNone(String cell) {
         return !resemblesAddress(cell) && !NOT_NONE.matcher(cell).find() && !DateCell.isOne(cell);
     }
@@ -103,14 +100,14 @@ public record PersonCell(PersonReference person, String text, String name) {
         return isTypedHandle(cell) || isId(cell) || address(cell).isPresent();
     }
 
-    /** Whether a cell was probably meant as an address, although it may have a mistake. */
+    /** Whether a cell was probably meant as an email address, even a mistyped one. */
     public static boolean resemblesAddress(String cell) {
         return NEARLY_ADDRESS.matcher(cell).find();
     }
 
-    /** A cell without a bullet or a number before it, and a separator after it. */
+    /** Strips a leading bullet or list number and a trailing separator. */
     public static String bare(String cell) {
-        // Google Contacts joins the addresses of one kind in this way.
+        // Google Contacts joins several addresses with " ::: ". Take the first.
         int more = cell.indexOf(" ::: ");
         String first = more < 0 ? Cells.withoutSeparator(cell) : cell.substring(0, more);
         return GUARD.matcher(BULLET.matcher(first).replaceFirst("")).replaceFirst("");

@@ -7,9 +7,8 @@ import java.util.Set;
 import java.util.UUID;
 
 /**
- * The id, handle or address by which a line names a person.
- *
- * @param value in the form that the database compares
+ * The id, handle or email address by which a line names a person.
+ * @param value normalized for comparison in the database
  */
 public record PersonReference(Kind kind, String value) {
     /** The ways to name a person. */
@@ -33,7 +32,7 @@ public record PersonReference(Kind kind, String value) {
             return field;
         }
 
-        /** The column of the table of accounts that has the value. */
+        /** The column of the {@code account} table that holds the value. */
         public String column() {
             return column;
         }
@@ -55,7 +54,7 @@ public record PersonReference(Kind kind, String value) {
         return value.map(v -> new PersonReference(kind, v));
     }
 
-    /** Other values for the same person, because an address can have several spellings. */
+    /** The alternative spellings of an email address; empty for ids and handles. */
     public Set<String> otherValues() {
         return kind == Kind.EMAIL
                 ? EmailAddress.parse(value).map(EmailAddress::otherKeys).orElse(Set.of())

@@ -16,11 +16,10 @@ import java.util.stream.IntStream;
 
 /**
  * A column with its first cells.
- *
  * @param index from 0
  * @param caption its header with the cells above and below that belong to it
- * @param cells those of the sample that are not empty
- * @param isOverflow whether it only has the thousands of a few numbers, where commas separate cells
+ * @param cells the non-empty cells of the sample rows
+ * @param isOverflow whether it only holds the rest of numbers split at a comma, as in 1,250
  */
 public record Column(
         int index,
@@ -35,8 +34,8 @@ public record Column(
     private static final Pattern SHORT_NUMBER = Pattern.compile("[0-9]{1,9}");
 
     /**
-     * The columns of {@code table}. Those beyond {@code ownWidth} are from another sheet, and count
-     * only if they are chosen.
+     * The columns of {@code table}. Columns beyond {@code ownWidth} come from another sheet and are
+     * used only if the uploader chooses them.
      */
     public static List<Column> of(Table table, ListFile file, int ownWidth) {
         List<String> captions = table.captions();
@@ -100,7 +99,7 @@ public record Column(
                 && !any(NO_AMOUNT.asMatchPredicate());
     }
 
-    /** Under a bare "No.", short numbers may count the rows or the flats. */
+    /** Under a bare "No.", numbers of one or two digits may just count rows or flats. */
     boolean hasMemberNumbers() {
         boolean isNumber = Hint.NUMBERING.isIn(header) || header.matches("(?i).*([#°].*|number)");
         return (isNumber && Hint.MEMBER.isIn(header) && !Hint.isPersonal(header))

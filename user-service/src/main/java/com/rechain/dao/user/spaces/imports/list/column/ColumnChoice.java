@@ -15,7 +15,7 @@ import java.util.stream.Stream;
 public record ColumnChoice(int number, Meaning meaning) {
     private static final Pattern FORM = Pattern.compile("([0-9]{1,4}):([A-Z_]+)");
 
-    /** The choice in a text such as {@code 3:WEIGHT}; empty if the text is none. */
+    /** Parses a text such as {@code 3:WEIGHT}; empty if it is not valid. */
     public static Optional<ColumnChoice> parse(String text) {
         Matcher parts = FORM.matcher(text.toUpperCase(Locale.ROOT));
         return Stream.of(Meaning.values())

@@ -12,14 +12,9 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Finds where the meanings that {@link ColumnGuess} gave are not certain, and suggests the best
- * ones.
- */
+/** Finds the uncertain guesses of {@link ColumnGuess} and suggests the best answers. */
 public final class ColumnDoubts {
-    /**
-     * {@code taken} is null if no column was taken, and the list cannot be read without an answer.
-     */
+    /** An uncertain column. If {@code taken} is null, the list cannot be read without an answer. */
     public record Doubt(
             List<ColumnChoice> choices, ColumnChoice suggested, @Nullable ColumnChoice taken) {}
 
@@ -39,7 +34,7 @@ public final class ColumnDoubts {
         choices.forEach(chosen::set);
     }
 
-    /** The doubts about all meanings that were not chosen. */
+    /** Finds the doubts about all meanings that the uploader has not chosen. */
     public List<Doubt> find(Table table, boolean needsWeights) {
         List<Doubt> doubts = new ArrayList<>();
         for (List<ColumnChoice> open : found.doubts()) {
@@ -75,9 +70,7 @@ public final class ColumnDoubts {
                 .filter(_ -> all.size() > 1);
     }
 
-    /**
-     * Address books number the addresses of one person. Lists of households number the names too.
-     */
+    /** Whether this is a person's second email. "Email 2" beside "Name 2" is another person. */
     private boolean isFurtherAddress(Column addresses) {
         String number = addresses.header().replaceAll("\\D", "");
         Stream<Column> alike = columns.stream().filter(other -> other.header().endsWith(number));
@@ -150,14 +143,11 @@ public final class ColumnDoubts {
                 && columns.stream().anyMatch(column -> Hint.BODY.isIn(column.caption()))) {
             return -1;
         }
-        // The header of a column that was taken may be the unit of the space.
+        // A column may have been chosen because its header is the space's weight unit.
         return one.score() == 0 && isTaken(one) ? 2 : one.score();
     }
 
-    /**
-     * Certain is a header that names weights, with nothing against it and no second column that may
-     * be meant.
-     */
+    /** True if the header names weights, nothing is suspicious and no other column competes. */
     private boolean isCertain(List<NumberColumn> numbers, boolean needsWeights) {
         NumberColumn taken = numbers.stream().filter(this::isTaken).findFirst().orElse(null);
         if (taken == null || taken.isSuspect()) {

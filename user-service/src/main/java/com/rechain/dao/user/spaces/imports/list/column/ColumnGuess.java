@@ -18,8 +18,8 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * Decides what each column holds. A person's choice counts first, then the header, then the
- * content. Where two columns fit equally well, it decides nothing and notes a doubt.
+ * Decides what each column holds. The uploader's choice comes first, then the header, then the
+ * content. If two columns fit equally well, it records a doubt instead of deciding.
  */
 public final class ColumnGuess {
     private final List<Column> columns;
@@ -33,7 +33,7 @@ public final class ColumnGuess {
         chosen.forEach(found::set);
     }
 
-    /** Finds the people and their weights, and on request their names. */
+    /** Finds the person and weight columns, and optionally the name columns. */
     public ColumnMeanings forWeights(boolean withNames) {
         person();
         if (withNames) {
@@ -50,11 +50,11 @@ public final class ColumnGuess {
         return found;
     }
 
-    /** Finds the people and all that an invitation can have. */
+    /** Finds the person column and all optional columns of an invitation. */
     public ColumnMeanings forInvitations(boolean guessesNames) {
         person();
         boolean hasHeader = columns.stream().anyMatch(column -> !column.header().isEmpty());
-        // Under a header that says nothing of weights, numbers are fees, years or the like.
+        // If a header does not mention weights, its numbers are fees, years or the like.
         List<Column> likely =
                 amounts().stream()
                         .filter(named(Meaning.WEIGHT, Match.WORD).or(_ -> !hasHeader))
@@ -74,9 +74,7 @@ public final class ColumnGuess {
         return found;
     }
 
-    /**
-     * Finds the member number among the columns that are left, and on request the postal address.
-     */
+    /** Finds the member number among the remaining columns, and optionally the postal address. */
     public void register(boolean withAddress) {
         first(Meaning.MEMBER_NUMBER, Column::hasMemberNumbers);
         if (withAddress) {
@@ -98,7 +96,7 @@ public final class ColumnGuess {
     }
 
     private void names(boolean guessesNames) {
-        // Accounts have a name and a language of their own.
+        // Only email lists need a name and language; accounts have their own.
         if (found.index(Meaning.EMAIL) >= 0) {
             Stream.of(Meaning.FIRST_NAME, Meaning.LAST_NAME, Meaning.NAME, Meaning.LANGUAGE)
                     .forEach(meaning ->
@@ -125,7 +123,7 @@ public final class ColumnGuess {
                         || decide(Meaning.USER_ID, ids)
                         || decide(Meaning.EMAIL, one -> one.any(cell -> cell.indexOf('@') > 0))
                         || decide(Meaning.HANDLE, handles.and(column -> column.header().isEmpty()));
-        // Under another header, ada may be a name as well as a handle.
+        // Under an unknown header, "ada" may be a name or a handle, so ask.
         if (!decided && !free(handles).isEmpty()) {
             found.doubt(choices(free(handles), Meaning.HANDLE));
         }
@@ -155,14 +153,14 @@ public final class ColumnGuess {
                 && Cells.plain(column.header()).equals(Cells.plain(unit));
     }
 
-    /** The columns of numbers, except for member numbers before the people. */
+    /** The numeric columns, except running numbers to the left of the person column. */
     private List<Column> amounts() {
         int person = found.person().map(found::index).orElse(0);
         return free(column ->
                 column.hasAmounts(unit) && !(column.index() < person && column.countsUp()));
     }
 
-    /** A column "Role" may have the offices of a club instead. */
+    /** Whether "Role" holds space roles. It may hold a club's offices instead. */
     private boolean isOfApi(Column roles) {
         Stream<SpaceRole> read =
                 roles.cells().stream().flatMap(cell -> RoleCell.read(cell).stream());
@@ -173,7 +171,7 @@ public final class ColumnGuess {
         return !column.cells().isEmpty() && !column.any(cell -> RoleCell.read(cell).isEmpty());
     }
 
-    /** Columns without a known header hold names if the addresses have their words. */
+    /** Treats columns as names if their words also occur in the email addresses. */
     private void namesByContent(boolean underAnyHeader) {
         if (Stream.of(Meaning.values()).filter(Meaning::isName).anyMatch(found::isDecided)) {
             return;
@@ -218,9 +216,8 @@ public final class ColumnGuess {
     }
 
     /**
-     * Gives the meaning to the column that passes the earliest test.
-     *
-     * @return whether it is decided or in doubt
+     * Assigns the meaning to the column that passes the earliest test.
+     * @return true if the meaning is now decided or recorded as a doubt
      */
     @SafeVarargs
     private boolean decide(Meaning meaning, Predicate<Column>... tests) {

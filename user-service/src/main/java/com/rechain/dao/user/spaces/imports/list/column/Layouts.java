@@ -23,7 +23,7 @@ public final class Layouts {
 
     private Layouts() {}
 
-    /** Below an address, ditto marks repeat the cells above them. */
+    /** Replaces ditto marks with the cells above, in rows that get their email address that way. */
     public static List<Row> withoutDittos(List<Row> rows) {
         List<Row> plain = new ArrayList<>();
         for (Row row : rows) {
@@ -39,9 +39,7 @@ public final class Layouts {
         return plain;
     }
 
-    /**
-     * Gives a table that has only names an empty column of addresses, and a header if it has none.
-     */
+    /** Adds an empty email column to a table of names, and a header if it has none. */
     public static Table withColumnOfAddresses(
             Table table, boolean guesses, boolean hasChosenNames) {
         Row none = new Row(-1, 0, List.of(), new BitSet(), false, List.of());
@@ -69,7 +67,7 @@ public final class Layouts {
                 : table;
     }
 
-    /** Moves an owner who has no weight into each of the rows of lots below. */
+    /** Copies an owner's row without a weight into the rows of their lots below it. */
     public static Table withOwnersOfLots(Table table) {
         Row header = table.header();
         List<Integer> weights = header == null ? List.of() : header.columns(Hint::namesWeights);
@@ -105,7 +103,7 @@ public final class Layouts {
                         .allMatch(i -> owner.cell(i).isEmpty() || row.cell(i).isEmpty());
     }
 
-    /** Puts tables with the same headers that stand side by side below each other. */
+    /** Stacks side-by-side tables that have the same headers into one table. */
     public static Table stacked(Table table) {
         Row header = table.header();
         List<Integer> starts = header == null ? List.of() : starts(header);
@@ -128,9 +126,7 @@ public final class Layouts {
         return Table.of(rows.rows());
     }
 
-    /**
-     * The columns in which the first header comes again, if there are as many headers of addresses.
-     */
+    /** The first column of each side-by-side table; empty unless each has an email header. */
     private static List<Integer> starts(Row header) {
         String first = header.filled().findFirst().orElse("");
         List<Integer> starts = header.columns(first::equalsIgnoreCase);

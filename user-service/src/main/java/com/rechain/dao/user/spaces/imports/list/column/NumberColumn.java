@@ -17,10 +17,9 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * Judges whether a column may hold weights. Any column of numbers may, unless something shows
- * otherwise.
- *
- * @param cells its first cells that say something, however far down they are
+ * Judges whether a column may hold weights. Any numeric column may, unless there is evidence
+ * against it.
+ * @param cells its first cells with a letter or digit, however far down they are
  */
 record NumberColumn(Column column, List<String> cells, List<Row> body) {
     private static final int SAMPLE = 200;
@@ -38,7 +37,7 @@ record NumberColumn(Column column, List<String> cells, List<Row> body) {
             Set.copyOf(Cells.words("weight Gewicht poids peso الوزن"));
 
     static NumberColumn of(Column column, List<Row> people, List<Row> body) {
-        // The weights may stand only in rows of lots or subtotals.
+        // The weights may appear only in the rows of lots or subtotals.
         boolean standApart =
                 Hint.namesWeights(column.caption())
                         && people.stream().allMatch(row -> row.cell(column.index()).isEmpty());
@@ -73,7 +72,7 @@ record NumberColumn(Column column, List<String> cells, List<Row> body) {
                 >= cells.size();
     }
 
-    /** Member numbers, years, telephone numbers and postcodes. */
+    /** Whether it holds member numbers, years, telephone numbers or postcodes. */
     private boolean isLabel() {
         String caption = column.caption();
         boolean isNumbering = Hint.NUMBERING.isIn(caption) || ColumnName.isLabel(caption);
@@ -104,7 +103,7 @@ record NumberColumn(Column column, List<String> cells, List<Row> body) {
                 && cells.stream().allMatch(cell -> cell.matches("[^.,]{" + length + "}"));
     }
 
-    /** Whether something speaks against a header that names weights. */
+    /** Whether the column may not hold weights although its header says so. */
     boolean isSuspect() {
         return column.isHidden()
                 || REMARK.matcher(column.header()).find()
@@ -119,12 +118,12 @@ record NumberColumn(Column column, List<String> cells, List<Row> body) {
         return !unit.isEmpty() && !unit.startsWith("/") && !withUnit.allMatch(NumberCell::isOne);
     }
 
-    /** Whether header and numbers also fit the weights of bodies. */
+    /** Whether the header and numbers could also be body weights. */
     boolean fitsBodies() {
         return ALSO_OF_BODIES.contains(Cells.plain(column.header())) && areBetween(15, 330);
     }
 
-    /** Whether they also fit the parts in a band. */
+    /** Whether the header and numbers could also be musical parts, such as "Stimme 2". */
     boolean fitsMusic() {
         return Hint.VOICE.is(column.header()) && areBetween(1, 8) && !areBetween(1, 1);
     }
@@ -199,7 +198,7 @@ record NumberColumn(Column column, List<String> cells, List<Row> body) {
                 || (areWhole && differ && (column.index() == 0 || areCodes));
     }
 
-    /** Shares in the lift or a staircase leave out some owners. */
+    /** Counts positive values. Partial shares, such as those in a lift, leave some owners out. */
     long holders() {
         return values().filter(value -> value.signum() > 0).count();
     }

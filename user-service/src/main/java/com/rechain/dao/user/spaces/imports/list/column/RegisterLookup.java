@@ -18,10 +18,9 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Adds the weights of another sheet to a table, as further columns. Two rows belong together if
- * they alone agree in all columns that both sheets have.
- *
- * @param unmatched the rows of the other sheet whose weights go to no one
+ * Joins the weights of another sheet to a table as extra columns. Two rows match if they are the
+ * only ones that agree in all shared columns.
+ * @param unmatched the rows of the other sheet that match no person
  */
 public record RegisterLookup(Table table, List<Row> unmatched) {
     private static final int MAX_COLUMNS = 5;
@@ -68,7 +67,7 @@ public record RegisterLookup(Table table, List<Row> unmatched) {
                 unused.filter(row -> !row.has(Hint.TOTAL::is)).toList());
     }
 
-    /** The holders by the index of their row among the people. */
+    /** Maps the index of each person's row to the matching row of the other sheet. */
     private static Map<Integer, Row> match(
             Row header, List<Row> people, Row names, List<Row> holders) {
         List<String> plain = names.cells().stream().map(Cells::plain).toList();
@@ -92,7 +91,7 @@ public record RegisterLookup(Table table, List<Row> unmatched) {
         return matches;
     }
 
-    /** Each sheet may number its rows in an order of its own. */
+    /** Whether a column is a running row number. Those differ by sheet, so they are no join key. */
     private static boolean countsRows(List<Row> rows, int column) {
         return IntStream.range(0, Math.min(3, rows.size()))
                 .allMatch(

@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  * @param header null if no row names the columns
  */
 public record Table(List<Row> above, @Nullable Row header, List<Row> body) {
-    /** The header is among so many rows at the top. */
+    /** The header is searched for in this many rows at the top. */
     private static final int TOP = 50;
 
     private static final int SAMPLE = 200;
@@ -32,7 +32,7 @@ public record Table(List<Row> above, @Nullable Row header, List<Row> body) {
         int best = -1;
         int most = 0;
         int addresses = 0;
-        // A title may have an address, such as that of the office.
+        // Stop at the second row with an email address: a title may contain the office's.
         for (int i = 0; i < Math.min(TOP, rows.size()) && addresses < 2; i++) {
             Row row = rows.get(i);
             if (row.hasAddress()) {
@@ -51,7 +51,7 @@ public record Table(List<Row> above, @Nullable Row header, List<Row> body) {
     private static int score(Row row) {
         List<ColumnName> names = row.filled().map(ColumnName::of).toList();
         boolean isOfPerson = row.has(NumberCell::isOne) && !row.hasPersonHeader();
-        // A title may have a known word too, as "Email list" has.
+        // A title such as "Email list" may contain a header word too.
         boolean isTitle = names.size() < 2 && names.stream().noneMatch(ColumnName::isExact);
         return isTitle || isOfPerson
                 ? 0
@@ -106,7 +106,7 @@ public record Table(List<Row> above, @Nullable Row header, List<Row> body) {
     private static String caption(List<Row> lines, int column) {
         List<String> parts = new ArrayList<>();
         for (Row line : lines.reversed()) {
-            // "Shares" is merged over "2025" and "2026", and stands only above the first.
+            // A merged "Shares" above "2025" and "2026" is stored only in its first column.
             boolean continues =
                     !parts.isEmpty()
                             && (DateCell.isOne(parts.getFirst())

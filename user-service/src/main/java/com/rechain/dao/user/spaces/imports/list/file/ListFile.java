@@ -6,12 +6,11 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The rows of a file.
- *
- * @param separator between the cells of CSV; 0 for other formats
+ * @param separator the CSV separator; 0 for other formats
  * @param sheets the names of all sheets of a workbook that have content
- * @param sheetsWithPeople those that may be meant. The rows are from the first
+ * @param sheetsWithPeople the sheets that may hold the list. The rows are from the first
  * @param isEncodingGuessed whether the text is neither UTF-8 nor in a named encoding, and was read
- *     as Windows-1252
+ * as Windows-1252
  */
 public record ListFile(
         ListFormat format,
@@ -23,12 +22,12 @@ public record ListFile(
         BitSet hiddenColumns,
         String suggestedSheet,
         @Nullable Register register) {
-    /** A further sheet with weights and no addresses, where the rows have no weights. */
+    /** A second sheet with weights and no email addresses, used if the rows have no weights. */
     public record Register(String name, List<Row> rows) {}
 
     /** Stands for all sheets with people. No sheet can have this name. */
     public static final String ALL_SHEETS = "*";
 
-    /** So many sheets can be read as one list. */
+    /** The maximum number of sheets that can be read as one list. */
     public static final int MAX_SHEETS = 12;
 }

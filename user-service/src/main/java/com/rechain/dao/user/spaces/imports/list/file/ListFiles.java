@@ -7,7 +7,7 @@ import java.nio.charset.Charset;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
-/** Reads the rows of a file. Its content tells the format, not its name or media type. */
+/** Reads the rows of a file. Detects the format from the content, not the name or media type. */
 public final class ListFiles {
     private ListFiles() {}
 
@@ -23,7 +23,7 @@ public final class ListFiles {
         if (isArchive(file)) {
             return Workbooks.read(file, sheet);
         }
-        // Excel's format before 2007, which workbooks with a password also have; PDF; pictures.
+        // Reject pre-2007 and password-protected Excel files, PDF, PNG, JPEG and RTF.
         if (startsWith(file, 0xD0, 0xCF, 0x11, 0xE0)
                 || startsWith(file, '%', 'P', 'D', 'F')
                 || startsWith(file, 0x89, 'P', 'N', 'G')
@@ -34,7 +34,7 @@ public final class ListFiles {
         return Texts.read(file, charset);
     }
 
-    /** Whether the file is packed, as workbooks are. */
+    /** Whether the file is a ZIP archive, as workbooks are. */
     public static boolean isArchive(byte[] file) {
         return startsWith(file, 'P', 'K', 3, 4);
     }

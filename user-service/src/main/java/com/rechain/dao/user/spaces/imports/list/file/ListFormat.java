@@ -6,7 +6,7 @@ import org.eclipse.microprofile.openapi.annotations.media.Schema;
 @Schema(name = "ListFormat")
 public enum ListFormat {
     CSV("line"),
-    /** Addresses as mail programs write them, several in a line. */
+    /** Email addresses as mail programs write them, several in a line. */
     ADDRESSES("line"),
     XLSX("row"),
     ODS("row"),

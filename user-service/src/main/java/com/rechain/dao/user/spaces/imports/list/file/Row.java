@@ -18,13 +18,12 @@ import java.util.stream.Stream;
 
 /**
  * A row of a list, with at least one cell that is not empty.
- *
  * @param index its position among the rows of the file, from 0. One line can have several rows
- * @param number its line in a text, its row in a sheet, or its place among contacts; from 1
+ * @param number its line in a text, its row in a sheet, or its position among contacts; from 1
  * @param cells the trimmed texts of its cells
  * @param numbers the columns that a workbook stores as numbers. Their text has a decimal point
  * @param hidden whether the sheet hides it, also by a filter
- * @param styles of its cells; empty for text
+ * @param styles the styles of its cells; empty for text files
  */
 public record Row(
         int index,
@@ -62,7 +61,7 @@ public record Row(
         return IntStream.range(0, width()).filter(i -> test.test(cell(i))).boxed().toList();
     }
 
-    /** The beginning of its cells. */
+    /** The first six non-empty cells, shortened, for messages. */
     public String summary() {
         return filled().limit(6).map(Cells::shorten).collect(Collectors.joining(" | "));
     }
@@ -92,7 +91,7 @@ public record Row(
         return count() > 1 && !hasAddress() && has(Hint::namesWeights) && !hasAmount();
     }
 
-    /** Whether a cell has a number that is no year. */
+    /** Whether a cell has a number that is not a year. */
     public boolean hasAmount() {
         return has(cell -> NumberCell.isOne(cell) && !DateCell.isOne(cell));
     }

@@ -49,7 +49,7 @@ public final class MarkedRows {
                 new RowGroup("unweighted", "", unweighted, true));
     }
 
-    /** Sets apart as not meant the rows that have the colour or star of a key: "Red = resigned". */
+    /** Splits off the rows marked as in a legend such as "Red = resigned", to be skipped. */
     public static Stream<RowGroup> byKey(RowGroup group, List<Row> keys) {
         for (Row key : keys) {
             boolean hasStar = group.label().contains("*") && key.cell(0).contains("*");
@@ -72,7 +72,7 @@ public final class MarkedRows {
         return row.styles().stream().map(CellStyle::colours).filter(one -> !one.isEmpty()).toList();
     }
 
-    /** Whether a cell may explain the mark of those who have no vote. */
+    /** Whether a cell may be a legend for the mark of people without a vote. */
     public static boolean isKey(String cell) {
         return Hint.GONE.isIn(cell) || (cell.contains("=") && Hint.FORMER.isIn(cell));
     }
@@ -85,7 +85,7 @@ public final class MarkedRows {
                         meanings.of(column).decidesVote() || !Cells.hasDigit(row.cell(column)));
     }
 
-    /** Beside 25%, the weight 0.25 probably means the same. */
+    /** Finds weights with a minority unit, such as 0.25 among values like 25%. */
     private static List<Row> inOtherUnit(List<Row> rows, int weight) {
         Map<String, List<Row>> signs = new LinkedHashMap<>();
         rows.stream()
@@ -105,7 +105,7 @@ public final class MarkedRows {
         for (int i = 0; i < width; i++) {
             Map<String, List<Row>> byColour = new TreeMap<>();
             for (Row row : rows) {
-                // Only some addresses are links, which are blue.
+                // Skip email cells: some are blue only because they are links.
                 if (!row.cell(i).isEmpty() && !row.cell(i).contains("@")) {
                     add(byColour, row.style(i).colours(), row);
                 }

@@ -6,13 +6,12 @@ import java.util.List;
 
 /**
  * Rows that differ from the rest in the same way, and that the uploader may not want to import.
- *
- * @param id its kind, and after a hyphen what tells it from others of that kind
+ * @param id its kind, optionally followed by a hyphen and a unique suffix
  * @param label the heading or cell that sets the rows apart; may be empty
  * @param isLikelyMeant whether the best guess is to use the rows
  */
 public record RowGroup(String id, String label, List<Row> rows, boolean isLikelyMeant) {
-    /** More groups of one origin than this are asked about together. */
+    /** Above this number, similar groups are merged into one question. */
     private static final int MAX_ALIKE = 6;
 
     public String kind() {
@@ -28,7 +27,7 @@ public record RowGroup(String id, String label, List<Row> rows, boolean isLikely
         return fewer(groups, MAX_ALIKE);
     }
 
-    /** The same, with a limit of its own for the groups that are probably not meant. */
+    /** Joins groups, with a separate limit for those whose best guess is to skip them. */
     public static List<RowGroup> fewer(List<RowGroup> groups, int mostUnlikely) {
         List<RowGroup> fewer = new ArrayList<>();
         for (boolean guess : List.of(false, true)) {

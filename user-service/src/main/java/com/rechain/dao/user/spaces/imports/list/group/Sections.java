@@ -100,7 +100,7 @@ public final class Sections {
                 || (!namesPerson.test(row) && !row.hasAddress() && row.hasPersonHeader());
     }
 
-    /** Without one of these signs, a single cell is a person who lacks an address. */
+    /** A single cell needs one of these signs to be a heading; otherwise it is a person. */
     private boolean isHeading(Row row, int gap, Row next, boolean mayBePerson) {
         if (namesPerson.test(row) || row.count() != 1) {
             return false;
@@ -113,7 +113,7 @@ public final class Sections {
                         || (saysGone(text.replaceFirst("[(,].*", ""))));
     }
 
-    /** The sections after the first, and also the first if its heading speaks against it. */
+    /** The sections after the first, and the first too if its heading says "former" or similar. */
     public List<RowGroup> groups() {
         List<RowGroup> groups = new ArrayList<>();
         Set<String> earlier = new HashSet<>();
@@ -144,10 +144,7 @@ public final class Sections {
         return titles.get(row.index());
     }
 
-    /**
-     * The row with its cells under the headers of the first table. Cells with other headers are
-     * dropped.
-     */
+    /** Reorders a row's cells to match the first table's headers, dropping unknown columns. */
     public Row aligned(Row row) {
         List<Integer> order = orders.get(row.index());
         return order == null ? row : row.select(order);

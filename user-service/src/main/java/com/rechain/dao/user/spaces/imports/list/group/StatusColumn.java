@@ -18,8 +18,9 @@ import java.util.function.Predicate;
 import java.util.regex.Pattern;
 
 /**
- * Finds the rows that one column sets apart. The shape of its cells counts under any header: ticks,
- * or dates in only some rows. Words add kinds of membership and remarks, and give the best guess.
+ * Groups rows by a column that may show a membership status. Ticks, and dates in only some rows,
+ * count under any header. Known words detect membership types and remarks, and choose the suggested
+ * answer.
  */
 public final class StatusColumn {
     private static final Pattern ANNOTATED = Pattern.compile("[(\\[*†✝]| [-–] |~~");
@@ -119,7 +120,7 @@ public final class StatusColumn {
                 value -> DateCell.latest(value).filter(today::isAfter).isPresent();
         List<Row> past = rows(isPast);
         boolean isRare = 2 * blank.size() >= people;
-        // A column with days to come, such as "Renewal", may tell who has lapsed.
+        // In a column with future dates, such as "Renewal", a past date may mean lapsed.
         boolean hasFuture =
                 byValue.keySet().stream()
                         .filter(value -> !NumberCell.isOne(value) && value.matches(".*\\d{4}.*"))
@@ -154,7 +155,7 @@ public final class StatusColumn {
                         : (isEnd || caption.isEmpty())
                                 ? !blank.isEmpty() || mostly(value -> value.startsWith("“"))
                                 : 2 * blank.size() > people && !Hint.OFFICE.isIn(caption);
-        // Under any header, a value that most share makes the others exceptions.
+        // If most rows share a value, the other rows are exceptions, whatever the header.
         String usual =
                 byValue.entrySet().stream()
                         .filter(one -> one.getValue().size() > 2 && !Hint.OFFICE.isIn(caption))
@@ -216,7 +217,7 @@ public final class StatusColumn {
                 .toList();
     }
 
-    /** Whether the test holds for more than half of the cells with the first hundred values. */
+    /** Whether most cells pass the test. Looks only at the first 100 distinct values. */
     private boolean mostly(Predicate<String> test) {
         var first = byValue.entrySet().stream().limit(100);
         return first.mapToInt(one -> one.getValue().size() * (test.test(one.getKey()) ? 1 : -1))

@@ -13,7 +13,7 @@ import java.util.stream.Stream;
 
 /**
  * Finds the rows whose weight is the sum of others: of the whole list, of a group since the last
- * heading or sum, or of all pages so far. They may also stand above their rows. Finds counts and
+ * heading or sum, or of all pages so far. A sum may also be above its rows. Finds counts and
  * averages too.
  */
 public final class Sums {
@@ -30,7 +30,7 @@ public final class Sums {
     private final BigDecimal largest;
     private final boolean coverAll;
 
-    /** A total may count the rows that are {@code used}, or {@code all}. */
+    /** A total may add up only the {@code used} rows, or {@code all} of them. */
     public Sums(
             List<Row> used, List<Row> all, Map<Row, BigDecimal> amounts, Predicate<Row> mayBeSum) {
         this.amounts = amounts;
@@ -55,7 +55,7 @@ public final class Sums {
         List<BigDecimal> totals = new ArrayList<>(List.of(BigDecimal.ZERO));
         int start = 0;
         for (Row row : rows) {
-            // Amid the list, a weight that others have too matches by chance.
+            // In mid-list, ignore a weight that other rows have too: it matches by chance.
             boolean standsOut = times.getOrDefault(amount(row), 0) == 1;
             if ((standsOut || totals.size() == parts.size())
                     && mayBeSum.test(row)
@@ -79,7 +79,7 @@ public final class Sums {
         return count.intValue() > 1 && (isMean || own.compareTo(count) == 0);
     }
 
-    /** Whether its weight is the count or the average of a group, or of all rows on one side. */
+    /** Whether a row's weight is the count or average of a group, or of all rows above or below. */
     public boolean isFigure(Row row) {
         return figures.get(row.index());
     }
@@ -87,7 +87,7 @@ public final class Sums {
     /** Finds the sums of at least {@code fewest} rows. Returns whether the rows end with one. */
     private boolean scan(List<Row> rows, int fewest) {
         found.clear();
-        // Where a group can begin: the total so far, and the number of its rows.
+        // Possible group starts: maps the running total to the number of rows so far.
         Map<BigDecimal, Integer> starts = new TreeMap<>(Map.of(BigDecimal.ZERO, 0));
         BigDecimal total = BigDecimal.ZERO;
         int count = 0;
@@ -115,14 +115,14 @@ public final class Sums {
         return found.get(row.index());
     }
 
-    /** Whether it has nearly as much as all others, as a total that is rounded or old does. */
+    /** Whether a row is at least 90% of all others, as a rounded or outdated total is. */
     public boolean outweighs(Row row) {
         return parts.size() > 2
                 && amount(row).signum() > 0
                 && isNearly(amount(row), ofParts.subtract(amount(row)));
     }
 
-    /** Whether its sum is probably no chance, as a 2 below 1 and 1 would be. */
+    /** Whether a row is probably a real total, not a coincidence like a 2 below 1 and 1. */
     public boolean isLikelyTotal(Row row) {
         return has(row)
                 ? coverAll || amount(row).compareTo(largest) > 0

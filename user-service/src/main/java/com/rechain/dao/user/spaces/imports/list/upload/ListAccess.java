@@ -15,7 +15,7 @@ import jakarta.transaction.Transactional;
 import jakarta.transaction.Transactional.TxType;
 import java.util.UUID;
 
-/** Checks who sends a list, before it is read and again before it is used. */
+/** Authorizes the uploader of a list, before it is parsed and again before it is imported. */
 @ApplicationScoped
 public class ListAccess {
     private final SpaceService spaces;
@@ -52,8 +52,8 @@ public class ListAccess {
     }
 
     /**
-     * The same for an editor whose list was read with the decimals that the space had then. They
-     * stay until the transaction ends.
+     * Authorizes again and checks that the space's decimals have not changed since parsing. Locks
+     * them until the transaction ends.
      */
     @Transactional(TxType.MANDATORY)
     public Editor requireAgain(SpaceKey key, Editor before) {

@@ -27,7 +27,7 @@ import org.eclipse.microprofile.openapi.annotations.responses.APIResponse;
 import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 import org.jspecify.annotations.Nullable;
 
-/** Corrects the address of an invitation over HTTP. */
+/** Corrects the email address of an invitation over HTTP. */
 @Path("/api/v1/spaces/{idOrSlug}/invitations/{invitationId}/correct")
 @Tag(name = "invitations")
 @Authenticated
@@ -45,7 +45,7 @@ public class AddressCorrectionResource {
         this.caller = caller;
     }
 
-    /** The right address. */
+    /** The corrected email address. */
     public record AddressCorrectionRequest(
             @Schema(examples = "ada@example.org") @NotNull @EmailForm String email) {}
 

@@ -32,7 +32,7 @@ import java.util.UUID;
  */
 @ApplicationScoped
 class AddressCorrections {
-    // An accepted invitation keeps the places of those before it.
+    // Skips invitations followed by an accepted one, which has taken over their votes.
     private static final String ENDED =
             """
             SELECT i.id FROM invitation i
@@ -117,7 +117,7 @@ class AddressCorrections {
         return new InviteOutcome.Invited(invitations.view(next.id()));
     }
 
-    /** Points the ended invitations of an address, and those corrected to them, at {@code next}. */
+    /** Points an email's ended invitations, and their earlier corrections, at {@code next}. */
     private static int passPlaces(Connection connection, Address from, Invitation next)
             throws SQLException {
         List<UUID> ended =

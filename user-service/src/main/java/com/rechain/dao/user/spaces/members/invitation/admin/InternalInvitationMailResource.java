@@ -25,7 +25,7 @@ public class InternalInvitationMailResource {
         this.states = states;
     }
 
-    /** What has become of the mails with these links. */
+    /** The delivery state of the mails with these links. */
     public record MailReportRequest(
             @NotNull @Pattern(regexp = "DELAYED|SENT|REFUSED|GIVEN_UP|TURNED_OFF|UNSUBSCRIBED")
                     String state,

@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 @ApplicationScoped
 class InvitationReads {
     private static final UUID AFTER_ALL = new UUID(-1, -1);
-    // The index has all of these columns, so that no row is read.
+    // Answered from a covering index, without reading rows.
     private static final String COUNT =
             """
             SELECT SUM(state = 'PENDING' AND expires_at > ?) AS pending,

@@ -51,7 +51,7 @@ import org.jspecify.annotations.Nullable;
  */
 @ApplicationScoped
 class InvitationService {
-    /** So long after an invitation was sent, it can be sent again. */
+    /** The minimum time before an invitation can be resent. */
     static final Duration MAIL_PAUSE = Duration.ofMinutes(10);
 
     private final SpaceService spaces;
@@ -128,7 +128,7 @@ class InvitationService {
                 : new AlreadyInvited(sent.invitation());
     }
 
-    /** Replaces an invitation that is pending or has expired by one to another address. */
+    /** Replaces a pending or expired invitation with one to another email address. */
     @Transactional
     InviteOutcome correct(SpaceKey key, UUID editorId, UUID invitationId, EmailAddress address) {
         Invitee.Address to = Invitee.Address.of(address);
@@ -154,9 +154,7 @@ class InvitationService {
                                 : new Closed());
     }
 
-    /**
-     * Sends an invitation again that is pending or has expired, and gives it the same time anew.
-     */
+    /** Resends a pending or expired invitation and restarts its lifetime. */
     @Transactional
     InviteOutcome resend(SpaceKey key, UUID editorId, UUID invitationId) {
         return change(key, editorId, invitationId, this::resend);
@@ -203,7 +201,7 @@ class InvitationService {
                 : new NotAllowed();
     }
 
-    /** A second invitation would count a member without an account twice. */
+    /** Whether a membership is reserved for the invitee, who would otherwise count twice. */
     private boolean isKept(UUID spaceId, Invitee invitee) {
         return switch (invitee) {
             case Invitee.Account(UUID id) -> kept.forAccount(spaceId, id).isPresent();
@@ -237,14 +235,13 @@ class InvitationService {
                 : PersonReference.parse(PersonReference.Kind.EMAIL, request.email()).orElseThrow();
     }
 
-    /** Whom the request is for; empty if there is no such account. */
+    /** The invitee that the request names; empty if there is no such account. */
     private static Optional<Invitee> invitee(
             InviteRequest request, @Nullable InviteeAccount known) {
         if (request.wantsLink()) {
             return Optional.of(new Invitee.LinkHolder());
         }
-        // An invitation by address stays one even if the address has an account: who invites does
-        // not learn whose it is.
+        // Keep the email even if it has an account, so the inviter cannot learn whose it is.
         if (request.email() != null) {
             return EmailAddress.parse(request.email()).map(Invitee.Address::of);
         }

@@ -27,7 +27,7 @@ sealed interface InviteOutcome {
     /** The invitation was answered or revoked before. */
     record Closed() implements InviteOutcome {}
 
-    /** So many mails were sent that the next one has to wait. */
+    /** A mail rate limit was reached. */
     record TooManyMails(Duration retryAfter) implements InviteOutcome {}
 
     record NotAllowed() implements InviteOutcome {}

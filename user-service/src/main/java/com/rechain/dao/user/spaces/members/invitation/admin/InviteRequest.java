@@ -43,7 +43,7 @@ public record InviteRequest(
                 @PlainText(max = 1000, lines = true)
                 @Nullable String message,
         @Schema(examples = "30", defaultValue = "30") @Min(1) @Max(90) @Nullable Integer validDays,
-        // Without nulls, so that a request without them keeps the hash of its idempotency key.
+        // Nulls are omitted, so that the idempotency hash of older requests stays the same.
         @Schema(
                         examples = "Ada Lovelace",
                         maxLength = 100,
@@ -73,14 +73,14 @@ public record InviteRequest(
         return named + (wantsLink() ? 1 : 0) == 1;
     }
 
-    /** Whether the link, which anyone may pass on, gives no more than the usual role. */
+    /** Whether an open link offers only the role MEMBER, since anyone may pass it on. */
     @AssertTrue(message = "must have the role MEMBER if it is an open link")
     @Schema(hidden = true)
     boolean isHarmlessLink() {
         return !wantsLink() || role == null || role == SpaceRole.MEMBER;
     }
 
-    /** Whether only a person who is invited by address is given a name. */
+    /** Whether a name is only sent together with an email address. */
     @AssertTrue(message = "must have a name only together with email")
     @Schema(hidden = true)
     boolean isNamedByAddress() {

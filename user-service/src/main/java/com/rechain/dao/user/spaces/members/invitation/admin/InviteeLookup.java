@@ -15,8 +15,8 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds the accounts of people who are to be invited, 1,000 with one statement. An address only
- * leads to an account that has confirmed it.
+ * Finds the accounts of people to invite, in batches of 1,000. An email address matches only an
+ * account that has confirmed it.
  */
 public final class InviteeLookup {
     private static final int BATCH = 1_000;
@@ -30,9 +30,8 @@ public final class InviteeLookup {
     private InviteeLookup() {}
 
     /**
-     * An account.
-     *
-     * @param state its standing in the space; null if it never was a member
+     * An account to invite.
+     * @param state its membership state in the space; null if it never was a member
      */
     public record InviteeAccount(UUID accountId, String name, @Nullable MembershipState state) {
         public boolean isMember() {

@@ -30,7 +30,7 @@ import java.util.UUID;
  */
 @ApplicationScoped
 class ResendService {
-    /** So many are sent for one request. */
+    /** The maximum number of invitations resent by one request. */
     static final int MOST = 5_000;
 
     private static final int AT_ONCE = 100;
@@ -64,9 +64,7 @@ class ResendService {
         this.primary = primary;
     }
 
-    /**
-     * Sends those whose role {@code editorId} may offer, as far as the limits of a day allow it.
-     */
+    /** Resends the invitations whose role the editor may offer, up to the daily limits. */
     ResendOutcome resendAll(SpaceKey key, UUID editorId) {
         SpaceView space = spaces.findVisible(key, editorId).orElse(null);
         if (space == null) {
@@ -92,7 +90,7 @@ class ResendService {
                 .toList();
     }
 
-    /** The invitations that one step has looked at, and how many of them it has sent. */
+    /** The invitations that one batch examined, and how many of them it resent. */
     private record Step(List<Invitation> due, int sent) {}
 
     private int resend(UUID spaceId, UUID editorId, int most) {

@@ -41,17 +41,16 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
- * Accepts the invitation that a mail has brought. The account that has confirmed the address
+ * Accepts an invitation from the link in its mail. The account that has confirmed the email address
  * becomes a member. If there is none, the person creates one on the page, unless the invitation is
- * for an account. An account that only claims the address gets nothing: everyone can register with
- * the address of someone else.
- *
+ * for an account. An account with the address unconfirmed gets nothing, because anyone can register
+ * with another person's address.
  * <p>The link signs in to a new account only. It is valid for weeks and gets forwarded, so it must
- * not open an account that exists.
+ * not open an existing account.
  */
 @ApplicationScoped
 public class AcceptInvitationAction implements SignInAction {
-    /** The last of the handles that are proposed has a random number. */
+    /** Retries are bounded: the last proposed handle has a random number. */
     private static final int HANDLE_ATTEMPTS = 10;
 
     private final InvitationAnswers answering;
@@ -139,7 +138,7 @@ public class AcceptInvitationAction implements SignInAction {
                 .orElseGet(Proof.Spent::new);
     }
 
-    /** A namesake who accepts at the same time can take the handle, which no one has chosen. */
+    /** Retries, because a namesake may take the generated handle at the same time. */
     private <T> Proof<T> registerWithFreeHandle(
             MailLink link, Invitation invitation, LinkAnswers answers, Function<UUID, T> signIn) {
         for (int attempt = 1; ; attempt++) {
@@ -158,10 +157,7 @@ public class AcceptInvitationAction implements SignInAction {
         }
     }
 
-    /**
-     * The answers, with name and language of the invitation where they have none, and with a
-     * handle.
-     */
+    /** Adds a generated handle, and the invitation's name and language if they are missing. */
     private LinkAnswers completed(LinkAnswers answers, Invitation invitation) {
         String name =
                 answers.displayName() == null ? invitation.offer().name() : answers.displayName();
@@ -206,7 +202,7 @@ public class AcceptInvitationAction implements SignInAction {
                 () -> {
                     UUID account = newcomers.register(newcomer, hash);
                     log.registered(account);
-                    // Only an account that is in no space yet can be merged into a member's.
+                    // Take over first: only an account that is in no space can be merged.
                     return invitation.state() == InvitationState.PENDING
                             ? takeovers.takeOverMemberships(account)
                             : account;
@@ -214,7 +210,7 @@ public class AcceptInvitationAction implements SignInAction {
                 signIn);
     }
 
-    /** Uses the link, accepts the invitation and signs in, all or nothing. */
+    /** Uses the link, accepts the invitation and signs in, in one transaction. */
     private <T> Proof<T> accept(
             MailLink link,
             Invitation invitation,

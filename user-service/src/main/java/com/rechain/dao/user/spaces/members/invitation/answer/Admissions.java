@@ -55,7 +55,7 @@ class Admissions {
         this.primary = primary;
     }
 
-    /** Admits an account that has proved to be the invited person, or to have the link. */
+    /** Admits an account that has proved it is the invitee, or that has the link. */
     @Transactional(TxType.MANDATORY)
     AnswerOutcome accept(Invitation presented, UUID accountId) {
         Instant now = ledger.lockExisting(presented.spaceId());
@@ -73,7 +73,7 @@ class Admissions {
         Invitation own = assessment.valid(account).filter(one -> one.isPendingAt(now)).orElse(null);
         boolean isLink = invitation.invitee().kind() == InvitationKind.LINK;
         if (isLink) {
-            // A personal invitation comes before an open link.
+            // A personal invitation takes precedence over an open link.
             return own == null
                     ? byOpenLink(invitation, person, accountId, now)
                     : admit(own, own, accountId, now);
@@ -82,7 +82,7 @@ class Admissions {
             return obstacle(invitation.spaceId(), person, accountId)
                     .orElseGet(AnswerOutcome.Closed::new);
         }
-        // The link may have gone to an address that the account has not confirmed.
+        // The link may have gone to another email; the newer invitation's offer applies.
         return admit(
                 invitation,
                 own != null && own.isLaterThan(invitation) ? own : invitation,
@@ -90,17 +90,14 @@ class Admissions {
                 now);
     }
 
-    /** The invitation as it is stored now, if it can be answered. Needs the lock of the roster. */
+    /** Reloads the invitation; empty if it cannot be answered. Needs the roster lock. */
     Optional<Invitation> usable(Invitation invitation, Instant now) {
         return find(invitation.id())
                 .filter(found -> found.isPendingAt(now))
                 .filter(found -> !review.keepValid(found.spaceId(), List.of(found)).isEmpty());
     }
 
-    /**
-     * The outcome for a member whose invitation was accepted: a client that got no response sends
-     * its request again.
-     */
+    /** Makes retries idempotent: returns the member if the invitation was already accepted. */
     Optional<AnswerOutcome> acceptedBefore(Invitation invitation, UUID accountId) {
         return is(invitation, InvitationState.ACCEPTED)
                 ? roster.member(invitation.spaceId(), accountId)
@@ -117,7 +114,7 @@ class Admissions {
         return primary.call(c -> InvitationRows.find(c, invitationId));
     }
 
-    /** The outcome for members and banned people. */
+    /** The outcome if the person is already a member or is banned; otherwise empty. */
     private Optional<AnswerOutcome> obstacle(UUID spaceId, InvitedPerson person, UUID accountId) {
         return person.state() == MembershipState.BANNED
                 ? Optional.of(new AnswerOutcome.Banned())
@@ -132,8 +129,7 @@ class Admissions {
         return obstacle(link.spaceId(), person, accountId)
                 .orElseGet(() -> {
                     primary.call(c -> InvitationRows.countUse(c, link.id()));
-                    // An open link is for newcomers: with its weight, people could leave and come
-                    // back to more.
+                    // Only newcomers get the link's weight, or members could rejoin to gain weight.
                     return join(
                             link,
                             person.state() == null ? link.offer().weight() : null,

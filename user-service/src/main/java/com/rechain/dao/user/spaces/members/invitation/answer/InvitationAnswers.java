@@ -64,7 +64,7 @@ public class InvitationAnswers {
         this.unconfirmed = unconfirmed;
     }
 
-    /** Accepts an invitation of the account, or of an address that it has confirmed. */
+    /** Accepts an invitation to the account, or to its confirmed email address. */
     @Transactional
     public AnswerOutcome accept(UUID invitationId, UUID accountId) {
         return own(invitationId, accountId)
@@ -87,10 +87,7 @@ public class InvitationAnswers {
                                 : Optional.empty());
     }
 
-    /**
-     * Declines an invitation. Owners cannot simply add the person after that. Declining again
-     * changes nothing.
-     */
+    /** Declines an invitation, idempotently. Afterwards owners cannot add the person directly. */
     @Transactional
     public AnswerOutcome decline(UUID invitationId, UUID accountId) {
         Invitation invitation = own(invitationId, accountId).orElse(null);
@@ -107,8 +104,8 @@ public class InvitationAnswers {
     }
 
     /**
-     * Joins by an open link, or by the link in a mail. Who was invited by address may join with any
-     * account, not only with one that has this address.
+     * Joins by an open link, or by the link in a mail. A person invited by email address may join
+     * with any account, not only one with that address.
      */
     @Transactional
     public AnswerOutcome join(String token, UUID accountId) {
@@ -147,7 +144,7 @@ public class InvitationAnswers {
                 .orElseGet(Closed::new);
     }
 
-    /** What a link from a mail invites to; empty if it is for something else. */
+    /** The invitation of a mailed link; empty if the link is of another kind. */
     private Optional<Invitation> invitation(MailLink link) {
         return link.kind() == LinkKind.ACCEPT_INVITATION
                 ? Optional.ofNullable(link.subjectId()).flatMap(admissions::find)
@@ -155,15 +152,13 @@ public class InvitationAnswers {
     }
 
     /**
-     * Uses a link from a mail and accepts its invitation; empty if the link cannot be used any
-     * more.
-     *
-     * @param account makes the account, if the person has none yet
+     * Uses a mailed link and accepts its invitation; empty if the link is no longer usable.
+     * @param account supplies the account, and creates it if the person has none yet
      */
     @Transactional(TxType.MANDATORY)
     Optional<AnswerOutcome> acceptMailed(
             MailLink link, Invitation invitation, Supplier<UUID> account) {
-        // Before the link, because revoking an invitation locks them in this order too.
+        // Lock the roster before the link, in the same order as revoking, to avoid deadlocks.
         ledger.lockExisting(invitation.spaceId());
         return mailLinks.use(link)
                 ? Optional.of(admissions.accept(invitation, account.get()))
@@ -184,7 +179,7 @@ public class InvitationAnswers {
                         });
     }
 
-    /** The address of an account, if its holder has proved to read its mail. */
+    /** The email address of an account, if it is confirmed. */
     private Optional<Invitee.Address> confirmed(UUID accountId) {
         return accounts.findActive(accountId)
                 .filter(account -> account.emailVerifiedAt() != null)

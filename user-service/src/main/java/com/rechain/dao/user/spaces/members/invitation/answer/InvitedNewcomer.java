@@ -14,8 +14,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The registration form of an invitee who has no account.
- *
- * @param account what the account is registered with
+ * @param account the values to register the account with
  * @param password not checked yet; null if the person signs in by mail
  */
 record InvitedNewcomer(NewAccount account, @Nullable String password) {
@@ -25,7 +24,7 @@ record InvitedNewcomer(NewAccount account, @Nullable String password) {
     sealed interface Reading {
         record Complete(InvitedNewcomer newcomer) implements Reading {}
 
-        /** The first mistake in the answers. */
+        /** The first validation error in the answers. */
         record Mistaken(Problem problem) implements Reading {}
     }
 
@@ -59,12 +58,12 @@ record InvitedNewcomer(NewAccount account, @Nullable String password) {
                         .because(field, "form", message));
     }
 
-    /** The names that make a password easy to guess. */
+    /** The personal names that the password policy checks the password against. */
     List<String> names() {
         return List.of(account.email().text(), account.handle().text(), account.displayName());
     }
 
-    /** Leaves the password out, so that no log has it. */
+    /** Omits the password to keep it out of logs. */
     @Override
     public String toString() {
         return "InvitedNewcomer[" + account.handle().text() + "]";

@@ -42,7 +42,7 @@ class MailedInvitations {
         this.unconfirmed = unconfirmed;
     }
 
-    /** The words for the page of the link. */
+    /** The template variables for the link's page. */
     Map<String, String> words(MailLink link) {
         Map<String, @Nullable String> words =
                 new HashMap<>(Map.of("address", link.address(), "space", ""));
@@ -90,7 +90,7 @@ class MailedInvitations {
         return invitation.invitee().kind() == InvitationKind.ACCOUNT;
     }
 
-    /** The account that has confirmed the address of the link, if it can accept. */
+    /** The account that has confirmed the link's email address, if it may accept. */
     Optional<UUID> holder(Invitation invitation, MailLink link) {
         return PersonReference.parse(PersonReference.Kind.EMAIL, link.address())
                 .flatMap(person ->

@@ -27,7 +27,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Creates accounts for invited people. A link in a mail has proved their address already, so they
+ * Creates accounts for invited people. A mailed link already proves their email address, so they
  * need not confirm it again. An open link proves nothing.
  */
 @ApplicationScoped
@@ -63,13 +63,13 @@ class NewcomerRegistration {
                 .map(flaw -> flaw.problem("password"));
     }
 
-    /** Call it before the transaction: the password may have to wait in the queue. */
+    /** Hashes the password. Call it before the transaction, because hashing may queue. */
     @Nullable PasswordHash hash(InvitedNewcomer newcomer) {
         String password = newcomer.password();
         return password == null ? null : hasher.hash(password);
     }
 
-    /** A free handle. It is not made of the address, which other members do not see. */
+    /** Proposes a free handle from the name, never from the email address, which is private. */
     Optional<Handle> handleFor(@Nullable String name) {
         return accounts.firstFree(
                 HandleProposal.of(
@@ -94,9 +94,8 @@ class NewcomerRegistration {
     }
 
     /**
-     * Creates the account of a person who has not proved the address, in the current transaction.
-     * The person gets a mail to confirm it.
-     *
+     * Creates an account with an unconfirmed email address, in the current transaction. The person
+     * gets a mail to confirm it.
      * @throws AnswerRefusedException if the handle or the address belongs to another account
      */
     @Transactional(TxType.MANDATORY)

@@ -54,9 +54,8 @@ public class OpenLinkJoining {
     }
 
     /**
-     * Joins with an account.
-     *
-     * @param name its handle or address
+     * Joins with an existing account.
+     * @param name its handle or email address
      */
     public LinkOutcome signIn(String token, String name, String password, Client client) {
         return switch (login(name, password, client)) {
@@ -65,7 +64,7 @@ public class OpenLinkJoining {
                 sessions.end(account.id(), session.id(), EndReason.SIGNED_OUT);
                 yield join(token, account.id());
             }
-            // The page has no field for it, and the password alone must not be enough.
+            // The page cannot ask for a second factor, and the password alone is not enough.
             case LoginOutcome.SecondFactorNeeded(Problem next) -> new Refused(next);
             case LoginOutcome.WrongCredentials _ -> wrongCredentials();
             case LoginOutcome.Suspended _ ->
@@ -79,7 +78,7 @@ public class OpenLinkJoining {
         };
     }
 
-    /** Creates an account and joins with it, both or neither. */
+    /** Creates an account and joins with it, in one transaction. */
     public LinkOutcome register(String token, String email, LinkAnswers answers) {
         Optional<EmailAddress> address = EmailAddress.parse(email.strip());
         if (address.isEmpty()) {
@@ -119,7 +118,7 @@ public class OpenLinkJoining {
 
     private LoginOutcome login(String name, String password, Client client) {
         Optional<Handle> handle = Handle.parse(name.strip());
-        // Attempts are counted by address, whichever name is used.
+        // Login attempts are throttled by email address, even if a handle was typed.
         Optional<EmailAddress> address =
                 handle.isPresent()
                         ? accounts.addressOf(handle.get())

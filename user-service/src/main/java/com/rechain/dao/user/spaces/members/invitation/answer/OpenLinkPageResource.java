@@ -24,7 +24,7 @@ import jakarta.ws.rs.core.Response;
 import org.eclipse.microprofile.openapi.annotations.Operation;
 import org.jspecify.annotations.Nullable;
 
-/** Leads browsers from an open link to the web app. Programs get what the API answers. */
+/** Redirects browsers from an open link to the web app. Other clients get the API's JSON. */
 @Path("/invitation-links/{token}")
 @RunOnVirtualThread
 public class OpenLinkPageResource {
@@ -46,7 +46,7 @@ public class OpenLinkPageResource {
                 : AppPages.asJson(api.show(token));
     }
 
-    /** Takes the two forms that released versions showed here. */
+    /** Accepts the sign-in and registration forms that earlier releases served at this URL. */
     @POST
     @Consumes(MediaType.APPLICATION_FORM_URLENCODED)
     @Operation(hidden = true)

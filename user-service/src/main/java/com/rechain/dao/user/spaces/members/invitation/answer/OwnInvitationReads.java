@@ -22,10 +22,7 @@ import java.util.Optional;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Reads from the replica the invitations that a person can accept, also those that keep a
- * membership.
- */
+/** Reads a person's open invitations, including reserved memberships, from the replica. */
 @ApplicationScoped
 public class OwnInvitationReads {
     private static final UUID AFTER_ALL = new UUID(-1, -1);
@@ -58,8 +55,8 @@ public class OwnInvitationReads {
     }
 
     /**
-     * A page of the invitations of an account and of the address that it has confirmed, newest
-     * first, without those to spaces whose member it is.
+     * A page of the invitations to an account or its confirmed email address, newest first. Leaves
+     * out spaces in which it is already a member.
      */
     Page<OwnInvitationView> list(UUID accountId, int limit, @Nullable String cursor) {
         UUID before = cursor == null ? AFTER_ALL : Cursor.decode(cursor, 1).uuid(0);

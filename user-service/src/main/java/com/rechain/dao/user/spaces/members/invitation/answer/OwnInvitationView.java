@@ -27,7 +27,7 @@ public record OwnInvitationView(
                 @Nullable String invitedBy,
         Instant sentAt,
         Instant expiresAt) {
-    /** The space. It may be private: an invited person may know what it is. */
+    /** The inviting space. Invitees see these fields even if it is private. */
     @Schema(name = "OfferedSpace")
     public record SpaceOffer(
             UUID id,

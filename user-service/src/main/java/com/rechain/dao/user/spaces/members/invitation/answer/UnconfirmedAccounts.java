@@ -22,8 +22,9 @@ import java.util.Set;
 import java.util.UUID;
 
 /**
- * Handles an account that was registered with an invited address and has not confirmed it. The link
- * alone must not open it, and its password alone must not accept: either may be a stranger's.
+ * Handles an account that was registered with an invited email address but has not confirmed it.
+ * The account may be a stranger's, so the link alone must not sign in to it, and its password alone
+ * must not accept the invitation.
  */
 @ApplicationScoped
 class UnconfirmedAccounts {
@@ -55,7 +56,7 @@ class UnconfirmedAccounts {
                 .filter(UnconfirmedAccounts::isUnconfirmed);
     }
 
-    /** Refuses a second account that the person has not asked for, if the first is in a space. */
+    /** Refuses a second account if the first is in a space, unless the person asks for one. */
     Optional<Problem> refusal(MailLink link, LinkAnswers answers) {
         return of(link).filter(account ->
                         !Boolean.TRUE.equals(answers.newAccount()) && isInASpace(account.id()))
@@ -65,7 +66,7 @@ class UnconfirmedAccounts {
                                         + " POST /api/v1/invitation-links/{token}. If not, send newAccount: true."));
     }
 
-    /** Confirms the address of an account whose holder has used a link that was mailed there. */
+    /** Confirms an account's email address after its owner used a link mailed there. */
     @Transactional(TxType.MANDATORY)
     void confirm(UUID accountId, MailLink link) {
         Optional<String> mailbox = EmailAddress.parse(link.address()).map(EmailAddress::mailbox);

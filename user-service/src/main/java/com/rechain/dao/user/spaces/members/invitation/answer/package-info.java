@@ -1,8 +1,8 @@
 /**
- * For the people who are invited: {@link
- * com.rechain.dao.user.spaces.members.invitation.answer.InvitationAnswers} takes their answers, in
- * the web app, by an open link or by the link in a mail. {@link
- * com.rechain.dao.user.spaces.members.invitation.answer.Admissions} makes those members who accept.
+ * The invitee's side of invitations. {@link
+ * com.rechain.dao.user.spaces.members.invitation.answer.InvitationAnswers} accepts or declines
+ * them, from the web app, an open link or a mailed link. {@link
+ * com.rechain.dao.user.spaces.members.invitation.answer.Admissions} admits the people who accept.
  */
 @NullMarked
 package com.rechain.dao.user.spaces.members.invitation.answer;

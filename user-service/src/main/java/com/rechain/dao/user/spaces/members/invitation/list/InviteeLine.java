@@ -16,20 +16,19 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A line of a list of people to invite. It is a part of the hash of an idempotency key.
- *
+ * A line of a list of people to invite. It is part of the request's idempotency hash.
  * @param place where it was read, such as {@code line 17}
- * @param text the name as it was written
+ * @param text the email address, handle or id as it was written
  */
 record InviteeLine(
         String place,
         PersonReference person,
         String text,
         Offer offer,
-        // Without a null, so that a list without details keeps the hash of its idempotency key.
+        // Null is omitted, so that the idempotency hash of older requests stays the same.
         @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable MemberDetails details) {
 
-    /** {@code usual} has what counts where a cell is empty. */
+    /** Builds a line. The default offer fills its empty cells. */
     static InviteeLine of(ListLine line, Offer usual, PeopleList list, SpaceView space) {
         Weight own = line.weight(list.decimals(space.weightDecimals()));
         Weight other = usual.weight() == null ? null : scaled(usual.weight(), list, space);
@@ -49,7 +48,7 @@ record InviteeLine(
                 details.equals(MemberDetails.NONE) ? null : details);
     }
 
-    /** A weight of the space with the decimals that the list needs. */
+    /** Scales a weight from the space's decimals to those that the list needs. */
     static BigInteger scaled(BigInteger weight, PeopleList list, SpaceView space) {
         return weight.multiply(
                 BigInteger.TEN.pow(list.decimals(space.weightDecimals()) - space.weightDecimals()));
@@ -79,7 +78,7 @@ record InviteeLine(
         return new InviteeLine(place, person, text, other, details);
     }
 
-    /** The same text for all lines of a list that name a person in one way. */
+    /** A key for finding duplicates: the normalized email address, handle or id. */
     String identity() {
         return address().map(EmailAddress::mailbox).orElse(person.value());
     }

@@ -17,7 +17,7 @@ import java.util.Objects;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.jspecify.annotations.Nullable;
 
-/** A list together with what counts for the people whose rows say nothing else. */
+/** An uploaded list, with default values for its empty cells. */
 @Schema(name = "InvitationListRequest")
 public record InviteeListRequest(
         @Schema(description = "The file in Base64", examples = "YWRhQGV4YW1wbGUub3Jn") @NotNull

@@ -66,12 +66,12 @@ class InviteeListService {
         this.clock = clock;
     }
 
-    /** The lines of a list, with {@code usual} where their cells are empty. */
+    /** The lines of a list, with empty cells filled from the default offer. */
     static List<InviteeLine> lines(PeopleList list, Offer usual, SpaceView space) {
         return list.lines().stream().map(line -> InviteeLine.of(line, usual, list, space)).toList();
     }
 
-    /** What {@link #invite} would do. Writes nothing. */
+    /** Shows what {@link #invite} would do. Writes nothing. */
     @Transactional
     ListPreview preview(Editor editor, PeopleList list, Offer usual, int limit) {
         ListPlanner.Plan plan = planner.plan(editor, list, usual);
@@ -91,9 +91,8 @@ class InviteeListService {
     }
 
     /**
-     * Invites the people of the list who are new to the space, and on request updates the others.
-     *
-     * @throws ProblemException if the list has mistakes or open questions. Nothing changes
+     * Invites the people of the list who are new to the space, and optionally updates the others.
+     * @throws ProblemException if the list has errors or open questions. Nothing changes
      */
     @Transactional
     InviteeListView invite(SpaceKey key, Editor reader, PeopleList list, Offer usual) {

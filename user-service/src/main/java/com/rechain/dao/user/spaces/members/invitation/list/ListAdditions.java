@@ -45,9 +45,8 @@ class ListAdditions {
     }
 
     /**
-     * The people of a list who have no address of their own.
-     *
-     * @param mayBeMember whether a line with an address has the name of a member without one
+     * The people of a list who have no email address of their own.
+     * @param mayBeMember whether a line with an email address has the name of an addressless member
      */
     record Plan(
             List<RowView> additions,
@@ -67,7 +66,7 @@ class ListAdditions {
         }
     }
 
-    /** Takes the people without an address of their own out of {@code list}. Writes nothing. */
+    /** Removes the people without their own email address from {@code list}. Stores nothing. */
     Plan plan(Editor editor, PeopleList list, Offer usual) {
         Plan plan =
                 comparison
@@ -93,7 +92,7 @@ class ListAdditions {
         return plan;
     }
 
-    /** Returns the details of the new members that have any. */
+    /** Adds the planned members, and returns their register details by account id. */
     Map<UUID, MemberDetails> add(Editor editor, Plan plan) {
         Map<UUID, MemberDetails> details = new HashMap<>();
         if (plan.additions().isEmpty()) {

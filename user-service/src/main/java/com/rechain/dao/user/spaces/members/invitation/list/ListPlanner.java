@@ -55,7 +55,7 @@ class ListPlanner {
         this.kinds = kinds;
     }
 
-    /** A line and whom it means. {@code name} is that of the account, or that beside an address. */
+    /** A line and its invitee. {@code name} is from the account, or else from the list. */
     record Named(ListLine line, InviteeLine read, Invitee invitee, @Nullable String name) {
         RowView view() {
             return read.view(line.row().number(), name, null);
@@ -67,12 +67,11 @@ class ListPlanner {
     }
 
     /**
-     * What a list does.
-     *
-     * @param invited those who had no pending invitation
-     * @param replaced those whose invitation gets another weight or role. They are among {@code
-     *     updates}
-     * @param usualWeight the one that the space gives
+     * The planned effects of a list.
+     * @param invited the people without a pending invitation
+     * @param replaced the people whose invitation gets another weight or role; also in {@code
+     * updates}
+     * @param usualWeight the space's default weight
      */
     record Plan(
             List<Named> invited,
@@ -156,7 +155,7 @@ class ListPlanner {
                 usualWeight);
     }
 
-    /** What a row does not say stays as the pending invitation has it. */
+    /** Fills the values that a row leaves empty from the person's pending invitation. */
     private static Named keeping(Named one, Offer pending, Editor editor, PeopleList list) {
         if (!list.options().update() && !list.options().guess()) {
             return one;

@@ -16,7 +16,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 
-/** Tells how many members and invitees a space has before and after a list, and their weight. */
+/** Computes the number and total weight of members and invitees before and after an import. */
 @ApplicationScoped
 class ListTotals {
     private static final String INVITED =
@@ -35,7 +35,7 @@ class ListTotals {
         this.clock = clock;
     }
 
-    /** {@code usual} is the weight that the space gives. */
+    /** The space's default weight applies to rows and invitations without one. */
     ListPreview.WeightChange of(
             SpaceView space, PeopleList list, List<RowView> rows, Weight usual) {
         Total members = weights.total(space.id());

@@ -57,9 +57,8 @@ class ListUpdates {
     record Invited(ListLine line, Invitation pending, Offer offer) {}
 
     /**
-     * What changes for one person.
-     *
-     * @param id of the account or the invitation
+     * The changes for one person.
+     * @param id the id of the account or the invitation
      */
     record Update(UUID id, RowView view) {
         Optional<String> after(String field) {
@@ -70,7 +69,7 @@ class ListUpdates {
         }
     }
 
-    /** Leaves out of {@code list} the members for whom nothing changes, and returns the others. */
+    /** Returns the updates of members, and marks unchanged members as skipped in the list. */
     List<Update> ofMembers(Editor editor, PeopleList list, List<ListedPeople.Member> members) {
         List<UUID> ids =
                 members.stream()
@@ -127,7 +126,7 @@ class ListUpdates {
         return updates;
     }
 
-    /** The same for invitees. {@code usual} is the weight that the space gives. */
+    /** Returns the updates of invitees, and marks unchanged invitees as skipped in the list. */
     List<Update> ofInvitees(Editor editor, PeopleList list, List<Invited> invitees, Weight usual) {
         Map<UUID, MemberDetails> stored =
                 details.of(
@@ -186,9 +185,7 @@ class ListUpdates {
         return updates;
     }
 
-    /**
-     * Needs the lock of the roster. An invitation gets another weight or role by being replaced.
-     */
+    /** Needs the roster lock. The caller replaces invitations whose weight or role changes. */
     void apply(SpaceKey key, Editor editor, List<Update> updates) {
         Map<UUID, Weight> newWeights = new LinkedHashMap<>();
         Map<UUID, MemberDetails> newDetails = new HashMap<>();

@@ -10,14 +10,14 @@ import java.util.stream.Stream;
 
 /** Reads the member number of a line, and formats its postal address for an envelope. */
 final class ListedDetails {
-    // Not at the commas of "12, rue Haute" and "Calle Mayor, 5".
+    // Splits at commas, except those in "12, rue Haute" and "Calle Mayor, 5".
     private static final Pattern BREAK =
             Pattern.compile(
                     "(?<!^\\d{1,4}\\p{L}?)[,،;]\\s*+(?!\\d{1,3}\\s?[\\p{L}º°]{0,3}(?:[,،;]|$))");
 
     private ListedDetails() {}
 
-    /** An empty cell keeps what the register has, and so does one that cannot be stored. */
+    /** An empty or invalid cell leaves the stored value unchanged. */
     static MemberDetails of(PeopleList list, ListLine line) {
         if (!list.options().update()) {
             return MemberDetails.NONE;
@@ -29,7 +29,7 @@ final class ListedDetails {
                 .reduce(MemberDetails.NONE, (all, part) -> part.over(all));
     }
 
-    /** The language of the headers tells the order of the parts. */
+    /** Formats the postal address. The language of the headers decides the order of its parts. */
     private static String address(PeopleList list, ListLine line) {
         String street = cell(list, line, Meaning.STREET);
         String house = cell(list, line, Meaning.HOUSE_NUMBER);

@@ -20,7 +20,7 @@ import java.util.UUID;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Which of the people in a list are members, and which have a pending invitation. */
+/** Records which people in a list are members, and which have a pending invitation. */
 final class Standings {
     private static final String ADDRESS = "SELECT email FROM account WHERE id = ?";
 
@@ -29,7 +29,7 @@ final class Standings {
 
     private Standings() {}
 
-    /** The editor's own address counts even if it is not confirmed. */
+    /** Loads the standings. The editor's own email matches even if it is not confirmed. */
     static Standings of(Connection connection, Editor editor, List<Invitee> people, Instant now)
             throws SQLException {
         SpaceFacts facts = new SpaceFacts(connection, editor.space().id());

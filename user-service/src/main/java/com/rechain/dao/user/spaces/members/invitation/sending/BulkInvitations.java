@@ -66,7 +66,7 @@ public class BulkInvitations {
         this.clock = clock;
     }
 
-    /** An account or an address, and what it is offered. */
+    /** An account or an email address, and the offer to it. */
     public record Entry(Invitee invitee, Offer offer) {}
 
     /** The status of each entry, in the same order. Writes nothing. */
@@ -140,7 +140,7 @@ public class BulkInvitations {
         return statuses;
     }
 
-    /** The confirmed addresses of the listed accounts for which the space keeps a membership. */
+    /** The confirmed emails of the listed accounts that have a reserved membership. */
     private Set<String> keptForAccounts(
             UUID spaceId, List<Entry> entries, InvitationAssessment assessment) {
         List<String> confirmed =

@@ -8,14 +8,14 @@ import org.jspecify.annotations.Nullable;
 
 /** The status in a space of a person on a list. It never reveals an account or an email address. */
 public enum InviteeStatus {
-    /** Has no invitation, or one that has expired or was taken back. */
+    /** Has no invitation, or one that has expired or was revoked. */
     NEW,
     /** Has a pending invitation with another role or weight, which the new one replaces. */
     OTHER_OFFER,
     /** Has a pending invitation with the same role and weight. */
     SAME_OFFER,
     MEMBER,
-    /** A member with another address has accepted an invitation to this one. */
+    /** A member with another email address has accepted an invitation to this one. */
     JOINED_UNDER_OTHER_ADDRESS,
     DECLINED,
     LEFT,
@@ -30,9 +30,8 @@ public enum InviteeStatus {
     }
 
     /**
-     * The status of a person who is named for the first time.
-     *
-     * @param answerer who has last answered an invitation to the person's address
+     * The status of a person's first entry in a list.
+     * @param answerer the account that last answered an invitation to the person's email address
      * @param pending the person's invitation that can still be accepted
      */
     static InviteeStatus of(

@@ -15,7 +15,7 @@ import java.time.Clock;
 import java.time.Duration;
 import java.util.UUID;
 
-/** Invites one person, also one who has declined, has left or was removed. */
+/** Invites one person, even one who has declined, has left or was removed. */
 @ApplicationScoped
 public class SingleInvitations {
     private final Invitations invitations;
@@ -50,8 +50,7 @@ public class SingleInvitations {
                 invitee.kind() == InvitationKind.LINK
                         ? null
                         : review.person(spaceId, invitee).orElse(null);
-        // The answer to an address must not be the invitation of an account, or the other way
-        // round.
+        // Compare kinds, so that the response never links an email address to an account.
         if (earlier != null
                 && earlier.invitee().kind() == invitee.kind()
                 && earlier.isPendingAt(clock.instant())

@@ -1,8 +1,8 @@
 /**
  * Decides who gets a new invitation: {@link
  * com.rechain.dao.user.spaces.members.invitation.sending.SingleInvitations} invites one chosen
- * person, and {@link com.rechain.dao.user.spaces.members.invitation.sending.BulkInvitations} those
- * of a list who are new to the space.
+ * person, and {@link com.rechain.dao.user.spaces.members.invitation.sending.BulkInvitations}
+ * invites the people in a list who are new to the space.
  */
 @NullMarked
 package com.rechain.dao.user.spaces.members.invitation.sending;

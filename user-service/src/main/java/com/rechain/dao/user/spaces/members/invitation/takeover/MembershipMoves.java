@@ -28,9 +28,9 @@ import java.util.List;
 import java.util.UUID;
 
 /**
- * Moves a kept membership to another account, with its weight, details and the proxies that it
- * holds. The old account keeps its name for earlier votes and minutes, and is closed with the new
- * one.
+ * Moves a reserved membership to another account, with its weight, details and the proxies that it
+ * holds. The old account keeps its name for earlier votes and minutes, and is closed when the new
+ * one is.
  */
 @ApplicationScoped
 class MembershipMoves implements AccountClosingStep, PersonalData {
@@ -70,7 +70,7 @@ class MembershipMoves implements AccountClosingStep, PersonalData {
     /** The id and the name under which the person was a member of a space before. */
     record EarlierMember(UUID id, UUID spaceId, String name) {}
 
-    /** Needs the lock of the roster. The number of members does not grow, so no limit applies. */
+    /** Needs the roster lock. The number of members does not grow, so no limit applies. */
     void move(KeptMembership kept, UUID accountId, SpaceRole role, RosterChanges.Reason reason) {
         UUID spaceId = kept.spaceId();
         UUID from = kept.memberId();

@@ -22,7 +22,7 @@ import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.eclipse.microprofile.openapi.annotations.responses.APIResponse;
 import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 
-/** Invites a member without an address to sign in, over HTTP. */
+/** Invites a member without an email address to sign in, over HTTP. */
 @Path("/api/v1/spaces/{idOrSlug}/addressless-members/{userId}/address")
 @Tag(name = "spaces")
 @Authenticated
@@ -37,7 +37,7 @@ public class OwnAddressResource {
         this.caller = caller;
     }
 
-    /** The member's own address. */
+    /** The member's own email address. */
     public record OwnAddressRequest(
             @Schema(examples = "eva@example.org") @NotNull @EmailForm String email) {}
 

@@ -76,9 +76,7 @@ class OwnAddresses {
         this.primary = primary;
     }
 
-    /**
-     * The same address again changes nothing within ten minutes, and sends a new mail after that.
-     */
+    /** Repeating an address within ten minutes does nothing; after that it sends a new mail. */
     @Transactional
     void invite(SpaceKey key, UUID editorId, UUID memberId, Invitee.Address to) {
         UUID spaceId = access.require(key, editorId).space().id();
@@ -117,7 +115,7 @@ class OwnAddresses {
         return found.invitationId();
     }
 
-    /** A partner's address must not hand over this membership too. */
+    /** Rejects an email that belongs to another person, who could then claim this membership. */
     private void requireFree(UUID spaceId, Invitee.Address to) {
         InvitationAssessment assessment = review.people(spaceId, List.of(to));
         MembershipState state = assessment.person(to).state();

@@ -23,7 +23,7 @@ class RunningVotesClient {
         this.proposals = proposals;
     }
 
-    /** What is under way in a space; empty if proposal-service does not answer. */
+    /** The running votes and meetings of a space; empty if proposal-service does not answer. */
     Optional<UnderWayApi.UnderWay> in(UUID spaceId) {
         try {
             return Optional.of(ask(spaceId));
@@ -33,7 +33,10 @@ class RunningVotesClient {
         }
     }
 
-    /** Retries, because several pooled connections may be stale. Not private, to be intercepted. */
+    /**
+     * Retries, because several pooled connections may be stale. Not private, so that the
+     * interceptors apply.
+     */
     @Timeout(2_000)
     @Retry(maxRetries = 4, jitter = 0, maxDuration = 2_000, retryOn = ProcessingException.class)
     UnderWayApi.UnderWay ask(UUID spaceId) {

@@ -37,18 +37,17 @@ import java.util.Optional;
 import java.util.UUID;
 
 /**
- * Gives a kept membership to the person who has proved its address, so that they stay one member.
- *
+ * Gives a reserved membership to the person who has confirmed its email address, so that they are
+ * not a member twice.
  * <ul>
- *   <li>A new or unused account is merged into that of the member. The member's id stays, so this
- *       is possible at any time.
- *   <li>An account that is in use keeps its id, and the membership moves to it. Electorates and the
- *       journals of meetings name the old id, so that waits until nothing is under way.
- * </ul>
+ * <li>A new or unused account is merged into the member's account. The member's id stays, so this
+ * is possible at any time.
+ * <li>An account that is in use keeps its id, and the membership moves to it. Electorates and
+ * meeting journals refer to the old id, so the move waits until no vote or meeting runs. </ul>
  */
 @ApplicationScoped
 public class Takeovers implements ProvedAddresses {
-    // A merge passes on none of these.
+    // An account is unused if it has none of these, which a merge would lose.
     private static final String UNUSED =
             """
             SELECT a.id FROM account a WHERE a.id = ? AND a.wallet_address IS NULL AND a.avatar IS NULL
@@ -113,7 +112,7 @@ public class Takeovers implements ProvedAddresses {
         record Refused(Problem problem) implements Attempt {}
     }
 
-    /** A membership that is refused or skipped stays among the person's invitations. */
+    /** A membership that is refused or skipped stays in the person's list of invitations. */
     @Override
     @Transactional
     public UUID takeOverMemberships(UUID accountId) {
@@ -131,7 +130,7 @@ public class Takeovers implements ProvedAddresses {
         return person;
     }
 
-    /** Any admin can enter any address, so an account that had it already must accept first. */
+    /** An admin can enter any email, so an account that confirmed it earlier must opt in. */
     private boolean hadAddressBefore(UUID accountId, Invitation invitation) {
         return accounts.find(accountId)
                 .map(AccountView::emailVerifiedAt)
@@ -140,11 +139,10 @@ public class Takeovers implements ProvedAddresses {
     }
 
     /**
-     * Takes over the membership that an invitation keeps, or else the one that its space keeps for
-     * the account's address. The caller has checked that the account may answer the invitation, and
-     * holds the lock of the roster.
-     *
-     * @return the member, whose id may be another than the account's; empty if none is kept
+     * Takes over the membership that an invitation reserves, or else the one that its space
+     * reserves for the account's email address. The caller has checked that the account may answer
+     * the invitation, and holds the roster lock.
+     * @return the member, whose id may differ from the account's; empty if none is reserved
      * @throws ProblemException if the account cannot take it over now
      */
     @Transactional(TxType.MANDATORY)
@@ -155,7 +153,7 @@ public class Takeovers implements ProvedAddresses {
                 : take(presented.spaceId(), accountId, now);
     }
 
-    /** The same for an account that wants to join a space. A member takes nothing over this way. */
+    /** Takes over the membership reserved for a joining account, unless it is a member already. */
     @Transactional(TxType.MANDATORY)
     public Optional<MemberView> take(UUID spaceId, UUID accountId, Instant now) {
         return kept.forAccount(spaceId, accountId)
@@ -164,10 +162,9 @@ public class Takeovers implements ProvedAddresses {
     }
 
     /**
-     * Lets the reader of an address say that a kept membership is not theirs. The member stays,
-     * without an address.
-     *
-     * @return false if the invitation keeps none
+     * Lets the owner of an email address decline the membership reserved for it. The member stays,
+     * without an email address.
+     * @return false if the invitation reserves no membership
      */
     @Transactional(TxType.MANDATORY)
     public boolean decline(Invitation invitation, Instant now) {
@@ -195,7 +192,7 @@ public class Takeovers implements ProvedAddresses {
     private Attempt attempt(KeptMembership found, UUID accountId, Instant now) {
         UUID spaceId = found.spaceId();
         Invitation invitation = invitation(found);
-        // The lock comes first: a concurrent request may merge the account, or begin to use it.
+        // Lock first: a concurrent request may merge the account, or begin to use it.
         if (!accounts.lockAloneIfActive(accountId)) {
             return new Attempt.Refused(
                     PlatformProblem.UNAVAILABLE
@@ -266,8 +263,8 @@ public class Takeovers implements ProvedAddresses {
     }
 
     /**
-     * Whether the person has registered with the invited address, and joined uninvited before
-     * confirming it. A member who changes to that address may be a partner.
+     * Whether this membership is a duplicate: the person registered with the invited email address
+     * and joined before confirming it. A member who changes to that address later may be a partner.
      */
     private boolean isDouble(Membership own, Invitation invitation) {
         Sql registered = Sql.of(REGISTERED_WITH).with(own.accountId(), own.spaceId());

@@ -28,7 +28,7 @@ class WaitingTakeovers {
         this.links = links;
     }
 
-    /** The refusal, with the member's personal links; empty if nothing is under way. */
+    /** The error, with the member's personal links; empty if no vote or meeting is running. */
     Optional<Problem> refusal(KeptMembership kept) {
         UnderWayApi.UnderWay running = votes.in(kept.spaceId()).orElse(null);
         if (running == null) {
@@ -41,7 +41,7 @@ class WaitingTakeovers {
         if (running.meetingIds().isEmpty() && running.proposalIds().isEmpty()) {
             return Optional.empty();
         }
-        // The refusal rolls the caller's transaction back, and the links must outlast it.
+        // Use a new transaction, because the error rolls back the caller's.
         List<String> paths =
                 QuarkusTransaction.requiringNew()
                         .call(() ->

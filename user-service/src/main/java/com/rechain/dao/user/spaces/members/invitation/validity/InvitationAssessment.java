@@ -28,7 +28,7 @@ public final class InvitationAssessment {
         this.people = people;
     }
 
-    /** Assesses accounts and addresses. Open links name no person, and must be left out. */
+    /** Assesses accounts and email addresses. Do not pass open links, which name no person. */
     public static InvitationAssessment of(
             SpaceFacts facts, Collection<? extends Invitee> invitees, Instant now)
             throws SQLException {
@@ -64,7 +64,7 @@ public final class InvitationAssessment {
         return Optional.ofNullable(valid.get(person(invitee)));
     }
 
-    /** The ids of all other invitations, by how they end. */
+    /** The ids of the invalid invitations, grouped by how they end. */
     Map<InvitationEnding, List<UUID>> endings() {
         return endings;
     }

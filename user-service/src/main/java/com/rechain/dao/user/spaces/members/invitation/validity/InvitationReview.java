@@ -32,9 +32,7 @@ public class InvitationReview {
         this.clock = clock;
     }
 
-    /**
-     * Reviews the invitations of these people. Afterwards each has at most one that is unanswered.
-     */
+    /** Ends these people's invalid invitations, leaving each at most one unanswered. */
     @Transactional(TxType.MANDATORY)
     public InvitationAssessment people(UUID spaceId, Collection<? extends Invitee> invitees) {
         InvitationAssessment assessment =
@@ -45,15 +43,15 @@ public class InvitationReview {
         return assessment;
     }
 
-    /** Reviews the invitations of one person, and returns the valid one. It may have expired. */
+    /** Ends a person's invalid invitations, and returns the valid one. It may have expired. */
     @Transactional(TxType.MANDATORY)
     public Optional<Invitation> person(UUID spaceId, Invitee invitee) {
         return people(spaceId, List.of(invitee)).valid(invitee);
     }
 
     /**
-     * Reviews invitations and open links of a space, and returns those that are unanswered and
-     * valid. Read them under the lock of the roster.
+     * Ends the invalid ones among these invitations and open links, and returns the valid,
+     * unanswered ones. Load them under the roster lock.
      */
     @Transactional(TxType.MANDATORY)
     public List<Invitation> keepValid(UUID spaceId, List<Invitation> some) {
@@ -81,9 +79,8 @@ public class InvitationReview {
     }
 
     /**
-     * Reviews a personal invitation for the account that presents its link. The account need not
-     * have the invited address.
-     *
+     * Ends a personal invitation if it is not valid for the account that presents its link. The
+     * account need not have the invited email address.
      * @return why it has ended; empty if it is valid for this person
      */
     @Transactional(TxType.MANDATORY)
@@ -104,9 +101,7 @@ public class InvitationReview {
                         .apply(invitation.invitedBy()));
     }
 
-    /**
-     * Ends those of the invitations whose sender could not send them now, and returns the others.
-     */
+    /** Ends the invitations whose sender can no longer grant their role; returns the others. */
     List<Invitation> keepBacked(UUID spaceId, List<Invitation> some) {
         if (some.isEmpty()) {
             return some;

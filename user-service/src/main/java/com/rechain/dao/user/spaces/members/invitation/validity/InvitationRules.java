@@ -23,9 +23,7 @@ final class InvitationRules {
 
     private InvitationRules() {}
 
-    /**
-     * Whether the sender may give the role, in the same membership in which they have offered it.
-     */
+    /** Whether the sender may still grant the role, and has not left and rejoined since. */
     static boolean isBacked(Invitation invitation, InvitationSender sender) {
         return switch (sender) {
             case InvitationSender.Proposal() -> true;
@@ -36,7 +34,7 @@ final class InvitationRules {
         };
     }
 
-    /** How the invitations of one person end. At most one is missing in the result: it is valid. */
+    /** Maps a person's invitations to their endings, leaving out the one that stays valid. */
     static Map<Invitation, InvitationEnding> endings(
             InvitedPerson person,
             Collection<Invitation> invitations,
@@ -59,11 +57,11 @@ final class InvitationRules {
         return endings;
     }
 
-    /** How a personal invitation ends by what has become of the person; empty if it is valid. */
+    /** The ending that the person's membership history causes; empty if the invitation is valid. */
     static Optional<InvitationEnding> ending(
             Invitation invitation, InvitedPerson person, Instant now) {
         if (person.state() == MembershipState.ACTIVE) {
-            // As accepted, it gives the vote that an electorate has frozen for it.
+            // Mark it accepted, so the member gets the vote that electorates froze for it.
             return Optional.of(
                     invitation.isPendingAt(now)
                             ? new InvitationEnding(

@@ -10,6 +10,6 @@ sealed interface InvitationSender {
 
     record Member(SpaceRole role, Instant joinedAt) implements InvitationSender {}
 
-    /** An account that is no member, or is suspended or closed. */
+    /** An account that is not a member, or is suspended or closed. */
     record Gone() implements InvitationSender {}
 }

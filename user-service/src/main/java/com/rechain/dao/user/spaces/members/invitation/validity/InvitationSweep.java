@@ -14,8 +14,9 @@ import java.util.List;
 import java.util.UUID;
 
 /**
- * Reviews all pending invitations. It finds those that an earlier version has left behind, also
- * during an upgrade, and those of a list that was sent while its sender or an invitee changed.
+ * Periodically reviews all pending invitations. It catches invalid ones that an older release left
+ * behind, also during an upgrade, and ones from a list that was sent while its sender or an invitee
+ * changed.
  */
 @ApplicationScoped
 class InvitationSweep {
@@ -44,7 +45,7 @@ class InvitationSweep {
                 .forEach(this::sweep);
     }
 
-    /** In steps, so that the roster is locked only briefly. */
+    /** Works in batches, so that the roster is locked only briefly. */
     private void sweep(UUID spaceId) {
         List<Invitation> some = step(spaceId, BEFORE_ALL);
         while (some.size() == AT_ONCE) {

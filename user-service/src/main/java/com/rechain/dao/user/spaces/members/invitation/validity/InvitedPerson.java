@@ -7,9 +7,8 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a space knows about the person whom an invitation names. An account and the address that it
- * has confirmed are the same person, and have equal records.
- *
+ * A space's data about the person that an invitation names. An account and its confirmed email
+ * address are the same person, and have equal records.
  * @param accountId null for an address that no account has confirmed
  * @param mailbox null for an account without a confirmed address
  * @param state null if the person never was a member and is not banned
@@ -23,7 +22,7 @@ public record InvitedPerson(
         @Nullable Instant changedAt,
         @Nullable Instant declinedAt) {
 
-    /** A person of whom only the invitation tells. */
+    /** A person who is known only from the invitation. */
     static InvitedPerson unknown(Invitee invitee) {
         return new InvitedPerson(
                 invitee instanceof Invitee.Account(UUID id) ? id : null,

@@ -16,7 +16,7 @@ import jakarta.enterprise.context.ApplicationScoped;
 import java.util.List;
 import java.util.UUID;
 
-/** Reviews the invitations to and by a person whose membership, address or account changes. */
+/** Reviews the invitations to and by a person whose membership, email or account changes. */
 @ApplicationScoped
 class ReviewTriggers implements RosterListener, AddressListener, AccountClosingStep {
     private static final String SENT =
@@ -41,9 +41,7 @@ class ReviewTriggers implements RosterListener, AddressListener, AccountClosingS
         review.keepBacked(spaceId, primary.call(c -> sent.list(c, InvitationRows::invitation)));
     }
 
-    /**
-     * Locks no roster: the account is locked already, and others lock the two in the other order.
-     */
+    /** Takes no roster lock: the account is already locked, and that order could deadlock. */
     @Override
     public void confirmed(UUID accountId, EmailAddress address) {
         primary.call(c -> Sql.of(SPACES).with(address.mailbox()).list(c, row -> Columns.id(row, 1)))

@@ -30,7 +30,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Reads what the rules need to know about a space, for 1,000 people with each statement. */
+/** Reads the data that the invitation rules need, in batches of 1,000 people. */
 public record SpaceFacts(Connection connection, UUID spaceId) {
     private static final int BATCH = 1_000;
     private static final String PEOPLE =
@@ -87,8 +87,8 @@ public record SpaceFacts(Connection connection, UUID spaceId) {
     }
 
     /**
-     * Who has last accepted or declined an invitation to each mailbox. That can be an account with
-     * another address.
+     * Maps each mailbox to the person who last accepted or declined an invitation to it. That
+     * account may have another email address.
      */
     public Map<String, InvitedPerson> answerers(Set<String> mailboxes) throws SQLException {
         List<Answer> answers = in(Sql.of(ANSWERED).with(spaceId), mailboxes, SpaceFacts::answer);
@@ -117,7 +117,7 @@ public record SpaceFacts(Connection connection, UUID spaceId) {
             throws SQLException {
         Map<@Nullable Object, InvitedPerson> byKey = new HashMap<>();
         people.forEach(person -> byKey.put(key.apply(person), person));
-        // Old invitations have lost their address. They do not belong to one person.
+        // Erased addresses are empty. Those invitations do not belong to one person.
         byKey.remove("");
         byKey.remove(null);
         Sql select = Sql.of(UNANSWERED.formatted(column)).with(spaceId);

@@ -28,8 +28,8 @@ import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The HTTP routes to all members of a space as a file, and to the checksum of that file. Everyone
- * who may list the members may export them. Only owners and admins get addresses.
+ * Serves the members of a space as a file, and that file's checksum. Everyone who may list the
+ * members may export them. Only owners and admins get email and postal addresses.
  */
 @Path("/api/v1/spaces/{idOrSlug}/members/export")
 @Tag(name = "spaces")
@@ -122,7 +122,7 @@ public class MemberExportResource {
                 idOrSlug, (name, table) -> downloads.checksum(name.plain(), wanted, table));
     }
 
-    /** The answer for the name of the file and its content, if the caller may see the space. */
+    /** Authorizes the caller, then passes the file's name and content to {@code answer}. */
     private Response whenVisible(
             String idOrSlug, BiFunction<DownloadName, TableContent, Response> answer) {
         SpaceView space = spaces.require(idOrSlug, caller.userId());

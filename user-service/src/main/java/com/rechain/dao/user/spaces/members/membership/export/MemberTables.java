@@ -22,9 +22,8 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes the members of a space as a table, sorted by id. It reads them in pages with a query each,
- * so that a slow client does not keep a connection to the database.
- *
+ * Writes the members of a space as a table, sorted by id. Each page is a separate query, so that a
+ * slow client does not hold a database connection.
  * <p>An import of weights reads the columns {@code userId} and {@code weight} of the file. It
  * allows only one column that names people, so the others must not be called {@code handle} or
  * {@code email}.
@@ -69,10 +68,9 @@ class MemberTables {
             @Nullable String walletAddress) {}
 
     /**
-     * The members of a space as they are when their page is read.
-     *
-     * @param withAddresses whether the table has the addresses that members have confirmed, and
-     *     their numbers and postal addresses if the space keeps any
+     * The member table. It is not a snapshot: each page is read when it is written.
+     * @param withAddresses whether to include confirmed email addresses, and member numbers and
+     * postal addresses if the space has any
      */
     TableContent of(UUID spaceId, boolean withAddresses) {
         return table -> write(spaceId, withAddresses, table);
@@ -154,9 +152,7 @@ class MemberTables {
                 row.getString("wallet_address"));
     }
 
-    /**
-     * An import would have to ask whether 1.125 is above a thousand. It need not ask for 1.1250.
-     */
+    /** Writes 1.125 as 1.1250, so that an import cannot mistake the point for a thousands mark. */
     private static BigDecimal unambiguous(BigDecimal amount) {
         return amount.scale() == 3 ? amount.setScale(4) : amount;
     }

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
-/** Reads from the replica who is banned from a space. */
+/** Reads the bans of a space from the replica. */
 @ApplicationScoped
 class BanReads {
 
@@ -18,7 +18,7 @@ class BanReads {
         this.reads = reads;
     }
 
-    /** A page of the bans that hold now, oldest first. */
+    /** A page of the active bans, oldest first. */
     Page<BanView> list(UUID spaceId, int limit, @Nullable String cursor) {
         UUID after = Cursor.after(cursor);
         List<RemovalRows.Ban> bans =

@@ -20,7 +20,7 @@ public record BanRequest(
                 String reason) {
     /** Normalizes the text. */
     public BanRequest {
-        // Validation comes later, and refuses null with the name of the field.
+        // The reason may be null here; validation runs later and reports it.
         if (reason != null) {
             reason = WrittenText.cleanLine(reason);
         }

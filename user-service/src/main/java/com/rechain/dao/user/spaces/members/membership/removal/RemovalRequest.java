@@ -18,7 +18,7 @@ public record RemovalRequest(
                 String reason) {
     /** Normalizes the text. */
     public RemovalRequest {
-        // Validation comes later, and refuses null with the name of the field.
+        // The reason may be null here; validation runs later and reports it.
         if (reason != null) {
             reason = WrittenText.cleanLine(reason);
         }

@@ -108,8 +108,8 @@ class RemovalService {
     }
 
     /**
-     * Lifts the ban of a person, who then counts as removed. Doing it again changes nothing. The
-     * result is {@link UnknownPerson} for accounts that the space has never known.
+     * Lifts a ban, idempotently. The person then counts as removed. Returns {@link UnknownPerson}
+     * for accounts without a membership row.
      */
     @Transactional
     RemovalOutcome lift(SpaceKey key, UUID editorId, UUID accountId) {
@@ -130,12 +130,12 @@ class RemovalService {
                 });
     }
 
-    /** A decision about a person, who is null if the space has never known them. */
+    /** An action on a person. {@code person} is null if they have no membership row. */
     private interface Decision {
         RemovalOutcome make(UUID spaceId, @Nullable Membership person, Instant now);
     }
 
-    /** Makes the decision under the lock of the roster, if the editor may exclude the person. */
+    /** Runs the action under the roster lock, if the editor may exclude the person. */
     private RemovalOutcome decide(SpaceKey key, UUID editorId, UUID accountId, Decision decision) {
         SpaceView space = spaces.findVisible(key, editorId).orElse(null);
         if (space == null) {
@@ -148,7 +148,7 @@ class RemovalService {
                 : new NotAllowed();
     }
 
-    /** Owners may exclude everyone else, admins those whose role they could change. */
+    /** Owners may exclude anyone else; admins only people whose role they could change. */
     private boolean mayExclude(
             UUID spaceId, UUID editorId, UUID accountId, @Nullable Membership person) {
         SpaceRole present = person != null && person.isActive() ? person.role() : null;

@@ -28,8 +28,8 @@ import org.eclipse.microprofile.openapi.annotations.Operation;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Exports delegations to other services: for voting-service those that can affect the vote on a
- * proposal, and without a proposal those for all scopes.
+ * Exports delegations to other services: with a proposal id, those that can affect its vote (for
+ * voting-service); without one, those of all scopes.
  */
 @Path("/internal/v1/spaces/{spaceId}/delegations")
 @InternalOnly

@@ -26,13 +26,13 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Caches which delegates of a space receive the most weight. Computing a ranking reads all
- * delegations of the space, so it is kept until a delegation or weight there changes, a member
- * leaves, or a delegation in it expires. If the message about a change is lost, the entry is
- * outdated for half a minute at most.
- *
+ * Caches the delegates of a space who receive the most weight. Computing a ranking reads all
+ * delegations of the space, so it is cached until a delegation or weight changes, a member leaves,
+ * or a delegation in it expires. If an invalidation is lost, the entry is stale for at most 30
+ * seconds.
  * <p>Topics and proposals without delegations of their own share the ranking of the whole space, so
- * requests for many of them cost nothing more. Each process computes a ranking once at a time.
+ * requests for many of them cost nothing more. A process never computes the same ranking
+ * concurrently.
  */
 @Startup
 @ApplicationScoped
@@ -84,7 +84,7 @@ public class DelegateRankingCache {
                     parts[2].isEmpty() ? null : parts[2]);
         }
 
-        /** What {@link #parse} reads. */
+        /** The text that {@link #parse} accepts. */
         @Override
         public String toString() {
             return "%s %s %s"
@@ -98,7 +98,7 @@ public class DelegateRankingCache {
             return proposalId == null && topic == null;
         }
 
-        /** This key without the proposal or topic that has never had a delegation of its own. */
+        /** Drops the proposal or topic from the key if it has never had a delegation. */
         Key withoutUnused(Connection connection) throws SQLException {
             boolean proposal =
                     proposalId != null
@@ -117,10 +117,9 @@ public class DelegateRankingCache {
     }
 
     /**
-     * The delegates who receive the most weight now, at most {@link #MAX_DELEGATES}. Shows every
+     * The delegates who receive the most weight now, at most {@link #MAX_DELEGATES}. Includes every
      * commit that the caller has already seen.
-     *
-     * @param topic in the form that labels have
+     * @param topic normalized like a label
      */
     List<DelegateView> top(
             UUID spaceId, @Nullable UUID proposalId, @Nullable String topic, int limit) {
@@ -147,8 +146,7 @@ public class DelegateRankingCache {
                         c ->
                                 DelegateRankingRows.top(
                                         c, key.spaceId(), key.occasion(), now, MAX_DELEGATES));
-        // Never newer than its own expiry, even if a clock is ahead. Otherwise it would not be
-        // loaded again.
+        // Cap the version at the expiry. With a fast clock, it would otherwise never reload.
         long version = Math.min(found.version(), Micros.of(found.value().validUntil()));
         return new Versioned<>(version, Optional.of(found.value()));
     }

@@ -19,8 +19,8 @@ import org.jspecify.annotations.Nullable;
 /** Adds up in the database how much weight each delegate receives. */
 final class DelegateRankingRows {
     // Only the narrowest scope of each delegator counts, as in Occasion#inForce. Weight is divided
-    // as in Apportionment. From the inside out: the remainder that each part loses by rounding
-    // down, then the number of units that are left over, and the order in which the parts get them.
+    // as in Apportionment. Read the subqueries from the inside out: "lost" is a part's remainder
+    // after rounding down, and "turn" is the order in which parts get the leftover units.
     private static final String RECEIVE_MOST =
             """
             SELECT delegate_id, COUNT(*) AS delegators, SUM(amount) AS received, MIN(MIN(expires_at)) OVER () AS first_expiry
@@ -59,8 +59,8 @@ final class DelegateRankingRows {
 
     /**
      * The {@code limit} delegates who receive the most weight for an occasion. All committed
-     * delegations count, also if the clock of this process is a little behind. {@code now} only
-     * decides what has expired.
+     * delegations count, even if this process's clock is slightly behind. {@code now} only decides
+     * which have expired.
      */
     static DelegateRanking top(
             Connection connection, UUID spaceId, Occasion occasion, Instant now, int limit)

@@ -8,8 +8,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Loads cache entries, each key only once at a time. Callers that had to wait reuse the result if
- * it is fresh enough. So a key that is invalidated often uses only one database connection.
+ * Loads cache entries, never the same key concurrently. Callers that had to wait reuse the result
+ * if it is fresh enough. So a key that is invalidated often uses only one database connection.
  */
 final class SerializedLoader<K, V> implements Loader<K, V> {
     private static final int LOCKS = 16;

@@ -17,11 +17,10 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * A personal invitation that a member has accepted. It also stands for the person's invitations
- * that have ended without a membership, and for those that were corrected to the person's address,
- * because an electorate may have frozen one of those.
- *
- * @param mailboxes the invited one, and the one that the account has confirmed
+ * A personal invitation that a member has accepted. It also represents the person's invitations
+ * that ended without a membership, and those that were corrected to the person's email address,
+ * because an electorate may have frozen one of them.
+ * @param mailboxes the invited mailbox, and the one that the account has confirmed
  */
 record AcceptedInvitation(
         UUID id, UUID spaceId, UUID accountId, List<String> mailboxes, Instant acceptedAt) {
@@ -35,12 +34,11 @@ record AcceptedInvitation(
 
     /**
      * An invitation whose votes the member gets.
-     *
-     * @param readdressed whether it went to an address that an admin has corrected
+     * @param readdressed whether it went to an email address that an admin has corrected
      */
     record Claim(UUID invitationId, boolean readdressed) {}
 
-    /** A space, with the id of an account or a mailbox. */
+    /** A space and a recipient in it. {@code name} is an account id or a mailbox. */
     private record Addressee(UUID spaceId, Object name) {}
 
     static AcceptedInvitation read(ResultSet row) throws SQLException {
@@ -59,7 +57,7 @@ record AcceptedInvitation(
                 Columns.instant(row, "answered_at"));
     }
 
-    /** For each of these, its own id and then those that it stands for. */
+    /** Maps each accepted invitation to its own claim and those of the ones it represents. */
     static Function<AcceptedInvitation, Stream<Claim>> withEarlier(
             Primary primary, List<AcceptedInvitation> accepted) {
         Map<Addressee, List<Claim>> ended =

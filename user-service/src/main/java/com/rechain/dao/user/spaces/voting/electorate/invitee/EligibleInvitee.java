@@ -6,10 +6,9 @@ import java.util.UUID;
 
 /**
  * A person who is invited and not a member yet.
- *
  * @param invitationIds all open invitations of the person, newest first
- * @param weight what the newest one offers
- * @param weightDecimals the decimals of that weight, which are the present ones of the space
+ * @param weight the weight that the newest invitation offers
+ * @param weightDecimals the decimals of that weight, which are the space's current ones
  */
 public record EligibleInvitee(List<UUID> invitationIds, Weight weight, int weightDecimals) {
     public EligibleInvitee {

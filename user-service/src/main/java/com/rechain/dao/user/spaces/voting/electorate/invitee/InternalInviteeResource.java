@@ -24,7 +24,7 @@ import java.util.List;
 import java.util.UUID;
 import org.eclipse.microprofile.openapi.annotations.Operation;
 
-/** Tells other services the invitees of a vote, and who of them has accepted. */
+/** Serves the invitees of a vote, and their acceptances, to other services. */
 @Path("/internal/v1/spaces/{spaceId}/invitees")
 @InternalOnly
 @Produces(MediaType.APPLICATION_JSON)
@@ -60,7 +60,7 @@ public class InternalInviteeResource {
         return invitees.acceptances(spaceId, Instants.parse("since", since));
     }
 
-    /** The frozen invitations that are asked for. */
+    /** The ids of the frozen invitations to look up. */
     public record InvitationIds(@NotNull @Size(min = 1, max = 1000) List<@NotNull UUID> ids) {}
 
     @POST

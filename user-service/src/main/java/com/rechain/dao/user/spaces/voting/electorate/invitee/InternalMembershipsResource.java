@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.UUID;
 import org.eclipse.microprofile.openapi.annotations.Operation;
 
-/** Tells voting-service the spaces of an account, and by which invitations it has joined them. */
+/** Serves an account's spaces, and the invitations it joined by, to voting-service. */
 @Path("/internal/v1/memberships")
 @InternalOnly
 @Produces(MediaType.APPLICATION_JSON)

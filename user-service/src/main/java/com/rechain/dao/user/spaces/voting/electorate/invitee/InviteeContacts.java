@@ -63,17 +63,16 @@ public class InviteeContacts {
     }
 
     /**
-     * A frozen invitation, its person, and the newest one that is unanswered, else the addressed
-     * one.
-     *
-     * @param addressed the frozen one, or the one to its corrected address
+     * An invitation in a frozen electorate, and its person.
+     * @param addressed the frozen invitation, or its replacement after an address correction
+     * @param latest the person's newest unanswered invitation, or else {@code addressed}
      */
     private record Invited(
             UUID frozenId, Invitation addressed, InvitedPerson person, Invitation latest) {}
 
     private record OpenLink(UUID id, UUID invitationId, String address, @Nullable String locale) {}
 
-    /** The people who have an open invitation now, each with the weight of the newest. */
+    /** The people who have an open invitation now, each with their newest invitation's weight. */
     public Map<InviteeContact, Weight> open(UUID spaceId) {
         Map<UUID, Weight> weights = new HashMap<>();
         primary.call(c -> OpenInvitations.at(c, spaceId, clock.instant()))
@@ -85,7 +84,7 @@ public class InviteeContacts {
                                 one -> Objects.requireNonNull(weights.get(one.invitationId()))));
     }
 
-    /** Takes 1 to 1,000 ids. Unknown ones are left out. */
+    /** Finds the contacts of 1 to 1,000 invitations. Unknown ids are left out. */
     List<InviteeContact> of(UUID spaceId, List<UUID> invitationIds) {
         List<Invited> all = primary.call(c -> invited(new SpaceFacts(c, spaceId), invitationIds));
         if (all.isEmpty()) {
@@ -151,7 +150,7 @@ public class InviteeContacts {
 
     private static InviteeContact contact(
             Invited one, @Nullable ContactView account, @Nullable OpenLink link) {
-        // Admins learn neither the account behind an address nor the address of an account.
+        // Admins must not learn the account behind an email, or the email of an account.
         String email = one.addressed().invitee() instanceof Invitee.Address to ? to.text() : null;
         String name =
                 email == null && account != null
@@ -167,7 +166,7 @@ public class InviteeContacts {
                 reader);
     }
 
-    /** Null if the account is suspended, or has given up the address of the link. */
+    /** The mail recipient; null if the account is suspended or no longer has the link's email. */
     private static @Nullable Contact reader(
             Invited one, @Nullable ContactView account, OpenLink link) {
         if (one.person().accountId() == null) {

@@ -17,8 +17,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tells who is invited and who has accepted. It reads the primary, because a person who has just
- * accepted votes with the next request.
+ * Finds invitees and their acceptances. It reads the primary, because a person who has just
+ * accepted may vote with the next request.
  */
 @ApplicationScoped
 public class InviteeService {
@@ -66,10 +66,7 @@ public class InviteeService {
             String role,
             boolean readdressed) {}
 
-    /**
-     * The invitees with weight at a past instant. None of them is in the electorate of that
-     * instant.
-     */
+    /** The invitees with weight at a past instant. None of them was a member at that instant. */
     @Transactional
     List<EligibleInvitee> invitees(UUID spaceId, Instant at) {
         // The lock keeps the decimals from changing between the queries.

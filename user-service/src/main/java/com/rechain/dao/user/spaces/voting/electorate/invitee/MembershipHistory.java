@@ -32,7 +32,7 @@ record MembershipHistory(
             FROM membership m WHERE m.space_id = ? AND m.account_id IN \
             """;
 
-    /** The history of those of {@code accounts} that have one. */
+    /** Returns the histories by account id. Accounts without a membership row are left out. */
     static Map<UUID, MembershipHistory> of(Connection connection, UUID spaceId, Set<UUID> accounts)
             throws SQLException {
         List<UUID> all = List.copyOf(accounts);
@@ -49,8 +49,8 @@ record MembershipHistory(
     }
 
     /**
-     * Whether the account was no member at {@code at}, and could join by an invitation that was
-     * sent at {@code sentAt}. An invitation from before the end of a membership is not accepted.
+     * Whether the account was not a member at {@code at}, and could join by an invitation sent at
+     * {@code sentAt}. An invitation sent before the membership ended is not valid.
      */
     boolean isInviteeAt(Instant at, Instant sentAt) {
         return switch (state) {
@@ -60,7 +60,7 @@ record MembershipHistory(
         };
     }
 
-    /** Whether an invitation without a weight gives this account none, as the roster decides. */
+    /** Whether the account rejoins with weight 0 by default, following the rule in Roster. */
     boolean returnsWithoutWeight() {
         return state == MembershipState.REMOVED || !hadWeight;
     }

@@ -24,8 +24,8 @@ import org.jspecify.annotations.Nullable;
 
 /** Finds the people who had an open personal invitation to a space at an instant, each once. */
 final class OpenInvitations {
-    // An invitation that was accepted or replaced since was open at the instant, and its holder is
-    // not among the members of that instant.
+    // Includes invitations accepted or replaced since the instant: they were open then, and their
+    // invitee was not yet a member.
     private static final String OPEN =
             """
             SELECT id, address, mailbox, weight, sent_at,
@@ -85,7 +85,7 @@ final class OpenInvitations {
                 decimals);
     }
 
-    /** The account behind each invitation that has one: named, or by its confirmed address. */
+    /** Maps invitation ids to accounts: the invited one, or the owner of the confirmed email. */
     private static Map<UUID, UUID> accounts(Connection connection, UUID spaceId, List<Row> rows)
             throws SQLException {
         List<PersonReference> addresses =

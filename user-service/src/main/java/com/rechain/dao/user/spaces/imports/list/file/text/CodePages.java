@@ -10,7 +10,7 @@ import java.util.stream.IntStream;
 
 /** Legacy encodings such as Windows-1252. A file does not say which one it uses. */
 public final class CodePages {
-    /** What Excel writes in western Europe and America. */
+    /** The encoding that Excel writes in western Europe and America. */
     static final Charset USUAL = Charset.forName("windows-1252");
 
     private static final String OFFERED =
@@ -27,7 +27,7 @@ public final class CodePages {
                                     .replace('\uFFFD', (char) code))
                     .collect(Collectors.joining());
 
-    /** What western languages do not have, and other code pages give when read as theirs. */
+    /** Matches garbled text that results from decoding another code page as Windows-1252. */
     private static final Pattern UNLIKELY =
             Pattern.compile(
                     String.join(
@@ -43,7 +43,7 @@ public final class CodePages {
 
     private CodePages() {}
 
-    /** Reads {@code file} as {@link #USUAL}, and loses no byte. */
+    /** Decodes {@code file} as {@link #USUAL}, reversibly: every byte maps to a character. */
     static String guess(byte[] file) {
         StringBuilder text = new StringBuilder(file.length);
         for (byte code : file) {
@@ -57,7 +57,7 @@ public final class CodePages {
         return UNLIKELY.matcher(cell).find();
     }
 
-    /** What such a cell says in each code page that can read it, by the name of the code page. */
+    /** Decodes a garbled cell in each code page that fits. The keys are the code page names. */
     public static Map<String, String> readings(String cell) {
         byte[] bytes = new byte[cell.length()];
         for (int i = 0; i < bytes.length; i++) {

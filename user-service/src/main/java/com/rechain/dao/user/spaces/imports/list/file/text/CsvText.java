@@ -11,20 +11,19 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * CSV and its separator, which depends on the region of the computer that Excel runs on.
- *
- * @param firstLine the line number in the file of the first of {@code rows}
- * @param separator a blank if each line has a person, a blank and a number
+ * CSV text and its separator, which in Excel depends on the computer's region.
+ * @param firstLine the file line number at which {@code rows} begins
+ * @param separator a space if each line has a person, a space and a number
  */
 record CsvText(String rows, int firstLine, char separator) {
     static final char BLANK = ' ';
 
-    /** Stands for several blanks or a dash, as in text that is copied from a PDF or a mail. */
+    /** A pseudo-separator for several spaces or a dash, as in text copied from a PDF or email. */
     static final char GAP = '\0';
 
     private static final Pattern GAPS = Pattern.compile("\\h++[-–]\\h++|\\h{2,}+");
 
-    // Of two that fit equally well, the earlier is taken: commas are also in names and numbers.
+    // On a tie the earlier one wins. Commas come late because names and numbers contain them.
     private static final String SEPARATORS = "\t;|,؛،";
     private static final int SAMPLE = 200;
 

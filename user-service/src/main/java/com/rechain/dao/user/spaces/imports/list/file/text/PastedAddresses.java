@@ -16,8 +16,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Reads addresses as mail programs list them: {@code "Ruiz, Ana" <ana@example.org>;
- * ben@example.org}. Commas, semicolons, blanks and line breaks can all be between them.
+ * Reads email addresses as mail programs list them: {@code "Ruiz, Ana" <ana@example.org>;
+ * ben@example.org}. Commas, semicolons, spaces and line breaks can all separate them.
  */
 final class PastedAddresses {
     private static final Pattern PIECE =
@@ -88,7 +88,7 @@ final class PastedAddresses {
         }
     }
 
-    /** Outlook writes {@code Ruiz, Ana <…>} without quotes, and mails break long lines. */
+    /** Whether two pieces are one recipient: unquoted {@code Ruiz, Ana <…>} or a wrapped line. */
     private static boolean continues(Piece start, Piece next) {
         if (start.end().isEmpty()) {
             return next.text().startsWith("<") && !PersonCell.resemblesAddress(start.text());
@@ -98,7 +98,7 @@ final class PastedAddresses {
                 && GIVEN_NAME.matcher(next.text()).lookingAt();
     }
 
-    /** Whether addresses stand side by side as in no table, whatever text is around them. */
+    /** Whether several addresses share a line in a way that rules out a table. */
     private static boolean hasRecipients(List<Piece> pieces) {
         List<Piece> people = pieces.stream().filter(Piece::isRecipient).toList();
         BitSet lines = new BitSet();

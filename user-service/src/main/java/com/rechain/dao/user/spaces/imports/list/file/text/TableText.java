@@ -41,7 +41,7 @@ record TableText(String text, boolean isGuessed) {
         if (ListFiles.startsWith(file, 0xFE, 0xFF)) {
             return decode(file, UTF_16BE);
         }
-        // Separators and addresses are ASCII: in UTF-16, every other byte of them is 0.
+        // Detect UTF-16 without a mark: every other byte of ASCII characters is 0.
         int[] zeros =
                 IntStream.range(0, Math.min(file.length, 200)).filter(i -> file[i] == 0).toArray();
         if (zeros.length > 2) {
@@ -61,7 +61,7 @@ record TableText(String text, boolean isGuessed) {
         try {
             String text = charset.newDecoder().decode(ByteBuffer.wrap(file)).toString();
             int marks = 0;
-            // Joined files may have two marks.
+            // Concatenated files may have two byte-order marks.
             while (marks < text.length() && text.charAt(marks) == '\uFEFF') {
                 marks++;
             }

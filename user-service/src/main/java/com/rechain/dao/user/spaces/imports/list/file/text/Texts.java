@@ -12,7 +12,7 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** Finds out which kind of list a text is, and reads it. */
+/** Detects the format of a text file, and reads it. */
 public final class Texts {
     private static final Pattern MARKUP =
             Pattern.compile(

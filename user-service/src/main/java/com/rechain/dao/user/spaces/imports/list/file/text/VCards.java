@@ -19,12 +19,12 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Reads contacts (vCard 2.1 to 4.0) as a table with a name, an address and a language. */
+/** Reads contacts (vCard 2.1 to 4.0) as a table of names, emails and languages. */
 final class VCards {
     private static final Pattern BEGIN =
             Pattern.compile("\\s*BEGIN:VCARD", Pattern.CASE_INSENSITIVE);
 
-    // Files that were joined keep their byte-order marks, and may lack their last line break.
+    // Concatenated files keep their byte-order marks, and may lack their last line break.
     private static final Pattern JOINT =
             Pattern.compile("(?i)END:VCARD[\\s\\uFEFF]*+(?=BEGIN:VCARD)");
 
@@ -79,7 +79,7 @@ final class VCards {
                 : shown;
     }
 
-    /** The preferred address, or else the first. */
+    /** The preferred email address, or else the first. */
     private static String address(VCard card) {
         return card.getEmails().stream()
                 .filter(email -> !orEmpty(email.getValue()).isBlank())

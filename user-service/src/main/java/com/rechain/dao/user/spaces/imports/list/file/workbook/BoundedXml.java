@@ -11,7 +11,7 @@ import javax.xml.stream.XMLStreamException;
 import javax.xml.stream.util.StreamReaderDelegate;
 import org.jspecify.annotations.Nullable;
 
-/** Refuses XML that would fill the parser's memory: by one value, by depth, or by names. */
+/** Rejects XML that would exhaust memory: huge values, deep nesting or too many names. */
 final class BoundedXml extends StreamReaderDelegate {
     private static final int MAX_VALUE_BYTES = 1 << 20;
     private static final int MAX_DEPTH = 100;

@@ -8,7 +8,7 @@ import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Brings the links and comments of a sheet into its rows. */
+/** Merges the mailto links and comments of a sheet into its rows. */
 final class CellNotes {
     private static final Pattern MAILTO =
             Pattern.compile("(?i)mailto:([^\\s\"?&@]{1,64}@[^\\s\"?&]{1,190})");
@@ -18,7 +18,7 @@ final class CellNotes {
     private final Map<Integer, Link> links = new HashMap<>();
     private final Map<Integer, String> comments = new HashMap<>();
 
-    /** {@code target} is a link's address, or a formula that has one. */
+    /** Records a mailto link. {@code target} is a URL, or a formula that contains one. */
     void link(int row, int column, String target) {
         Matcher mailto = MAILTO.matcher(target);
         if (mailto.find()
@@ -37,7 +37,7 @@ final class CellNotes {
         }
     }
 
-    /** A link counts in a row that shows no address. Comments on people become a last column. */
+    /** Uses a link if its row shows no email address. Appends comments as a last column. */
     void addTo(Map<Integer, Row> rows) {
         links.forEach((number, link) -> {
             Row row = rows.get(number);

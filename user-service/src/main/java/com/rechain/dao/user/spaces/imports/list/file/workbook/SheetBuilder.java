@@ -76,7 +76,7 @@ final class SheetBuilder {
         }
     }
 
-    /** A person's text counts for all rows that it is merged over. A number counts only once. */
+    /** Copies a person's merged text into every row it spans. Merged numbers are not copied. */
     Sheet build(String name, boolean isHidden) {
         NavigableMap<Integer, Row> byNumber = new TreeMap<>();
         rows.rows().forEach(row -> byNumber.put(row.number(), row));

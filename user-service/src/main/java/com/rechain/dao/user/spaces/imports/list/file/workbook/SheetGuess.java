@@ -15,8 +15,8 @@ final class SheetGuess {
     private SheetGuess() {}
 
     /**
-     * The name of a sheet, or {@link ListFile#ALL_SHEETS} if they have different people, and one
-     * header or names such as "Block A" and "Block B".
+     * Returns a sheet name, or {@link ListFile#ALL_SHEETS} if the sheets list different people and
+     * have the same header or similar names, such as "Block A" and "Block B".
      */
     static String of(List<Sheet> sheets) {
         List<Sheet> current = withoutCover(sheets).stream().filter(SheetGuess::isCurrent).toList();
@@ -30,7 +30,7 @@ final class SheetGuess {
                         && areAlike
                         && agree(current, SheetGuess::year)
                         && Set.copyOf(people).size() == people.size();
-        // A cover has at most the address of the office.
+        // A cover sheet has at most one email address, the office's.
         Comparator<Sheet> byUse =
                 Comparator.comparing(SheetGuess::isCurrent)
                         .thenComparing(sheet -> addresses(sheet).count() > 1)
@@ -40,7 +40,7 @@ final class SheetGuess {
                 : sheets.stream().max(byUse).map(Sheet::name).orElse("");
     }
 
-    /** A cover comes before a sheet with a header, and has some text and at most one address. */
+    /** Drops a cover sheet: a first sheet with no header and at most one email address. */
     static List<Sheet> withoutCover(List<Sheet> sheets) {
         boolean hasCover =
                 sheets.size() > 1
@@ -55,7 +55,7 @@ final class SheetGuess {
         return sheets.stream().map(in).distinct().count() == 1;
     }
 
-    /** In a German choir, "Alt" is the altos. */
+    /** Whether a sheet's name does not mark it as old. "Alt" may mean a choir's altos. */
     static boolean isCurrent(Sheet sheet) {
         return !Hint.anyIn(sheet.name(), Hint.GONE, Hint.FORMER)
                 && (!Hint.OLD.isIn(sheet.name()) || sheet.name().equals("Alt"));

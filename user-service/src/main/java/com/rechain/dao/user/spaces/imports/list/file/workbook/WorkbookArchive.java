@@ -36,7 +36,7 @@ final class WorkbookArchive implements Closeable {
             throw FileRefusals.tooLarge(
                     "A workbook can have at most %d parts".formatted(MAX_PARTS));
         }
-        // The sizes that an archive states need not be true.
+        // Count the unpacked bytes, because the sizes in the ZIP directory can be forged.
         long left = MAX_UNPACKED_MB * 1024L * 1024;
         byte[] buffer = new byte[65_536];
         for (ZipArchiveEntry part : parts) {
@@ -53,7 +53,7 @@ final class WorkbookArchive implements Closeable {
         }
     }
 
-    /** The first part whose name ends so, in any case. */
+    /** The first part whose name ends with {@code ending}, ignoring case. */
     Optional<ZipArchiveEntry> find(String ending) {
         return parts.stream()
                 .filter(part ->

@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 public final class Workbooks {
     private static final Duration MAX_XLSX_TIME = Duration.ofSeconds(15);
 
-    /** So many rows of each sheet show whether it has people. */
+    /** The number of rows sampled from each sheet to see whether it lists people. */
     private static final int SAMPLE = 50;
 
     private interface Sheets {
@@ -31,7 +31,7 @@ public final class Workbooks {
 
     private Workbooks() {}
 
-    /** Reads the sheet with the name {@code chosen}; if it is null, the visible one with people. */
+    /** Reads the sheet named {@code chosen}, or if null the first visible one with people. */
     public static ListFile read(byte[] file, @Nullable String chosen) {
         try (WorkbookArchive archive = new WorkbookArchive(file)) {
             ZipArchiveEntry content = archive.get("content.xml").orElse(null);
@@ -92,7 +92,8 @@ public final class Workbooks {
         try {
             return new ListFile.Register(found.name(), whole(book, found.name()).rows());
         } catch (ProblemException _) {
-            // A sheet that may not be meant must not stop the list. Its headers raise the question.
+            // An unreadable extra sheet must not block the import. Its headers still raise a
+            // question.
             return new ListFile.Register(
                     found.name(), found.rows().stream().filter(Row::hasWeightHeader).toList());
         }

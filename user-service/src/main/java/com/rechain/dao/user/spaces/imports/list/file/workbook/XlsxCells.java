@@ -13,7 +13,7 @@ import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import javax.xml.stream.XMLStreamException;
 
-/** Reads the cells of an Excel workbook. A formula counts with the value that was saved. */
+/** Reads the cells of an Excel workbook. For a formula it uses the cached value. */
 final class XlsxCells {
     private static final Pattern ESCAPED_BREAK = Pattern.compile("_x000[AD9]_");
     private static final int MAX_TEXTS = 1_000_000;
@@ -53,7 +53,7 @@ final class XlsxCells {
         sheet.cell(column, value, isNumber && !format.isDate(), style);
     }
 
-    /** Less than a day is a time. As a date, it would count as a day of leaving long ago. */
+    /** Formats values below one day as a time, so they are not taken for a past leaving date. */
     private String date(double days) {
         if (days >= 0 && days < 1) {
             long seconds = Math.round(days * Duration.ofDays(1).toSeconds());
@@ -78,7 +78,7 @@ final class XlsxCells {
                 default -> {}
             }
         }
-        // Scripts write formulas without their values. Such a cell is not empty.
+        // Scripts write formulas without cached values. Do not treat such a cell as empty.
         boolean isUnsaved = text.value().isEmpty() && !type.equals("str") && !type.equals("s");
         return formula != null && isUnsaved ? new Text("=" + Cells.shorten(formula), false) : text;
     }

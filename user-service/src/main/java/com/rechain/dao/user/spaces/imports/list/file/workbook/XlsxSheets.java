@@ -105,7 +105,7 @@ final class XlsxSheets {
             }
             XmlCursor xml = archive.xml(part);
             Map<String, String> related = sheet.isFull() ? Map.of() : relations(tab.target(), "Id");
-            // The root element of a chart has another name.
+            // Skip chart sheets, which have another root element.
             boolean hasCells = xml.nextWithin("") && xml.is("worksheet");
             for (int row = 0; hasCells && !sheet.isFull() && xml.nextWithin("worksheet"); ) {
                 String cell = xml.is("hyperlink") ? xml.attribute("ref").split(":", 2)[0] : "";
@@ -163,7 +163,7 @@ final class XlsxSheets {
         }
     }
 
-    /** Returns the number of the last row so far, because rows need not state theirs. */
+    /** Reads one element and returns the last row number so far, as rows may omit theirs. */
     private int readElement(XmlCursor xml, SheetBuilder sheet, int lastRow)
             throws XMLStreamException {
         if (xml.is("row")) {

@@ -13,7 +13,7 @@ import javax.xml.stream.XMLStreamException;
 
 /** The formats of the cells in an Excel workbook. */
 final class XlsxStyles {
-    // Texts, escaped signs and colours in a number format.
+    // Quoted text, escaped characters and colours in a number format.
     private static final Pattern LITERALS =
             Pattern.compile("(?i)\"[^\"]*\"?|[\\\\_*].|\\[[^\\]]*]?|General");
     private static final Pattern DATE = Pattern.compile("(?i)[dmyh]");
@@ -92,7 +92,7 @@ final class XlsxStyles {
                 DATE.matcher(signs).find());
     }
 
-    /** The formats that ECMA-376 numbers, as far as they differ here. */
+    /** The built-in number formats of ECMA-376, reduced to the differences that matter here. */
     private static String builtIn(int id) {
         return switch (id) {
             case 1, 3, 37, 38 -> "0";

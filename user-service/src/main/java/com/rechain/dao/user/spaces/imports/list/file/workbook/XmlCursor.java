@@ -3,9 +3,9 @@ package com.rechain.dao.user.spaces.imports.list.file.workbook;
 import javax.xml.stream.XMLStreamException;
 import javax.xml.stream.XMLStreamReader;
 
-/** Walks through a part of a workbook. It ignores namespaces, in which programs differ. */
+/** Walks through the XML of a workbook part. Ignores namespaces, which vary by program. */
 record XmlCursor(XMLStreamReader reader) {
-    /** Goes to the next element that begins before {@code parent} ends. */
+    /** Moves to the next start tag; returns false at the end of {@code parent}. */
     boolean nextWithin(String parent) throws XMLStreamException {
         do {
             reader.next();
