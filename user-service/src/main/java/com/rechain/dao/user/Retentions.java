@@ -14,12 +14,12 @@ class Retentions {
     Retention.Tables tables(AuditConfig audit) {
         return Retention.Tables.of(
                 Retention.hourly("audit_entry", "recorded_at", audit.kept()),
-                // So that people who open an old link learn what has become of it.
+                // Kept so that an old link can still report that it is expired or used.
                 Retention.hourly("mail_link", "expires_at", Duration.ofDays(30)),
-                // Longer than any access token that was issued for the program.
+                // Outlives any access token that was issued for the program token.
                 Retention.hourly("program_token", "expires_at", Duration.ofDays(7)),
                 Retention.hourly("used_sign_in_attempt", "expires_at", Duration.ZERO),
-                // A clock that is a little behind must not accept a token again.
+                // Kept after expiry, so an instance with a slow clock cannot accept it again.
                 Retention.hourly("used_token", "expires_at", OneTimeTokens.VALID_FOR));
     }
 }

@@ -12,7 +12,7 @@ import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Reads the addresses of wallets and contracts in requests. */
+/** Parses the wallet and contract addresses in requests. */
 public final class Addresses {
     public static final String EXAMPLE = "0x5fbdb2315678afecb367f032d93f642f64180aa3";
 
@@ -38,8 +38,8 @@ public final class Addresses {
     private Addresses() {}
 
     /**
-     * Reads an address that may have its chain's prefix, as Safe shows it: {@code eth:0x…}. A chain
-     * whose short name is unknown takes any prefix but those of other chains.
+     * Parses an address with an optional chain prefix, as Safe shows it: {@code eth:0x…}. If the
+     * chain's short name is unknown, any prefix is accepted except those of other known chains.
      */
     public static Parsed<Address> parse(String text, long chainId) {
         Matcher prefixed = PREFIXED.matcher(text);
@@ -58,15 +58,14 @@ public final class Addresses {
     }
 
     /**
-     * The address in a field.
-     *
+     * Parses the address in a request field.
      * @throws ProblemException {@code malformed-request}
      */
     public static Address require(String field, String text) {
         return accepted(field, Address.parse(text));
     }
 
-    /** The same for an address that a person has pasted, which may have the prefix of its chain. */
+    /** Parses an address that a person has pasted, which may have a chain prefix. */
     public static Address require(String field, String text, long chainId) {
         return accepted(field, parse(text, chainId));
     }

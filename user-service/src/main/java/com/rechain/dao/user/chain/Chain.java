@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 
-/** A chain with the clients of its nodes. */
+/** A blockchain and the RPC clients for its nodes. */
 public final class Chain {
     private static final Duration TIMEOUT = Duration.ofSeconds(3);
 

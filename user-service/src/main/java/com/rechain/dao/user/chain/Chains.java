@@ -15,7 +15,7 @@ import java.util.stream.Collectors;
 import org.eclipse.microprofile.config.Config;
 import org.jboss.logging.Logger;
 
-/** The chains that the operator has named. No other address of a node is ever called. */
+/** The chains that the operator has configured. Only their node URLs are ever called. */
 @Singleton
 public class Chains {
     private static final Logger LOG = Logger.getLogger(Chains.class);
@@ -39,9 +39,8 @@ public class Chains {
     }
 
     /**
-     * The chain that a field of a request names.
-     *
-     * @throws ProblemException {@code malformed-request}, with the chains on offer
+     * Looks up the chain id in a request field.
+     * @throws ProblemException {@code malformed-request}, which lists the available chains
      */
     public Chain require(long id, String field) {
         return find(id).orElseThrow(() ->
@@ -60,7 +59,7 @@ public class Chains {
                                         .collect(Collectors.joining(", ")));
     }
 
-    /** Warns of unfit nodes. The start does not wait for them. */
+    /** Logs a warning if a chain's nodes are unusable. Does not block startup. */
     void probe(@Observes StartupEvent event) {
         all.forEach(chain -> Thread.startVirtualThread(() -> probe(chain)));
     }

@@ -5,9 +5,8 @@ import com.rechain.dao.tally.chain.node.Nodes;
 import java.time.Duration;
 
 /**
- * A client of nodes whose calls count against a share of the operator's daily quota. Each purpose
- * has its own share, so scans cannot use up the calls of votes.
- *
+ * An RPC client whose calls count against a share of the operator's daily quota. Each purpose has
+ * its own share, so daily scans cannot use up the calls that votes need.
  * @param credits the share, in the units of {@link #creditsFor}
  */
 public record NodeBudget(Nodes nodes, TokenBucket credits) {

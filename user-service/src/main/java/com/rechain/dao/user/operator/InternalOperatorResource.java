@@ -13,7 +13,7 @@ import jakarta.ws.rs.core.Response;
 import java.util.UUID;
 import org.eclipse.microprofile.openapi.annotations.Operation;
 
-/** Tells other services whether a person operates the platform, read from the primary. */
+/** Lets other services check whether a user is a platform operator. Reads the primary. */
 @Path("/internal/v1/operators/{userId}")
 @InternalOnly
 @Produces(MediaType.APPLICATION_JSON)

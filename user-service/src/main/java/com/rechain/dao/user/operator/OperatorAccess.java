@@ -8,8 +8,8 @@ import jakarta.enterprise.context.ApplicationScoped;
 import java.util.UUID;
 
 /**
- * Lets only operators pass. Every route under {@code /api/v1/operator} calls it first. Programs get
- * no further than the check of their scope, which covers none of these routes.
+ * Restricts access to operators. Every route under {@code /api/v1/operator} calls it first. Program
+ * tokens are rejected earlier, because no scope covers these routes.
  */
 @ApplicationScoped
 public class OperatorAccess {
@@ -22,8 +22,7 @@ public class OperatorAccess {
     }
 
     /**
-     * The id of the caller, who is an operator.
-     *
+     * Requires the caller to be an operator, and returns their id.
      * @throws ProblemException {@code forbidden} if they are not
      */
     public UUID require() {

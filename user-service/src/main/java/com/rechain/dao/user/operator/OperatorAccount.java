@@ -5,10 +5,9 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An active account with what decides whether its holder is an operator.
- *
- * @param hasFormerHandle whether an operator who has closed their account had this handle
- * @param appointedBy null if no operator has appointed the holder
+ * An active account with the fields that decide whether it is an operator.
+ * @param hasFormerHandle whether this handle belonged to an operator who closed their account
+ * @param appointedBy null if no operator has appointed this user
  */
 record OperatorAccount(
         UUID id,

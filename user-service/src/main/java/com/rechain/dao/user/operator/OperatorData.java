@@ -16,14 +16,14 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Since when a person is an operator of the platform, and what the audit log says about them. What
- * they did to others as an operator is left out.
+ * Exports when a user became an operator, and the audit log entries about them. Their own actions
+ * as an operator are left out.
  */
 @ApplicationScoped
 class OperatorData implements PersonalData {
     private static final String APPOINTED =
             "SELECT appointed_at FROM platform_operator WHERE account_id = ?";
-    // Sorted as the index is.
+    // Ordered like the index.
     private static final String ENTRIES =
             """
             SELECT id, kind, space_id, reason, details, recorded_at FROM audit_entry

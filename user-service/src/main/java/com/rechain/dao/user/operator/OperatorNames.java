@@ -12,7 +12,7 @@ import java.util.Set;
 import org.eclipse.microprofile.config.inject.ConfigProperty;
 
 /**
- * The operators that the setting {@code dao.operators} names, by their handle or e-mail address. An
+ * The operators listed in the setting {@code dao.operators}, by handle or email address. An email
  * address counts only for the account that has confirmed it.
  */
 @ApplicationScoped

@@ -6,10 +6,10 @@ sealed interface OperatorOutcome {
 
     record AlreadyOperator(OperatorView operator) implements OperatorOutcome {}
 
-    /** The person is not an operator any more. This is also the result of doing it again. */
+    /** The user is not an operator now. Also returned if they were not one before. */
     record Dismissed() implements OperatorOutcome {}
 
-    /** Only a change of the configuration ends the role. */
+    /** Refused: the operator is listed in the configuration, and must be removed there. */
     record NamedByConfiguration() implements OperatorOutcome {}
 
     record LastOperator() implements OperatorOutcome {}
@@ -17,7 +17,7 @@ sealed interface OperatorOutcome {
     /** One must be dismissed before another person can be appointed. */
     record TooManyOperators() implements OperatorOutcome {}
 
-    /** The caller was dismissed at the same moment. */
+    /** The caller was dismissed concurrently. */
     record NotAllowed() implements OperatorOutcome {}
 
     record UnknownUser() implements OperatorOutcome {}

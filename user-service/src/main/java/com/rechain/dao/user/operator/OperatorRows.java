@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 
-/** The rows of operators in the primary database. */
+/** The SQL of operators and their former handles, on the primary. */
 @ApplicationScoped
 class OperatorRows {
     private static final String SELECT =
@@ -46,7 +46,7 @@ class OperatorRows {
 
     /** The active accounts that were appointed, or have one of these handles or keys. */
     List<OperatorAccount> list(Collection<String> handles, Collection<String> emailKeys) {
-        // Collected first, so that each part can use its own index.
+        // Collect the ids with a UNION first, so that each part can use its own index.
         Sql ids = Sql.of("SELECT account_id AS id FROM platform_operator");
         addAccounts(ids, "handle", handles);
         addAccounts(ids, "email_key", emailKeys);
@@ -70,7 +70,7 @@ class OperatorRows {
         }
     }
 
-    /** Locks all rows, so that operators are appointed and dismissed one after the other. */
+    /** Locks all rows, to serialize appointments and dismissals. */
     void lock() {
         primary.call(c ->
                 Sql.of("SELECT account_id FROM platform_operator ORDER BY account_id FOR UPDATE")
@@ -91,7 +91,7 @@ class OperatorRows {
                 == 1;
     }
 
-    /** Notes that the holder of a handle closes their account. */
+    /** Records that an operator's handle was freed, so that its next owner is no operator. */
     void release(String handle, Instant now) {
         primary.call(c -> Sql.of(RELEASE).with(handle, now).update(c));
     }

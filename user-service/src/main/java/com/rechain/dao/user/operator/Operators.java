@@ -24,9 +24,9 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Knows who operates the platform: active accounts that the configuration names or an operator has
- * appointed. Appoints and dismisses them. Reads the primary each time, so a dismissal takes effect
- * at once.
+ * Checks, appoints and dismisses platform operators: active accounts that are listed in the
+ * configuration or were appointed by an operator. Always reads the primary, so a dismissal takes
+ * effect at once.
  */
 @ApplicationScoped
 public class Operators implements AccountClosingStep {
@@ -44,7 +44,7 @@ public class Operators implements AccountClosingStep {
         this.clock = clock;
     }
 
-    /** Whether the holder of an account is an operator now. */
+    /** Whether the account is an operator now. */
     public boolean include(UUID accountId) {
         return find(accountId).isPresent();
     }
@@ -114,7 +114,7 @@ public class Operators implements AccountClosingStep {
         return count == 1 ? Optional.of(new LastOperator()) : Optional.empty();
     }
 
-    /** Without this, the next person who registers with the handle would become an operator. */
+    /** Ends the role and records the handle, so that its next owner does not become an operator. */
     @Override
     public void close(UUID accountId) {
         resign(accountId, accountId);
@@ -124,7 +124,7 @@ public class Operators implements AccountClosingStep {
                 .ifPresent(handle -> rows.release(handle, clock.instant()));
     }
 
-    /** Ends the role for good: it does not come back when the account is restored. */
+    /** Ends the appointment permanently: restoring the account does not bring it back. */
     @Override
     public void suspend(UUID accountId) {
         resign(accountId, null);

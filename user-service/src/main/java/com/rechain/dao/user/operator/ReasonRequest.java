@@ -18,7 +18,7 @@ public record ReasonRequest(
                 String reason) {
     /** Normalizes the text. */
     public ReasonRequest {
-        // Validation comes later, and refuses null with the name of the field.
+        // Null is possible here: validation runs later and rejects it.
         if (reason != null) {
             reason = WrittenText.cleanLine(reason);
         }

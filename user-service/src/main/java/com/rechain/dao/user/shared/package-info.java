@@ -1,6 +1,6 @@
 /**
- * What identity, spaces and operators all need: checks of texts, parts of HTTP resources, keys of
- * pictures, and the audit and security logs. It uses none of them.
+ * Code shared by identity, spaces and operators: text validation, HTTP helpers, picture keys, and
+ * the audit and security logs. It depends on none of these features.
  */
 @NullMarked
 package com.rechain.dao.user.shared;

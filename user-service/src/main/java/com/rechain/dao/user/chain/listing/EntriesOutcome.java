@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
 
 /** The result of asking for a page of a vote's holders. */
 sealed interface EntriesOutcome {
-    /** A page, which may be empty although {@code next} names a further one. */
+    /** A page of holders. It may be empty even if {@code next} points to another page. */
     record Listed(BlockView block, List<Listing.Entry> entries, @Nullable UUID next)
             implements EntriesOutcome {}
 

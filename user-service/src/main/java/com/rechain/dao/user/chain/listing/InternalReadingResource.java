@@ -48,7 +48,7 @@ public class InternalReadingResource {
         this.votes = votes;
     }
 
-    /** A page of the vote that starts {@code at} and ends at {@code until}. */
+    /** Requests holders for the vote that starts {@code at} and ends at {@code until}. */
     public record EntriesRequest(
             @NotNull JsonNode token,
             @NotNull Instant at,
@@ -56,7 +56,7 @@ public class InternalReadingResource {
             @Nullable UUID after,
             @Min(1) @Max(MAX_PAGE_SIZE) int limit) {}
 
-    /** An address in the vote that starts {@code at}. */
+    /** Requests a wallet's balance for the vote that starts {@code at}. */
     public record BalanceRequest(
             @NotNull JsonNode token, @NotNull Instant at, @NotNull String address) {}
 

@@ -13,9 +13,9 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A complete reading under a rule. Its weights never change.
- *
- * @param holders the addresses with a balance, listed or not
+ * A complete reading of token balances, with the rule that turns them into voting weights. A holder
+ * is "listed" if the rule gives it weight. The weights never change.
+ * @param holders the number of addresses with a balance, listed or not
  */
 public record Listing(UUID readingId, Block block, long holders, TokenRule rule) {
 
@@ -31,7 +31,7 @@ public record Listing(UUID readingId, Block block, long holders, TokenRule rule)
             @JsonFormat(shape = JsonFormat.Shape.STRING) BigInteger weight,
             @Nullable String delegate) {}
 
-    /** The number of listed holders, and the sum, the least and the most of their weights. */
+    /** The number of listed holders, and the sum, minimum and maximum of their weights. */
     public record Totals(long holders, BigInteger weight, BigInteger least, BigInteger most) {
         public static final Totals NONE =
                 new Totals(0, BigInteger.ZERO, BigInteger.ZERO, BigInteger.ZERO);
@@ -59,7 +59,7 @@ public record Listing(UUID readingId, Block block, long holders, TokenRule rule)
                 .toList();
     }
 
-    /** The entry of a holding; without weight and delegate if it is not listed. */
+    /** Converts a holding to an entry. An unlisted holder gets weight 0 and no delegate. */
     public Entry entry(Holding holding) {
         String address = holding.address().hex();
         BigInteger weight = rule.listedWeight(address, holding.balance());

@@ -14,8 +14,8 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * Adds up a listing in the database, by the arithmetic of {@link TokenRule}. Electorates use the
- * rule itself.
+ * Sums the weights of a listing in SQL, repeating the arithmetic of {@link TokenRule}. The
+ * electorates of votes are computed with the rule itself.
  */
 final class ListingSums {
     private static final String TOTALS =
@@ -26,15 +26,15 @@ final class ListingSums {
             FROM token_holding FORCE INDEX (ix_token_holding_delegate_id)\
             """;
 
-    // Above every stored balance, and still a DECIMAL.
+    // Larger than any stored balance, but still fits in a DECIMAL column.
     private static final BigInteger CEILING = BigInteger.TEN.pow(61);
 
     private ListingSums() {}
 
-    /** The first and the last id of a part of all ids. */
+    /** An inclusive range of ids. */
     record Range(UUID first, UUID last) {
 
-        /** Ids are hashes, so equal ranges have about equally many rows. */
+        /** Splits the id space evenly. Ids are hashes, so the row counts are about equal. */
         static List<Range> split(int parts) {
             long size = Long.divideUnsigned(-1, parts);
             return IntStream.range(0, parts)

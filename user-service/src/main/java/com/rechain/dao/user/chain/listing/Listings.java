@@ -25,15 +25,15 @@ import java.util.UUID;
 import java.util.stream.Stream;
 
 /**
- * Finds the newest listing of a rule, and answers questions about listings. Sums read many rows and
- * never change, so each instance keeps them.
+ * Finds the newest listing of a rule and queries listings. Sums scan many rows and never change, so
+ * each instance caches them.
  */
 @ApplicationScoped
 public class Listings {
     public static final int MAX_DELEGATES = 200;
     private static final int MAX_LARGEST = 20;
 
-    // Keeps each statement far below the timeout of a connection.
+    // Keeps each statement far below the connection timeout.
     private static final int ROWS_PER_STATEMENT = 100_000;
 
     private final Cache<Listing, Listing.Totals> totals =
@@ -50,7 +50,7 @@ public class Listings {
         this.reads = reads;
     }
 
-    /** The newest listing for pages; empty before the first reading. */
+    /** The newest listing for display, from a replica; empty before the first reading. */
     public Optional<Listing> newest(TokenRule rule) {
         return reads.read(c -> newest(c, rule));
     }
@@ -74,7 +74,7 @@ public class Listings {
                 .orElseGet(() -> new Holding(address, BigInteger.ZERO, null));
     }
 
-    /** The own weight of an account; 0 if it is not listed. */
+    /** An account's own weight, without delegations; 0 if it is not listed. */
     public BigInteger weight(Listing listing, UUID accountId) {
         return entries(listing, List.of(accountId)).stream()
                 .map(Listing.Entry::weight)
@@ -138,7 +138,7 @@ public class Listings {
                                 .toList());
     }
 
-    /** An account as a delegate; empty if no weight flows to it. */
+    /** The weight that is delegated to an account; empty if there is none. */
     public Optional<Listing.DelegateSum> delegate(Listing listing, UUID accountId) {
         ListingSums.Range one = new ListingSums.Range(accountId, accountId);
         return ranking(listing).stream()

@@ -29,7 +29,7 @@ import java.util.Optional;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
-/** Orders the reading of a vote, and serves it from the primary once it is complete. */
+/** Queues the reading of a vote's balances, and serves it from the primary once complete. */
 @ApplicationScoped
 class VoteListingService {
     private static final Duration KEPT_UNASKED = Duration.ofHours(2);
@@ -65,7 +65,7 @@ class VoteListingService {
         if (reading == null || !reading.isComplete()) {
             return new EntriesOutcome.Waiting(order(rule, startsAt, reading, soon));
         }
-        // Read after the reading, which leaves delegates out once the token is marked.
+        // Check this after loading the reading: once the token is marked, readings omit delegates.
         if (TokenDelegation.isUnreadable(rule, token(rule))) {
             return new EntriesOutcome.Waiting(WaitingFor.NODES);
         }
@@ -122,7 +122,7 @@ class VoteListingService {
                                 PlatformProblem.NOT_FOUND.with("No space has this token.")));
     }
 
-    /** Blocks have whole seconds, so votes of one second share a reading. */
+    /** Block times are whole seconds, so votes in the same second share a reading. */
     private static Instant readAt(TokenRule rule, Instant startsAt) {
         return rule.readAt(startsAt).truncatedTo(ChronoUnit.SECONDS);
     }

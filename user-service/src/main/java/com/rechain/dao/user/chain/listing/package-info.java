@@ -1,6 +1,6 @@
 /**
- * Applies the rule of a space or vote to a complete reading: who is listed, with which weight, and
- * for which delegate. It never calls a node.
+ * Applies the rule of a space or vote to a complete reading, to get each holder's weight and
+ * delegate. This package never calls a blockchain node.
  */
 @NullMarked
 package com.rechain.dao.user.chain.listing;

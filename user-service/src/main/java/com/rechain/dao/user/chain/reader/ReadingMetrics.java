@@ -11,8 +11,8 @@ import java.util.Locale;
 import java.util.stream.Stream;
 
 /**
- * Counts how the turns of readings end. Each series starts at 0, so that alerts see its first
- * event.
+ * Counts reading turns by outcome. Each series is registered at 0, so that alerts see its first
+ * increment.
  */
 @Startup
 @Singleton

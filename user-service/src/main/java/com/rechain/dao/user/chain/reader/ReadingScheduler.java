@@ -19,8 +19,9 @@ import java.util.concurrent.atomic.AtomicReference;
 import org.jboss.logging.Logger;
 
 /**
- * Leases due readings to a few workers. Votes have workers of their own, so no scan delays them. An
- * idle instance asks the database once a minute, and never without a chain.
+ * Leases due readings to a few worker threads. Votes have their own workers, so daily scans never
+ * delay them. An idle instance polls the database once a minute, or not at all if no chain is
+ * configured.
  */
 @Singleton
 public class ReadingScheduler {
@@ -57,7 +58,7 @@ public class ReadingScheduler {
         }
     }
 
-    /** Looks for due readings at once. Call it after committing one. */
+    /** Polls for due readings immediately. Call it after committing a new reading. */
     public void wake(Reading.Kind kind) {
         Lane lane = kind == Reading.Kind.VOTE ? votes : daily;
         lane.lookBy(Instant.MIN);
@@ -71,7 +72,7 @@ public class ReadingScheduler {
         }
         startIfDue(votes);
         startIfDue(daily);
-        // One step can outlast a lease while nodes time out.
+        // Renew the leases here, because one step can outlast a lease when nodes time out.
         Instant now = clock.instant();
         if (now.isAfter(renewAt)) {
             renewAt = now.plus(ReadingLease.DURATION.dividedBy(3));

@@ -56,7 +56,7 @@ final class ReadingSteps {
     private @Nullable BigInteger supply;
     private int failures;
 
-    /** Takes the scanner for a number of rescans from {@code scanners}. */
+    /** {@code scanners} returns the scanner to use after a given number of rescans. */
     ReadingSteps(
             Primary primary,
             ReadingLease lease,
@@ -76,7 +76,7 @@ final class ReadingSteps {
         failures = reading.failures();
     }
 
-    /** The turns that have failed since the last progress. */
+    /** The number of turns that have failed since the last progress. */
     int failures() {
         return failures;
     }
@@ -105,7 +105,7 @@ final class ReadingSteps {
                 && at.scannedBlock() >= at.block().number();
     }
 
-    /** A node on a wrong fork can have called a block final that the others never serve. */
+    /** Detects a replaced block: a node on a wrong fork may have reported it as final. */
     private boolean isReplaced(Block block) {
         return !Blocks.byNumber(nodes, block.number()).hash().equals(block.hash());
     }
@@ -137,7 +137,8 @@ final class ReadingSteps {
     }
 
     /**
-     * Keeps the earliest answer, because a node may report no code for blocks whose state it lacks.
+     * Finds and stores the contract's deployment block. Keeps the earliest result, because a node
+     * may report no code for blocks whose state it lacks.
      */
     private void findDeployment(Block deployed) {
         long number = contract.deploymentBlock(deployed);
@@ -167,7 +168,7 @@ final class ReadingSteps {
         if (tooLarge.isPresent()) {
             return new StepOutcome.Unfit(tooLarge.get());
         }
-        // After a failure, calls go one by one: the provider may limit their rate.
+        // After a failure, make one call at a time: the provider may be rate-limiting.
         int size = Erc20.HOLDERS_PER_CALL * (reading.failures() == 0 ? PARALLEL_CALLS : 1);
         List<Address> page =
                 at.block().number() < firstBlock()
@@ -201,7 +202,7 @@ final class ReadingSteps {
                 });
     }
 
-    /** An upgrade can change the function {@code delegates}. The balances are still of use then. */
+    /** Whether an upgrade broke the contract's {@code delegates}. Balances remain usable. */
     private boolean hasLostDelegates() {
         return token.facts().delegates()
                 && contract.facts(Blocks.latest(nodes))
@@ -222,8 +223,8 @@ final class ReadingSteps {
     }
 
     /**
-     * A missing holder has received tokens since the last reading that added up, so the scan goes
-     * back only that far.
+     * Restarts the log scan after a wrong sum. A missing holder must have received tokens since the
+     * last reading that added up, so the scan goes back only that far.
      */
     private StepOutcome rescan(Progress at, BigInteger sum, BigInteger total) {
         nodes.preferNext();

@@ -31,7 +31,7 @@ import java.util.UUID;
 import org.jboss.logging.Logger;
 import org.jspecify.annotations.Nullable;
 
-/** Gives a leased reading one turn, and decides when its next one is due. */
+/** Works on a leased reading for a few seconds (a "turn"), then schedules its next turn. */
 @ApplicationScoped
 class ReadingWorker {
     private static final Logger LOG = Logger.getLogger(ReadingWorker.class);
@@ -43,7 +43,7 @@ class ReadingWorker {
     private static final ExponentialBackoff AFTER_MISMATCH =
             new ExponentialBackoff(Duration.ofSeconds(1), HOUR);
 
-    // A scanner learns the range that the nodes allow, so it outlives a turn.
+    // Scanners are cached across turns, because they learn the block range the nodes allow.
     private final Cache<String, HolderScanner> scanners =
             Caffeine.newBuilder().maximumSize(1_000).expireAfterAccess(HOUR).build();
     private final Chains chains;
@@ -75,7 +75,7 @@ class ReadingWorker {
     }
 
     void run(ReadingLease lease) {
-        // Read again, because the last owner may have saved a step just before the claim.
+        // Reload, because the previous lease owner may have saved a step just before the claim.
         Reading reading = primary.call(c -> ReadingRows.find(c, lease.readingId())).orElse(null);
         Token token =
                 reading == null
@@ -122,7 +122,7 @@ class ReadingWorker {
         try {
             switch (advance(steps, budget)) {
                 case StepOutcome.Advanced() -> pause(turn, Duration.ZERO, steps.waitingFor());
-                // The lead tells how slowly the chain's blocks become final.
+                // The chain's lead time indicates how long blocks take to become final.
                 case StepOutcome.NotFinal() ->
                         pause(
                                 turn,
@@ -186,7 +186,7 @@ class ReadingWorker {
                 return 0;
             }
             TokenRows.markReady(c, tokenId, result.sum());
-            // Requests that have just found the older reading can still finish.
+            // Keep the older reading for an hour, so that running requests can finish.
             ReadingRows.supersede(c, tokenId, turn.reading().id(), now.plus(HOUR));
             return ReadingRows.addDaily(c, tokenId, now.plus(DAY), now);
         });
@@ -205,7 +205,7 @@ class ReadingWorker {
         refuse(turn, problem, rescans - Progress.MAX_RESCANS);
     }
 
-    /** Refuses the token until a daily reading adds up, and makes that due within an hour. */
+    /** Refuses the token until a daily reading adds up, and schedules one within an hour. */
     private void stopPublishing(Token token, TokenProblem problem) {
         primary.call(c -> TokenRows.markRefused(c, token, problem));
         Instant due = clock.instant().plus(HOUR);
@@ -214,8 +214,8 @@ class ReadingWorker {
     }
 
     /**
-     * A daily reading refuses the token until one succeeds. A vote's reading is retried while the
-     * vote asks for it.
+     * For a daily reading, marks the token refused until a later one succeeds. A vote's reading is
+     * instead retried for as long as the vote requests it.
      */
     private void refuse(Turn turn, TokenProblem problem, int failures) {
         if (!turn.isDaily()) {

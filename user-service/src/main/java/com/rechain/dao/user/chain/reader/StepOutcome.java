@@ -5,7 +5,7 @@ import com.rechain.dao.user.chain.token.TokenProblem;
 
 /** The result of one step of a reading. */
 sealed interface StepOutcome {
-    /** The progress is stored, and more is to do. */
+    /** The progress is saved, and more steps remain. */
     record Advanced() implements StepOutcome {}
 
     /** The block is not final yet. */
@@ -17,12 +17,12 @@ sealed interface StepOutcome {
     /** The balances do not add up. The reading is set back to scan the logs again. */
     record Mismatch(int rescans, TokenProblem problem) implements StepOutcome {}
 
-    /** The contract cannot give weights. */
+    /** The contract is unusable as a source of voting weights. */
     record Unfit(TokenProblem problem) implements StepOutcome {}
 
-    /** The token no longer names one delegate for a holder. The next turn reads only balances. */
+    /** The contract no longer returns one delegate per holder. Later turns read only balances. */
     record DelegatesLost(String cause) implements StepOutcome {}
 
-    /** Another worker has the reading. */
+    /** Another worker has taken over the lease. */
     record LeaseLost() implements StepOutcome {}
 }

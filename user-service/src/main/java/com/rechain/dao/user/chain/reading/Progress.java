@@ -6,16 +6,15 @@ import java.math.BigInteger;
 import java.util.UUID;
 
 /**
- * The point from which any instance can continue a reading.
- *
+ * The checkpoint from which any instance can resume a reading.
  * @param rescans how often the balances did not add up
  * @param readUntil the id of the last address whose balance is stored
- * @param holders the balances above 0 so far
+ * @param holders the number of balances above 0 so far
  */
 public record Progress(
         Block block, long scannedBlock, int rescans, UUID readUntil, long holders, BigInteger sum) {
 
-    /** After so many further scans, missing logs no longer explain a wrong sum. */
+    /** After this many rescans, missing logs no longer explain a wrong sum. */
     public static final int MAX_RESCANS = 3;
 
     public static Progress begin(Block block, long scannedBlock, int rescans) {

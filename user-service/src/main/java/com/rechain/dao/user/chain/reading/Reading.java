@@ -5,12 +5,11 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The balances of a token at one block, or the job of reading them.
- *
- * @param readAt the instant that fixes the block of a vote; null for a daily reading
+ * The balances of a token at one block, or the pending job that reads them.
+ * @param readAt the time that determines a vote's block; null for a daily reading
  * @param progress null until the block is known
- * @param failures the turns that have failed in a row
- * @param failure the cause of the last one, for people
+ * @param failures the number of consecutive failed turns
+ * @param failure a readable cause of the last failure
  */
 public record Reading(
         UUID id,
@@ -25,7 +24,7 @@ public record Reading(
         Instant dueAt,
         Instant createdAt) {
 
-    /** The occasion of a reading. Each kind has its own workers and its own share of the quota. */
+    /** The reason for a reading. Each kind has its own workers and its own share of the quota. */
     public enum Kind {
         VOTE,
         DAILY

@@ -10,8 +10,8 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The right of one worker to change a pending reading. Each method returns false if another worker
- * has taken over.
+ * A worker's exclusive lease on a pending reading. Each method returns false if another worker has
+ * taken over.
  */
 public record ReadingLease(UUID readingId, UUID owner) {
     public static final Duration DURATION = Duration.ofSeconds(30);

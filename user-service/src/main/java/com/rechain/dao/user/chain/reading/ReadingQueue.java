@@ -28,8 +28,9 @@ public final class ReadingQueue {
     }
 
     /**
-     * Leases a due reading; empty if another worker was first. The token's other readings go to the
-     * end of the queue, so a token with many votes gets no more turns than one with few.
+     * Leases a due reading; empty if another worker claimed it first. Moves the token's other
+     * readings to the end of the queue, so a token with many votes gets no more turns than one with
+     * few.
      */
     public static Optional<ReadingLease> claim(Connection connection, Reading reading, Instant now)
             throws SQLException {
@@ -44,7 +45,7 @@ public final class ReadingQueue {
                 == 0) {
             return Optional.empty();
         }
-        // Updates go by id, because a search would lock the readings of other workers.
+        // Update by id, because a range update would lock the readings of other workers.
         List<UUID> others =
                 Sql.of(WAITING).with(reading.tokenId(), reading.kind(), now).ids(connection);
         if (!others.isEmpty()) {

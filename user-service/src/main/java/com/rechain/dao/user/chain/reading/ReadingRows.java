@@ -42,7 +42,7 @@ public final class ReadingRows {
                 .update(connection);
     }
 
-    /** Adds the reading for votes with this instant, unless there is one. */
+    /** Queues a reading for the votes with this {@code readAt}, unless one exists. */
     public static int addForVote(
             Connection connection, UUID tokenId, Instant readAt, Instant now, Instant expiresAt)
             throws SQLException {
@@ -93,7 +93,7 @@ public final class ReadingRows {
                 == 1;
     }
 
-    /** Lets the daily readings of a token expire, but for {@code keptId}. */
+    /** Sets the expiry of a token's daily readings, except {@code keptId}. */
     public static int supersede(Connection connection, UUID tokenId, UUID keptId, Instant expiresAt)
             throws SQLException {
         return Sql.of(

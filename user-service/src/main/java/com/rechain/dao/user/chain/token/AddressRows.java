@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 
-/** The SQL of the table {@code token_address}. */
+/** The SQL of {@code token_address}: the wallet addresses seen in an ERC-20 token's logs. */
 public final class AddressRows {
     private static final int BATCH = 2_000;
 
@@ -19,7 +19,7 @@ public final class AddressRows {
     /** Adds the addresses that are new, and returns their number. */
     public static int add(Connection connection, Token token, Collection<Address> addresses)
             throws SQLException {
-        // Two scans of one token lock rows in the same order.
+        // Sort, so that concurrent scans of a token lock rows in the same order.
         List<Map.Entry<UUID, Address>> sorted =
                 addresses.stream()
                         .map(address -> Map.entry(WalletId.of(token.chainId(), address), address))

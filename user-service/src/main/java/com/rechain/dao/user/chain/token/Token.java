@@ -39,7 +39,7 @@ public record Token(
     /** The first block that has the contract. */
     public record Deployment(long block, Instant time) {}
 
-    /** The decimals of weights in a space that is founded now. */
+    /** The number of decimals that weights would have in a space founded now. */
     public int weightDecimals() {
         return TokenRule.weightDecimalsFor(facts.totalSupply(), facts.decimals());
     }

@@ -11,7 +11,7 @@ public enum TokenDelegation {
     NONE,
     TOKEN;
 
-    /** The reason why a token does not allow {@link #TOKEN}, for people. */
+    /** The message for a token that does not support {@link #TOKEN}. */
     public static final String UNSUPPORTED =
             "The contract has no function delegates(address) that returns one address. Delegation that is split among several delegates is not supported.";
 
@@ -24,7 +24,7 @@ public enum TokenDelegation {
         return rule.delegation() == TokenRule.Delegation.TOKEN && !token.facts().delegates();
     }
 
-    /** The problem if the token does not allow this choice in {@code field}. */
+    /** Returns a problem for {@code field} if the token does not support this choice. */
     public Optional<Problem> refusal(Token token, String field) {
         return this == TOKEN && !token.facts().delegates()
                 ? Optional.of(

@@ -28,7 +28,7 @@ public record TokenProblem(
                     "not-final",
                     "The token is new. Its holders are read when its first blocks are final.");
 
-    /** Bounds the detail, which may quote a node. */
+    /** Truncates the detail, which may quote a node's response. */
     public TokenProblem {
         detail = TokenRows.truncateLine(detail, MAX_DETAIL);
     }
@@ -37,7 +37,7 @@ public record TokenProblem(
         return new TokenProblem("nodes-failing", detail);
     }
 
-    /** Refuses a supply whose balances or weights cannot be stored. */
+    /** Returns a problem if the supply is too large to store balances or weights. */
     public static Optional<TokenProblem> tooLarge(BigInteger supply, int decimals) {
         int most = Math.min(MAX_SUPPLY_DIGITS, WeightScale.MAX_DIGITS + decimals);
         return supply.toString().length() > most
@@ -48,7 +48,7 @@ public record TokenProblem(
                 : Optional.empty();
     }
 
-    /** The answer to a request that names the refused token in {@code field}. */
+    /** Builds the exception for a request that names the refused token in {@code field}. */
     public ProblemException refusing(String field) {
         return new ProblemException(
                 UserProblem.TOKEN_REFUSED

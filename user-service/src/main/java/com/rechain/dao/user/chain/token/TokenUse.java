@@ -1,7 +1,8 @@
 package com.rechain.dao.user.chain.token;
 
 /**
- * Tells whether spaces need a token. The spaces implement it, since they depend on this package.
+ * Checks whether any space uses an ERC-20 token. Implemented in {@code spaces}, which depends on
+ * this package.
  */
 public interface TokenUse {
     boolean hasSpace(Token token);

@@ -1,4 +1,4 @@
-/** Stores the tokens that are read, with every address that their logs have named. */
+/** Stores the tracked ERC-20 tokens, and every wallet address that appears in their logs. */
 @NullMarked
 package com.rechain.dao.user.chain.token;
 

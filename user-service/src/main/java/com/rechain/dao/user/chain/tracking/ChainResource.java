@@ -25,7 +25,7 @@ import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.eclipse.microprofile.openapi.annotations.responses.APIResponseSchema;
 import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 
-/** Shows the chains of the platform and their tokens over HTTP. */
+/** HTTP endpoints for the configured blockchains and their ERC-20 tokens. */
 @Path("/api/v1/chains")
 @Tag(name = "spaces")
 @Produces(MediaType.APPLICATION_JSON)
@@ -41,7 +41,7 @@ public class ChainResource {
         this.caller = caller;
     }
 
-    /** A chain without its nodes. */
+    /** The public view of a chain, without its node URLs. */
     @Schema(name = "Chain")
     record ChainView(
             @Schema(examples = "1") long id,

@@ -22,7 +22,7 @@ import org.jboss.logging.Logger;
 @ApplicationScoped
 public class RecentWeights {
     private static final Logger LOG = Logger.getLogger(RecentWeights.class);
-    // Well below the time that proposal-service waits for this service.
+    // Well below proposal-service's timeout for calls to this service.
     private static final long TIMEOUT_SECONDS = 2;
 
     private final Chains chains;

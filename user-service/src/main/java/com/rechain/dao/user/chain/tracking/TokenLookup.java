@@ -26,7 +26,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.UUID;
 
-/** Asks the nodes what a new contract is, within the limits of the account and of the platform. */
+/** Reads a new ERC-20 contract from the nodes, within the account and platform rate limits. */
 @ApplicationScoped
 class TokenLookup {
     static final int PER_ACCOUNT = 30;

@@ -24,7 +24,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 
-/** Begins or resumes reading a token. It may call nodes, so call it outside a transaction. */
+/**
+ * Starts or resumes tracking an ERC-20 token. It may call blockchain nodes, so call it outside a
+ * transaction.
+ */
 @ApplicationScoped
 public class TokenService {
     private final TokenLookup lookup;
@@ -47,9 +50,9 @@ public class TokenService {
     }
 
     /**
-     * The stored token. A new one is looked up, and its scan begins.
-     *
-     * @param field the field of the request that errors name
+     * Returns the stored token. An unknown token is first looked up and stored, and its scan is
+     * queued.
+     * @param field the request field to name in errors
      */
     public Token track(Chain chain, Address contract, UUID accountId, String field) {
         if (!primary.call(c -> TokenRows.markAsked(c, chain.id(), contract, clock.instant()))) {
@@ -62,9 +65,7 @@ public class TokenService {
         return token;
     }
 
-    /**
-     * Like {@link #track}, and asks for a new reading once the last is as old as the chain's lead.
-     */
+    /** Calls {@link #track}, and schedules the next reading one lead time after the last. */
     TokenView refresh(Chain chain, Address contract, UUID accountId) {
         Token token = track(chain, contract, accountId, "contract");
         if (token.state() != Token.State.SCANNING) {
@@ -73,7 +74,7 @@ public class TokenService {
         return primary.call(c -> view(c, chain, token));
     }
 
-    /** Asks for a new reading once the last is as old as the rule's lead. */
+    /** Schedules the token's next reading for one lead time of the rule after the last. */
     public void readAgain(TokenRule rule) {
         primary.call(c -> TokenRows.find(c, rule))
                 .ifPresent(token -> hasten(token, Duration.ofSeconds(rule.leadSeconds())));
@@ -99,7 +100,7 @@ public class TokenService {
 
     private void hasten(Token token, Duration afterLast) {
         primary.call(c -> ReadingRows.pendingDaily(c, token.id()))
-                // A reading that waits for finality or nodes keeps its own pace.
+                // Do not reschedule a reading that waits for finality or nodes.
                 .filter(next -> next.waitingFor() == WaitingFor.HOLDERS)
                 .ifPresent(next -> {
                     Instant due =

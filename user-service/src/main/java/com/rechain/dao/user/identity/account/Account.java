@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
 @Entity
 @Table(name = "account")
 public class Account {
-    /** No address that people type has such a key, so it cannot be used to sign in. */
+    /** Key prefix of accounts without an email address. It matches no sign-in. */
     private static final String NO_ADDRESS_KEY = "no-address:";
 
     @Id private UUID id;
@@ -103,8 +103,8 @@ public class Account {
     }
 
     /**
-     * An account whose address is held by another account. It gets the address by confirming it;
-     * until then its holder signs in by the handle.
+     * Creates an account whose email address another account holds. It gets the address by
+     * confirming it; until then the user signs in with the handle.
      */
     static Account registerClaimant(UUID id, NewAccount registered, Instant now) {
         Account account = register(id, registered, now);
@@ -112,7 +112,7 @@ public class Account {
         return account;
     }
 
-    /** An account that cannot sign in. The admins of one space keep it for a member. */
+    /** Creates an account that cannot sign in. A space's admins manage it for a member. */
     static Account addressless(
             UUID id,
             NewAccount registered,
@@ -145,14 +145,14 @@ public class Account {
         return homeSpaceId != null;
     }
 
-    /** Corrects an {@link #addressless} account. */
+    /** Updates the name and shared email address of an {@link #addressless} account. */
     void correct(String name, @Nullable String address, Instant now) {
         displayName = name;
         sharedAddress = address;
         updatedAt = now;
     }
 
-    /** Makes an {@link #addressless} account that of the person who had {@code own} until now. */
+    /** Copies a user's {@code own} profile into this {@link #addressless} account. */
     void become(AccountView own, @Nullable String key, Instant now) {
         handle = own.handle();
         displayName = own.displayName();
@@ -166,12 +166,12 @@ public class Account {
         updatedAt = now;
     }
 
-    /** The key of the address; null if the account has none. */
+    /** The lookup key of the email address; null if the account has none. */
     @Nullable String addressKey() {
         return hasAddress() ? emailKey : null;
     }
 
-    /** Gives the account an address that its holder has proved to read. */
+    /** Sets the email address and marks it as verified. */
     void confirmAddress(EmailAddress address, Instant now) {
         email = address.text();
         emailKey = address.key();
@@ -179,7 +179,7 @@ public class Account {
         updatedAt = now;
     }
 
-    /** Replaces the address, because the holder of another account has proved to read it. */
+    /** Replaces the email address with a placeholder, so another account can take it. */
     void loseAddress(Instant now) {
         email = id + AddressOwnership.NO_MAILBOX;
         emailKey = NO_ADDRESS_KEY + id;

@@ -12,8 +12,8 @@ import java.util.UUID;
 import java.util.stream.Stream;
 
 /**
- * Lets a person sign in as a member who had no account. The member's id stays, and with it all that
- * other services know about the member. The person's own account is closed.
+ * Merges a user's account into that of a member who could not sign in. The member's id is kept, so
+ * other services keep their data about the member. The user's own account is closed.
  */
 @ApplicationScoped
 public class AccountMerges {
@@ -33,9 +33,7 @@ public class AccountMerges {
         this.clock = clock;
     }
 
-    /**
-     * Moves names, address, password, identities and sessions. {@code from} must have nothing else.
-     */
+    /** Moves profile, credentials and sessions. {@code from} must own nothing else. */
     @Transactional(TxType.MANDATORY)
     public void merge(UUID from, UUID memberId) {
         Stream.of(from, memberId).sorted().forEach(accounts::lock);
@@ -43,7 +41,7 @@ public class AccountMerges {
         AccountView names = own.view();
         String key = own.addressKey();
         steps.forEach(step -> step.pass(from, memberId));
-        // Closing would otherwise erase the address from the invitations to other spaces.
+        // Drop the email address first, or closing would erase it from other invitations.
         own.loseAddress(clock.instant());
         if (!(service.close(from) instanceof CloseOutcome.Closed)) {
             throw new IllegalStateException("the account that is merged cannot be closed: " + from);

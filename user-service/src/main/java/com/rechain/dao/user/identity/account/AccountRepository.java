@@ -16,8 +16,8 @@ class AccountRepository implements PanacheRepositoryBase<Account, UUID> {
     }
 
     /**
-     * Whether the account is active. If it is, it is locked, and stays active until the transaction
-     * ends.
+     * Returns whether the account is active. If so, takes a shared lock that keeps it active until
+     * the transaction ends.
      */
     boolean lockIfActive(UUID id) {
         // MariaDB has no FOR SHARE; both databases accept this older form.
@@ -27,12 +27,12 @@ class AccountRepository implements PanacheRepositoryBase<Account, UUID> {
                 .isEmpty();
     }
 
-    /** With {@code byte[]} as the result class, Hibernate would cache a new plan at every call. */
+    /** Untyped on purpose: with {@code byte[]}, Hibernate would cache a new plan per call. */
     private List<?> rows(String sql, UUID id) {
         return getEntityManager().createNativeQuery(sql).setParameter("id", id).getResultList();
     }
 
-    /** Those of {@code handles} that belong to accounts. Loads no entity. */
+    /** Filters {@code handles} to the ones in use. Loads no entity. */
     List<String> taken(List<String> handles) {
         return getEntityManager()
                 .createQuery("select a.handle from Account a where a.handle in ?1", String.class)
@@ -44,7 +44,6 @@ class AccountRepository implements PanacheRepositoryBase<Account, UUID> {
         return find("emailKey", emailKey).firstResultOptional();
     }
 
-    /** The accounts with one of these keys. */
     List<Account> withEmailKeys(Set<String> emailKeys) {
         return list("emailKey in ?1", emailKeys);
     }

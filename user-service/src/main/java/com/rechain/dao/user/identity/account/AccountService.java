@@ -50,8 +50,8 @@ public class AccountService {
     }
 
     /**
-     * Creates an account in the current transaction. The unique keys decide whether handle and
-     * address are free. If they are not, the exception of the database is thrown.
+     * Creates an account in the current transaction. Throws the database's unique key violation if
+     * the handle or email address is taken.
      */
     @Transactional(TxType.MANDATORY)
     public AccountView register(NewAccount registered) {
@@ -60,8 +60,8 @@ public class AccountService {
     }
 
     /**
-     * Creates an account whose address is held by another account without proof, in the current
-     * transaction. It gets the address by confirming it.
+     * Creates an account whose email address another account holds unconfirmed, in the current
+     * transaction. The new account gets the address by confirming it.
      */
     @Transactional(TxType.MANDATORY)
     public AccountView registerClaimant(NewAccount registered) {
@@ -70,8 +70,8 @@ public class AccountService {
     }
 
     /**
-     * Creates an account without an address, in the current transaction. It gets one by {@link
-     * AddressOwnership#give}.
+     * Creates an account without an email address, in the current transaction. {@link
+     * AddressOwnership#give} can add one later.
      */
     @Transactional(TxType.MANDATORY)
     public AccountView registerWithoutAddress(
@@ -93,8 +93,8 @@ public class AccountService {
     }
 
     /**
-     * The account with this address, read from the primary. An account with exactly this spelling
-     * comes before one with another spelling of the domain.
+     * Finds an account by email address on the primary. The exact spelling takes precedence over
+     * other spellings of the domain.
      */
     @Transactional(TxType.SUPPORTS) // a transaction would send four statements instead of one
     public Optional<AccountView> findByEmail(EmailAddress email) {
@@ -105,8 +105,8 @@ public class AccountService {
     }
 
     /**
-     * The account with this handle, if it has no address to sign in by. All other accounts are
-     * found by their address only, so that each account can be tried under one name.
+     * Finds an account by handle, but only if it has no email address. Other accounts sign in by
+     * email address only, so that password guesses are counted under one name per account.
      */
     @Transactional(TxType.SUPPORTS) // a transaction would send four statements instead of one
     public Optional<AccountView> findWithoutAddress(Handle handle) {
@@ -116,14 +116,14 @@ public class AccountService {
                 .map(Account::view);
     }
 
-    /** The first of {@code wanted} that no account has; another account may still take it. */
+    /** The first free handle in {@code wanted}. It is not reserved. */
     @Transactional
     public Optional<Handle> firstFree(List<Handle> wanted) {
         List<String> taken = accounts.taken(wanted.stream().map(Handle::text).toList());
         return wanted.stream().filter(handle -> !taken.contains(handle.text())).findFirst();
     }
 
-    /** The address by which the account with this handle signs in; empty if there is none. */
+    /** The sign-in email address of the account with this handle; empty if there is none. */
     @Transactional(TxType.SUPPORTS) // a transaction would send four statements instead of one
     public Optional<EmailAddress> addressOf(Handle handle) {
         return accounts.find("handle", handle.text())
@@ -140,7 +140,7 @@ public class AccountService {
         return accounts.findByIdOptional(id).map(Account::view);
     }
 
-    /** Whether the account stands for a member without an address, and so cannot sign in. */
+    /** Whether admins manage the account for a member without an email address. */
     @Transactional
     public boolean isAddressless(UUID id) {
         return accounts.findByIdOptional(id).filter(Account::isAddressless).isPresent();
@@ -162,8 +162,8 @@ public class AccountService {
     }
 
     /**
-     * Whether the account is active, as {@link #lockIfActive} tells. Other transactions that call
-     * either method wait until the current one ends.
+     * Like {@link #lockIfActive}, but takes an exclusive lock: other transactions that call either
+     * method wait until the current one ends.
      */
     @Transactional(TxType.MANDATORY)
     public boolean lockAloneIfActive(UUID id) {
@@ -191,9 +191,7 @@ public class AccountService {
         return new UpdateOutcome.Updated(view);
     }
 
-    /**
-     * Closes the account, unless one of the {@link AccountClosingStep}s has a reason against it.
-     */
+    /** Closes the account, unless an {@link AccountClosingStep} reports an obstacle. */
     @Transactional
     public CloseOutcome close(UUID id) {
         Account account = accounts.findById(id);
@@ -264,7 +262,7 @@ public class AccountService {
 
     private void append(AccountView about, AccountEvent event) {
         outbox.append(event.type(), about.id(), event);
-        // The id of a wallet is known, and may be cached as missing, before it has an account.
+        // A wallet's id is known before its account exists, so it may be cached as missing.
         if (!(event instanceof AccountEvent.Registered) || about.wallet() != null) {
             invalidations.afterCommit(List.of(PublicAccountView.tag(about.id())));
         }

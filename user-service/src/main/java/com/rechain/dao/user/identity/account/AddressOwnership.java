@@ -15,13 +15,12 @@ import java.util.UUID;
 import java.util.stream.Stream;
 
 /**
- * Decides which account has an e-mail address. An address belongs to the account that has confirmed
- * it. An account that only claims it loses it to the one that confirms it, and keeps everything
- * else.
+ * Decides which account owns an email address: the account that has confirmed it. An account with
+ * an unconfirmed claim loses the address, and nothing else, when another account confirms it.
  */
 @ApplicationScoped
 public class AddressOwnership {
-    /** The end of the addresses of accounts that have lost theirs. No mail can be sent there. */
+    /** Suffix of the placeholder for accounts without an email address. Undeliverable. */
     static final String NO_MAILBOX = "@no-address.invalid";
 
     private final AccountRepository accounts;
@@ -34,14 +33,14 @@ public class AddressOwnership {
         this.clock = clock;
     }
 
-    /** Whether mail can be sent to the address of an account. */
+    /** Whether this is a real email address and not a placeholder. */
     public static boolean isMailbox(String address) {
         return !address.endsWith(NO_MAILBOX);
     }
 
     /**
-     * Whether other people hold the address, none of whom has confirmed it. An account with the
-     * same handle is taken for the same person, who has just registered twice.
+     * Whether other accounts hold the email address and none has confirmed it. Returns false if one
+     * has the same handle: that is assumed to be the same person registering twice.
      */
     @Transactional(TxType.MANDATORY)
     public boolean isOnlyClaimed(EmailAddress address, Handle newHandle) {
@@ -67,8 +66,8 @@ public class AddressOwnership {
     }
 
     /**
-     * Gives the account an address that its holder has proved to read. Call {@link #isTaken} first,
-     * in the same transaction.
+     * Assigns a verified email address to the account, and removes it from other accounts. Call
+     * {@link #isTaken} first, in the same transaction.
      */
     @Transactional(TxType.MANDATORY)
     public void give(UUID accountId, EmailAddress address) {

@@ -12,7 +12,7 @@ import java.util.UUID;
 import java.util.concurrent.ThreadLocalRandom;
 import org.jspecify.annotations.Nullable;
 
-/** Creates and corrects the accounts of members without an address. They have no way to sign in. */
+/** Creates and updates accounts of members without an email address. They cannot sign in. */
 @ApplicationScoped
 public class AddresslessAccounts {
 
@@ -50,7 +50,7 @@ public class AddresslessAccounts {
                         sharedAddress,
                         now);
         service.announceNew(account, now);
-        // Each flush would check all earlier accounts of a list again.
+        // Detach it, or each flush of an import would dirty-check all earlier accounts.
         accounts.getEntityManager().detach(account);
         return id;
     }

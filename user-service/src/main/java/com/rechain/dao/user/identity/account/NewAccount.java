@@ -5,9 +5,8 @@ import com.rechain.dao.user.shared.text.email.EmailAddress;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a person registers with.
- *
- * @param locale the language of the mails to them, as a BCP 47 tag
+ * The data of a new account.
+ * @param locale the language of the user's mails, as a BCP 47 tag
  */
 public record NewAccount(
         Handle handle, EmailAddress email, String displayName, @Nullable String locale) {}

@@ -20,7 +20,7 @@ import java.util.UUID;
 import java.util.concurrent.ThreadLocalRandom;
 import org.jspecify.annotations.Nullable;
 
-/** Creates the accounts of wallets, and keeps their addresses for notifications. */
+/** Creates the accounts of wallets, and stores their email addresses for notifications. */
 @ApplicationScoped
 public class WalletAccounts {
     private static final int HANDLE_LENGTH = "0x12345678".length();
@@ -39,8 +39,7 @@ public class WalletAccounts {
     }
 
     /**
-     * Refuses a caller with a wallet, whose account must not get another way in.
-     *
+     * Throws if the caller has a wallet account, which must have no other sign-in method.
      * @throws ProblemException {@code wallet-only}
      */
     public static void refuse(Caller caller) {
@@ -53,10 +52,9 @@ public class WalletAccounts {
     }
 
     /**
-     * The wallet's account, which is active or suspended, and locked until the current transaction
-     * ends. A missing account is created. A closed one is opened again, because the wallet can have
-     * no other id. The database throws if another transaction takes the id or the handle first.
-     *
+     * Finds, creates or reopens the wallet's account, and locks it until the transaction ends. The
+     * result is active or suspended. A closed account is reopened because a wallet always has the
+     * same id. The database throws if another transaction takes the id or the handle first.
      * @param locale the language of a new account
      */
     @Transactional(TxType.MANDATORY)
@@ -82,13 +80,13 @@ public class WalletAccounts {
         return account.view();
     }
 
-    /** Sets the confirmed address for notifications, or removes it. Lock the account first. */
+    /** Sets the confirmed notification email; null removes it. Lock the account first. */
     @Transactional(TxType.MANDATORY)
     public void notifyAt(UUID id, @Nullable String address) {
         accounts.findById(id).notifyAt(address, clock.instant());
     }
 
-    /** Anyone can register the start of an address as a handle, but cannot foresee the suffix. */
+    /** Uses the start of the wallet address, plus a random suffix if that handle is taken. */
     private Handle handleFor(Address address) {
         String start = address.hex().substring(0, HANDLE_LENGTH);
         String suffix =

@@ -21,7 +21,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 
-/** Asks people by mail to confirm the address of their account. */
+/** Sends the mail that asks a user to confirm their email address. */
 @ApplicationScoped
 public class AddressConfirmation {
     private static final Duration VALID_FOR = Duration.ofDays(7);
@@ -49,8 +49,9 @@ public class AddressConfirmation {
     }
 
     /**
-     * Requests the mail for a new account whose address others hold, in the current transaction. If
-     * the address has got too many mails lately, there is none; its holder can ask for it later.
+     * Requests the mail for a new account whose email address another account holds, in the current
+     * transaction. Sends nothing if the address is rate-limited; the user can request it again
+     * later.
      */
     @Transactional(TxType.MANDATORY)
     public void requestForClaimant(AccountView account, EmailAddress address) {

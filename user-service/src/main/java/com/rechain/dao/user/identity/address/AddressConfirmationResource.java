@@ -23,7 +23,7 @@ import org.eclipse.microprofile.openapi.annotations.Operation;
 import org.eclipse.microprofile.openapi.annotations.responses.APIResponse;
 import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 
-/** Sends another mail to confirm the caller's address. */
+/** Resends the mail that confirms the caller's email address. */
 @Path("/api/v1/users/me/email/confirmation")
 @Tag(name = "users")
 @Authenticated

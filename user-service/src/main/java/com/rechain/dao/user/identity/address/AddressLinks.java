@@ -19,8 +19,8 @@ import java.util.function.BiConsumer;
 import java.util.function.Predicate;
 
 /**
- * Uses links that give an account the address to which they were sent. They are refused if another
- * account has confirmed it.
+ * Redeems links that give an account the email address they were sent to. A link is refused if
+ * another account has confirmed that address.
  */
 @ApplicationScoped
 public class AddressLinks {
@@ -35,10 +35,9 @@ public class AddressLinks {
     }
 
     /**
-     * Uses {@code link} and runs {@code change} in the same transaction.
-     *
-     * @param isWanted whether the account can still get the address, as it is now
-     * @param change gives the account the address, and does what else the link is for
+     * Redeems {@code link} and runs {@code change} in the same transaction.
+     * @param isWanted whether the account, in its current state, may still get the address
+     * @param change assigns the address, and performs the link's other effects
      */
     public LinkOutcome use(
             MailLink link,

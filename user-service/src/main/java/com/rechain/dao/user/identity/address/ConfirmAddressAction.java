@@ -18,8 +18,8 @@ import java.util.Objects;
 import java.util.UUID;
 
 /**
- * Gives an account its address once its holder has used the link that was mailed there. Another
- * account that holds the address without proof loses it.
+ * Confirms an account's email address when the user redeems the mailed link. Any other account that
+ * holds the address unconfirmed loses it.
  */
 @ApplicationScoped
 public class ConfirmAddressAction implements LinkAction {

@@ -33,7 +33,7 @@ import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.eclipse.microprofile.openapi.annotations.responses.APIResponse;
 import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 
-/** Sets and removes, over HTTP, the address at which a wallet's account gets mails. */
+/** HTTP endpoints that set and remove the notification email address of a wallet account. */
 @Path("/api/v1/users/me/email/notifications")
 @Tag(name = "users")
 @Authenticated
@@ -56,7 +56,7 @@ public class NotificationAddressResource {
         this.caller = caller;
     }
 
-    /** The body of a request to get mails at an address. */
+    /** The body of a request to set the notification email address. */
     public record NotificationAddressRequest(
             @Schema(required = true, examples = ExampleAccounts.NEW_EMAIL, maxLength = 254)
                     @NotNull

@@ -22,7 +22,7 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps the optional address of a wallet's account. The address only gets notifications: the
+ * Manages the optional email address of a wallet account. It only receives notifications: the
  * account does not own it, so no sign-in, invitation or setting finds the account by it.
  */
 @ApplicationScoped
@@ -48,7 +48,7 @@ class NotificationAddresses {
         this.log = log;
     }
 
-    /** Mails a link to {@code wanted}. The present address stays until the link is used. */
+    /** Mails a link to {@code wanted}. The current address stays until the link is used. */
     @Transactional
     void request(UUID id, EmailAddress wanted) {
         lock(id).ifPresent(account -> {
@@ -73,7 +73,7 @@ class NotificationAddresses {
         return new LinkOutcome.Done();
     }
 
-    /** Removes the address, and ends a link that would set one. */
+    /** Removes the email address, and revokes any pending confirmation link. */
     @Transactional
     void remove(UUID id) {
         lock(id).ifPresent(account -> {

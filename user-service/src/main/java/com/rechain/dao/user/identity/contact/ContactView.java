@@ -5,9 +5,9 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How to reach a person.
- *
- * @param address the confirmed one, or the shared one of a member without their own; else null
+ * A user's contact details.
+ * @param address the confirmed email address, or the shared one of a member without their own;
+ * otherwise null
  */
 public record ContactView(
         UUID id,

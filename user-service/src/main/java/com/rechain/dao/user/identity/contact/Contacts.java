@@ -12,8 +12,8 @@ import java.util.Optional;
 import java.util.UUID;
 
 /**
- * Reads how people can be reached. It reads the primary: an address that was given up a moment ago
- * may belong to another person now.
+ * Reads contact details. It uses the primary, because an email address that was just given up may
+ * already belong to another person.
  */
 @ApplicationScoped
 public class Contacts {
@@ -38,8 +38,8 @@ public class Contacts {
     }
 
     /**
-     * The address that an active account has confirmed, or shares, for a link that acts in its
-     * name. A wallet's account has none.
+     * The confirmed or shared email address of an active account, for links that act on its behalf.
+     * Empty for a wallet account.
      */
     public Optional<String> address(UUID accountId) {
         return WalletView.isWalletId(accountId)

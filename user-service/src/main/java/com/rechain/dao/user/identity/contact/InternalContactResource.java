@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.UUID;
 import org.eclipse.microprofile.openapi.annotations.Operation;
 
-/** Tells notification-service how to reach people. The gateway does not route it. */
+/** Serves contact details to notification-service. The gateway does not route it. */
 @Path("/internal/v1/contacts")
 @InternalOnly
 @Produces(MediaType.APPLICATION_JSON)
@@ -25,10 +25,10 @@ public class InternalContactResource {
         this.contacts = contacts;
     }
 
-    /** The accounts that are asked for, at most a thousand. */
+    /** The requested account ids, at most a thousand. */
     public record ContactsRequest(@NotNull @Size(max = 1000) List<@NotNull UUID> ids) {}
 
-    /** The active ones of these accounts. Suspended and closed accounts are left out. */
+    /** The contacts of the active accounts. Suspended and closed accounts are left out. */
     public record ContactsView(List<ContactView> contacts) {}
 
     @POST

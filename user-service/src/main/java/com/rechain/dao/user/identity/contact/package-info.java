@@ -1,4 +1,4 @@
-/** Tells notification-service how to reach people, and in which language. */
+/** Serves users' contact details and languages to notification-service. */
 @NullMarked
 package com.rechain.dao.user.identity.contact;
 

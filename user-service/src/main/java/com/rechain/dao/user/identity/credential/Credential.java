@@ -16,7 +16,7 @@ import java.util.UUID;
 @Entity
 @Table(name = "credential")
 class Credential {
-    // Only identities at a provider have an issuer, and those are in a table of their own.
+    // Always empty: only provider identities have an issuer, and they have their own table.
     private static final String NO_ISSUER = "";
 
     @Id private UUID id;

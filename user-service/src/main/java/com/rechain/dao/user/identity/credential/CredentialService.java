@@ -52,7 +52,7 @@ public class CredentialService implements AccountClosingStep, AccountMergeStep, 
         return credential.isPresent();
     }
 
-    /** Stores a password whatever was there, in the current transaction. */
+    /** Creates or overwrites the password, in the current transaction. */
     @Transactional(TxType.MANDATORY)
     public void set(UUID accountId, PasswordHash hash) {
         credentials

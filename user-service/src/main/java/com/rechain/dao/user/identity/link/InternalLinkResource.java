@@ -20,7 +20,7 @@ import java.util.Optional;
 import java.util.UUID;
 import org.eclipse.microprofile.openapi.annotations.Operation;
 
-/** Tells notification-service the address of a link and whether to mail it. */
+/** Serves the URL path and state of mail links to notification-service. */
 @Path("/internal/v1/links")
 @InternalOnly
 @Produces(MediaType.APPLICATION_JSON)
@@ -32,10 +32,10 @@ public class InternalLinkResource {
         this.links = links;
     }
 
-    /** The links that are asked for. */
+    /** The requested link ids. */
     public record LinksRequest(@NotNull @Size(min = 1, max = 1000) List<@NotNull UUID> ids) {}
 
-    /** Those of them that exist, by id. */
+    /** The requested links by id. Unknown ids are left out. */
     public record LinksView(Map<UUID, MailableLink> links) {}
 
     @POST

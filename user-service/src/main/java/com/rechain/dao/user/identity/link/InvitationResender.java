@@ -2,12 +2,12 @@ package com.rechain.dao.user.identity.link;
 
 import com.rechain.dao.user.shared.text.email.EmailAddress;
 
-/** Answers a person who asks for a mail to sign in, and has an invitation instead of an account. */
+/** Resends an invitation when an invited person without an account requests a sign-in mail. */
 public interface InvitationResender {
     /**
-     * Mails the newest open invitation to this address again, in the current transaction, unless an
-     * account has confirmed the address. The invitation and its link stay as they are. Without one,
-     * it mails a link to a membership that is kept for the address.
+     * Resends the newest open invitation to this email address, in the current transaction, unless
+     * an account has confirmed the address. The invitation and its link do not change. If there is
+     * no invitation, mails a link to a membership that is reserved for the address.
      */
     void resendTo(EmailAddress address);
 }

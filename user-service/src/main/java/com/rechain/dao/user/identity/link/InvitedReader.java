@@ -4,11 +4,10 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The reader of an invitation mail, whose settings decide whether it is sent.
- *
+ * The recipient of an invitation mail, whose settings decide whether it is sent.
  * @param accountId the invited account, or the one that has confirmed the address; null if there is
- *     none
- * @param mailboxId a hash of the address that is the same for all of its spellings
+ * none
+ * @param mailboxId a hash of the email address that is the same for all of its spellings
  */
 public record InvitedReader(
         UUID spaceId, UUID invitedBy, @Nullable UUID accountId, UUID mailboxId) {}

@@ -15,7 +15,7 @@ import java.util.UUID;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Finds the readers of invitation mails, with two queries for all. */
+/** Finds the recipients of a batch of invitation mails, in two queries. */
 @ApplicationScoped
 class InvitedReaders {
     private static final String INVITATIONS =
@@ -31,7 +31,7 @@ class InvitedReaders {
 
     private record Origin(UUID id, UUID spaceId, UUID invitedBy) {}
 
-    /** The readers of these links to invitations, by link. */
+    /** The recipients of these invitation links, by link id. */
     Map<UUID, InvitedReader> of(List<MailLink> links) {
         Map<UUID, InvitedReader> readers = new HashMap<>();
         if (links.isEmpty()) {
@@ -88,7 +88,7 @@ class InvitedReaders {
                 .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
     }
 
-    /** All spellings of the address of a link. */
+    /** All spellings of the link's email address. */
     private static List<String> keys(MailLink link) {
         return EmailAddress.parse(link.address())
                 .map(address ->

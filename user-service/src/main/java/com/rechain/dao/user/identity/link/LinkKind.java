@@ -9,8 +9,8 @@ public enum LinkKind {
     ACCEPT_INVITATION,
     SIGN_IN,
     /**
-     * Stands behind all links to ballots that one member of one space gets. Without an address, it
-     * stands behind the code of one letter.
+     * One row backs all ballot links of one member in one space. A row without an email address
+     * backs the code in one postal letter.
      */
     BALLOT
 }

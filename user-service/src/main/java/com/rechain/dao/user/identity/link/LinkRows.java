@@ -13,7 +13,7 @@ import java.util.Optional;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
-/** The rows of links in the primary database. */
+/** The SQL of the table {@code mail_link}, on the primary. */
 @ApplicationScoped
 class LinkRows {
     private static final String INSERT =
@@ -105,7 +105,7 @@ class LinkRows {
                         ::update);
     }
 
-    /** Revokes all links of the account and removes its addresses from them. */
+    /** Revokes all links of the account and erases their email addresses. */
     void forget(UUID accountId, Instant now) {
         primary.call(c ->
                 Sql.of(

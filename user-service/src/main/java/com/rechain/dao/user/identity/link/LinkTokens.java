@@ -17,8 +17,8 @@ import java.util.UUID;
 import java.util.regex.Pattern;
 
 /**
- * Computes the token in a link: the link's id and 16 bytes of an HMAC of it, in base64url. So the
- * same link always has the same token, and nothing secret is stored or sent in events.
+ * Computes the token in a link: the link's id and 16 bytes of its HMAC, in base64url. The token is
+ * deterministic, so nothing secret needs to be stored or sent in events.
  */
 @Singleton
 public class LinkTokens {
@@ -35,7 +35,7 @@ public class LinkTokens {
                 config.secret()
                         .filter(text -> !text.isBlank())
                         .or(() -> internal.secret().filter(text -> !text.isBlank()))
-                        // Without the internal secret no mail is sent, and no token may be guessed.
+                        // No secret means no mail is sent; a random key keeps tokens unguessable.
                         .orElseGet(LinkTokens::unknownSecret);
         proofs = HmacSha256.withKey(PURPOSE + secret);
     }
@@ -49,17 +49,17 @@ public class LinkTokens {
         return token(linkId, Ids.toBytes(subject));
     }
 
-    /** The id in {@code token}; empty if we did not make the token. */
+    /** The link id in {@code token}; empty if its HMAC is wrong. */
     Optional<UUID> read(String token) {
         return linkId(token, NOTHING);
     }
 
-    /** The id in {@code token}; empty if we did not make the token for {@code subject}. */
+    /** The link id in {@code token}; empty if its HMAC is wrong for {@code subject}. */
     public Optional<UUID> read(String token, UUID subject) {
         return linkId(token, Ids.toBytes(subject));
     }
 
-    /** Eight digits that stand for the link on another device. */
+    /** An eight-digit code that can be typed on another device instead of opening the link. */
     String code(UUID linkId) {
         long number = ByteBuffer.wrap(proof(linkId, bytes("code"))).getLong();
         return String.format(Locale.ROOT, "%08d", Math.floorMod(number, CODES));

@@ -6,10 +6,9 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A link that was mailed to a person.
- *
  * @param accountId the account that it concerns, if there is one
- * @param address the mailbox that it was sent to: a person who uses the link can read it
- * @param subjectId what it is about, such as an invitation
+ * @param address the recipient's email address; using the link proves access to it
+ * @param subjectId the id of the related object, such as an invitation
  */
 public record MailLink(
         UUID id,

@@ -46,8 +46,7 @@ public class MailLinks implements AccountClosingStep, AccountMergeStep {
 
     /**
      * Creates a link and requests its mail, in the current transaction.
-     *
-     * @param values the words that the text of the mail needs, such as {@code handle}
+     * @param values the values for the mail template, such as {@code handle}
      */
     @Transactional(TxType.MANDATORY)
     public MailLink create(
@@ -63,9 +62,7 @@ public class MailLinks implements AccountClosingStep, AccountMergeStep {
         return link;
     }
 
-    /**
-     * Creates a link in the current transaction, and requests no mail: another one takes it along.
-     */
+    /** Creates a link for inclusion in another mail, in the current transaction. Sends nothing. */
     @Transactional(TxType.MANDATORY)
     public MailLink createForOtherMail(
             LinkKind kind, UUID accountId, String address, UUID subjectId, Duration validFor) {
@@ -75,9 +72,8 @@ public class MailLinks implements AccountClosingStep, AccountMergeStep {
     }
 
     /**
-     * Creates a link to an offer for the reader of an address, and requests its mail, in the
-     * current transaction. The reader may have no account.
-     *
+     * Creates a link that is tied to an email address instead of an account, and requests its mail,
+     * in the current transaction.
      * @param locale the language of the mail, as a BCP 47 tag; null if it is not known
      */
     @Transactional(TxType.MANDATORY)
@@ -100,9 +96,9 @@ public class MailLinks implements AccountClosingStep, AccountMergeStep {
     }
 
     /**
-     * Does the same work as {@link #create} for an address that must get no mail. The link is
-     * revoked from the beginning, so notification-service does not send it. So the time of a
-     * response does not tell whether the address has an account.
+     * Does the same work as {@link #create} for an email address that must get no mail, so that the
+     * response time does not reveal whether it has an account. The link is stored as revoked, so
+     * notification-service does not send it.
      */
     @Transactional(TxType.MANDATORY)
     public void createRevoked(
@@ -121,8 +117,8 @@ public class MailLinks implements AccountClosingStep, AccountMergeStep {
     }
 
     /**
-     * The account's newest link to sign in, if it can still be used and has this code. Older codes
-     * do not count, so that asking for many mails does not make guessing easier.
+     * The account's newest sign-in link, if it is open and has this code. Older codes are rejected,
+     * so that requesting many mails does not make guessing easier.
      */
     public Optional<MailLink> openByCode(UUID accountId, String code) {
         Instant now = clock.instant();
@@ -151,8 +147,8 @@ public class MailLinks implements AccountClosingStep, AccountMergeStep {
     }
 
     /**
-     * Uses the link in the current transaction. Returns true once; all others get false, as after
-     * the link has expired or was revoked.
+     * Marks the link as used, in the current transaction. Returns false if it is already used,
+     * expired or revoked.
      */
     @Transactional(TxType.MANDATORY)
     public boolean use(MailLink link) {
@@ -165,7 +161,7 @@ public class MailLinks implements AccountClosingStep, AccountMergeStep {
         rows.revoke(accountId, kinds, clock.instant());
     }
 
-    /** Revokes the links by which one could sign in to the account, or vote for it. */
+    /** Revokes the account's sign-in links and ballot links. */
     @Transactional(TxType.MANDATORY)
     public void endAccess(UUID accountId) {
         rows.revoke(accountId, List.of(LinkKind.SIGN_IN, LinkKind.BALLOT), clock.instant());

@@ -4,10 +4,9 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A link as notification-service puts it into a mail. Only open links are mailed.
- *
- * @param path follows the public address of the platform
- * @param code can be typed instead of opening the link; null unless the link signs in
- * @param invitee who is invited; null unless it is an open link to an invitation
+ * @param path appended to the platform's public URL
+ * @param code can be typed instead of opening the link; null except for sign-in links
+ * @param invitee the invited person; null except for open invitation links
  */
 public record MailableLink(
         LinkState state, String path, @Nullable String code, @Nullable InvitedReader invitee) {

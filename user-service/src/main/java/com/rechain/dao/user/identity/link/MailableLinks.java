@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 
-/** Reads links as notification-service asks for them, right before it mails them. */
+/** Reads links for notification-service, right before it mails them. */
 @ApplicationScoped
 class MailableLinks {
     private final LinkRows rows;
@@ -23,7 +23,7 @@ class MailableLinks {
         this.clock = clock;
     }
 
-    /** Those of the links that exist, by id. */
+    /** The links by id. Unknown ids are left out. */
     Map<UUID, MailableLink> of(List<UUID> ids) {
         Instant now = clock.instant();
         List<StoredLink> found = rows.find(ids);

@@ -1,7 +1,7 @@
 /**
  * Links in mails. {@link com.rechain.dao.user.identity.link.MailLinks} stores a link and requests
- * its mail in one transaction. {@link com.rechain.dao.user.identity.link.page} tells the web app
- * what a link is for, which changes nothing. The button on its page runs the {@link
+ * its mail in one transaction. {@link com.rechain.dao.user.identity.link.page} describes a link to
+ * the web app without using it. The button on the page runs the {@link
  * com.rechain.dao.user.identity.link.action.LinkAction} for the link's kind, which other features
  * implement.
  */

@@ -13,7 +13,7 @@ import java.util.List;
 /** Checks, when the service starts in production, that keys are random and hashes strong enough. */
 @ApplicationScoped
 public class CredentialsCheck implements ProductionCheck {
-    // Examples and development use 32 equal bytes.
+    // Detects the example and development keys, which are 32 equal bytes.
     private static final int MIN_DIFFERENT_CHARACTERS = 8;
     // Verifiers fetch the key set every 30 seconds.
     private static final Duration MIN_PREPUBLISH = Duration.ofMinutes(1);

@@ -12,12 +12,11 @@ public sealed interface LoginOutcome {
 
     /**
      * The password was right, but the account has a second factor.
-     *
-     * @param next tells the client how to go on
+     * @param next the response that asks the client for the second factor
      */
     record SecondFactorNeeded(Problem next) implements LoginOutcome {}
 
-    /** There is no such account, or the password is wrong. The caller is not told which. */
+    /** There is no such account, or the password is wrong. The response hides which. */
     record WrongCredentials() implements LoginOutcome {}
 
     /**

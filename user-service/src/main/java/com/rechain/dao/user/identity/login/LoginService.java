@@ -30,8 +30,8 @@ import java.util.function.Supplier;
 import org.jboss.logging.Logger;
 
 /**
- * Signs people in. Every attempt that is not throttled takes the same work, and every wrong attempt
- * gets the same response. So neither tells which accounts exist.
+ * Signs people in by password. Every unthrottled attempt does the same work, and every wrong
+ * attempt gets the same response, so neither timing nor response reveals which accounts exist.
  */
 @ApplicationScoped
 public class LoginService {
@@ -70,7 +70,7 @@ public class LoginService {
         this.metrics = metrics;
     }
 
-    /** The name that a person signs in with, and how to find its account. */
+    /** The email address under which attempts are counted, and the account lookup. */
     private record Name(EmailAddress who, Supplier<Optional<AccountView>> account) {}
 
     /**
@@ -84,13 +84,12 @@ public class LoginService {
     }
 
     /**
-     * Signs in with handle and password to an account that has no address of its own.
-     *
+     * Signs in with handle and password to an account that has no email address.
      * @throws HashPoolFullException if too many passwords are waiting to be hashed; the attempt
-     *     does not count
+     * does not count
      */
     public LoginOutcome login(Handle handle, String password, Client client) {
-        // Attempts are counted by address. No account has one in this domain.
+        // Attempts are counted by email address, so use a synthetic one that no account has.
         EmailAddress who = EmailAddress.parse(handle.text() + "@handle.invalid").orElseThrow();
         return login(new Name(who, () -> accounts.findWithoutAddress(handle)), password, client);
     }
@@ -113,7 +112,7 @@ public class LoginService {
         }
     }
 
-    /** Refuses overload first: in a flood, counting attempts would cost more than hashing. */
+    /** Rejects overload before throttling: in a flood, counting would cost more than hashing. */
     private void requireRoom() {
         try {
             hasher.requireRoom();
@@ -155,7 +154,7 @@ public class LoginService {
         return new SignedIn(session.get(), account);
     }
 
-    /** Hashes the password again if the parameters have changed: only now is the password known. */
+    /** Rehashes the password if the parameters have changed. Only a sign-in has the plaintext. */
     private void rehashWhenOutdated(UUID account, String password, PasswordHash stored) {
         if (hasher.isOutdated(stored)) {
             try {

@@ -7,8 +7,8 @@ import java.util.Optional;
 /** Decides whether a sign-in needs more than the password. */
 public interface SecondStep {
     /**
-     * Tells the client how to go on after the right password; empty if the password is enough for
-     * this account.
+     * The response that asks for a second factor after a correct password; empty if the password is
+     * enough for this account.
      */
     Optional<Problem> after(AccountView account);
 }

@@ -15,7 +15,7 @@ import java.util.UUID;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
-/** Completes sign-ins: starts the session of a person who has proved to hold the account. */
+/** Completes sign-ins: starts a session for an authenticated user. */
 @ApplicationScoped
 public class SignIns {
     private final AccountService accounts;
@@ -34,7 +34,7 @@ public class SignIns {
         this.metrics = metrics;
     }
 
-    /** The refusal for the proven holder of a suspended account. */
+    /** The problem for a suspended account. Return it only after authentication. */
     public static Problem suspended(@Nullable String reason) {
         String advice = "Write to the operators of this platform.";
         return reason == null
@@ -52,9 +52,8 @@ public class SignIns {
     /**
      * Starts a session, unless the account was closed or suspended meanwhile. Joins the current
      * transaction, if there is one.
-     *
-     * @param useProof uses up what the person has shown, and returns false if it was used before.
-     *     It runs in the transaction that starts the session, so that one proof starts one session
+     * @param useProof consumes the user's one-time proof, and returns false if it was already used.
+     * It runs in the transaction that starts the session, so that one proof starts one session
      */
     public Optional<OpenedSession> complete(
             UUID accountId, Client client, BooleanSupplier useProof) {

@@ -1,18 +1,18 @@
 package com.rechain.dao.user.identity.mail;
 
-/** The mails that tell something and have no link. */
+/** The notification mails that have no link. */
 public enum MailNotice {
     /** The account was used on a device for the first time. */
     SIGN_IN_FROM_NEW_DEVICE,
-    /** The account has another address now. Sent to both addresses. */
+    /** The account's email address has changed. Sent to the old and the new address. */
     ADDRESS_CHANGED,
     /** The account has a new password. */
     PASSWORD_CHANGED,
-    /** An identity at the sign-in provider opens the account now. */
+    /** An identity at the OpenID Connect provider was linked to the account. */
     IDENTITY_ADDED,
-    /** An identity at the sign-in provider no longer opens the account. */
+    /** An identity at the OpenID Connect provider was unlinked. */
     IDENTITY_REMOVED,
-    /** A program can act for the account, by a new token. */
+    /** A new program token can act for the account. */
     PROGRAM_TOKEN_CREATED,
     /** The account was suspended. The message says why. */
     ACCOUNT_SUSPENDED,
@@ -20,7 +20,7 @@ public enum MailNotice {
     ACCOUNT_RESTORED,
     /** The account has a new passkey. */
     PASSKEY_ADDED,
-    /** The account has an authenticator app, or another one than before. */
+    /** An authenticator app was added or replaced. */
     AUTHENTICATOR_APP_ADDED,
     /** A passkey or the authenticator app was removed. */
     SECOND_FACTOR_REMOVED,

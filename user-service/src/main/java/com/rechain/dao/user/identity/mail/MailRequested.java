@@ -6,13 +6,12 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The event {@code mail.requested.v1}: notification-service is to send a mail.
- *
+ * The event {@code mail.requested.v1}, which asks notification-service to send a mail.
  * @param linkId the link in the mail; null for a mail without one
- * @param kind chooses the text of the mail
+ * @param kind selects the mail template
  * @param locale the language of the mail, as a BCP 47 tag; null if it is not known
- * @param values the words that the text needs, such as {@code handle}
- * @param expiresAt until when its link can be used; null for a mail without one
+ * @param values the template values, such as {@code handle}
+ * @param expiresAt when the link expires; null for a mail without one
  */
 public record MailRequested(
         UUID mailId,

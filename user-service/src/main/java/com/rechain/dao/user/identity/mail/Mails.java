@@ -13,8 +13,8 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Requests mails. notification-service writes them in the language of the account and sends them
- * after the current transaction has committed.
+ * Requests mails through the outbox. After the current transaction commits, notification-service
+ * renders them in the account's language and sends them.
  */
 @ApplicationScoped
 public class Mails {
@@ -33,8 +33,7 @@ public class Mails {
 
     /**
      * Requests a mail without a link.
-     *
-     * @param values the words that the text of the mail needs, such as {@code handle}
+     * @param values the template values, such as {@code handle}
      */
     @Transactional(TxType.MANDATORY)
     public void request(
@@ -59,10 +58,7 @@ public class Mails {
                 MailRequested.TYPE, Objects.requireNonNullElse(mail.linkId(), mail.mailId()), mail);
     }
 
-    /**
-     * The language of an account; null if it is not known. Without an account, it takes the same
-     * time to say so.
-     */
+    /** The account's language; null if unknown. Takes the same time without an account. */
     public @Nullable String locale(@Nullable UUID accountId) {
         return contacts.locale(accountId == null ? NO_ACCOUNT : accountId).orElse(null);
     }

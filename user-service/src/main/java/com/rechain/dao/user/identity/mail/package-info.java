@@ -1,7 +1,7 @@
 /**
- * Requests mails. {@link com.rechain.dao.user.identity.mail.Mails} sends an event with the address
- * and the words of a mail in the current transaction. notification-service writes the mail and
- * sends it.
+ * Requests mails. {@link com.rechain.dao.user.identity.mail.Mails} appends an event with the
+ * recipient and the template values in the current transaction. notification-service renders and
+ * sends the mail.
  */
 @NullMarked
 package com.rechain.dao.user.identity.mail;

@@ -11,7 +11,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.UUID;
 
-/** Tells people of changes to how their account signs in, provided their address is confirmed. */
+/** Notifies users of changes to their sign-in methods, if their email address is confirmed. */
 @ApplicationScoped
 public class AccountNotices {
     private final AccountService accounts;
@@ -23,9 +23,8 @@ public class AccountNotices {
     }
 
     /**
-     * Requests a mail to the holder of the account, in the current transaction.
-     *
-     * @param values the words that the text needs in addition to the person's names
+     * Requests a mail to the account's owner, in the current transaction.
+     * @param values template values in addition to the user's names
      */
     @Transactional(TxType.MANDATORY)
     public void tell(UUID accountId, MailNotice notice, Map<String, String> values) {

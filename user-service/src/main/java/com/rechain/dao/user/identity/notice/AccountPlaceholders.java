@@ -8,7 +8,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 
-/** The words about an account in mails and on the pages of their links. */
+/** Provides an account's placeholder values for mails and for the pages of their links. */
 @ApplicationScoped
 public class AccountPlaceholders {
     private final AccountService accounts;
@@ -17,7 +17,7 @@ public class AccountPlaceholders {
         this.accounts = accounts;
     }
 
-    /** The words for a mail to the holder of {@code account}. */
+    /** The placeholder values for a mail to the owner of {@code account}. */
     public static Map<String, String> of(AccountView account) {
         Map<String, String> words = new HashMap<>();
         words.put("handle", account.handle());
@@ -26,7 +26,7 @@ public class AccountPlaceholders {
         return words;
     }
 
-    /** The words for the page of {@code link}. */
+    /** The placeholder values for the page of {@code link}. */
     public Map<String, String> of(MailLink link) {
         Optional<AccountView> account =
                 Optional.ofNullable(link.accountId()).flatMap(accounts::find);

@@ -1,4 +1,4 @@
-/** Tells people by mail about changes to their account, and supplies the names in such mails. */
+/** Notifies users by mail of changes to their account, and supplies the template values. */
 @NullMarked
 package com.rechain.dao.user.identity.notice;
 

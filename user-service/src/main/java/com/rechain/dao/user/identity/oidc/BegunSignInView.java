@@ -2,7 +2,7 @@ package com.rechain.dao.user.identity.oidc;
 
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
 
-/** Where a person signs in at the provider. */
+/** The provider's sign-in URL. */
 @Schema(name = "BegunSignIn")
 public record BegunSignInView(
         @Schema(

@@ -5,7 +5,7 @@ import jakarta.validation.constraints.NotNull;
 import jakarta.validation.constraints.Size;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
 
-/** What a browser has brought back from the provider. */
+/** The parameters of the provider's redirect back to this platform. */
 public record FinishSignInRequest(
         @Schema(required = true, description = "From the address that you came back to")
                 @NotNull

@@ -36,8 +36,8 @@ import org.eclipse.microprofile.openapi.annotations.Operation;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The page that the provider sends people back to. Its button finishes the sign-in; those who began
- * in the web app go on there instead. It is for people, so the API does not list it.
+ * The OpenID Connect callback page. Its button finishes the sign-in; users who started in the web
+ * app are redirected there instead. It serves HTML, so the API description omits it.
  */
 @Path(IdentityProvider.RETURN_PATH)
 @Produces(PageResponses.HTML)
@@ -45,7 +45,7 @@ import org.jspecify.annotations.Nullable;
 public class ProviderPageResource {
     private static final String TEXTS = "PROVIDER_SIGN_IN";
 
-    /** The cookie that the web app sets when it sends somebody to the provider. */
+    /** The cookie that the web app sets when it redirects a user to the provider. */
     private static final String FROM_APP = "dao_sign_in_app";
 
     private static final String PAGE_OF_APP = "/signing-in";
@@ -121,7 +121,7 @@ public class ProviderPageResource {
         };
     }
 
-    /** Browsers keep what is behind the # to themselves, so no log has it. */
+    /** Redirects to the web app, with the code in the URL fragment to keep it out of logs. */
     private static Response backToApp(@Nullable String code, @Nullable String state) {
         String proof =
                 code == null || state == null
@@ -137,7 +137,7 @@ public class ProviderPageResource {
         return URLEncoder.encode(text, StandardCharsets.UTF_8);
     }
 
-    /** The page with the cookies of {@code signedIn}, from which the web app gets its token. */
+    /** The success page, with the session cookies that the web app needs for an access token. */
     private static Response done(PageTexts texts, Response signedIn) {
         String html =
                 new PageHtml(texts).notice(texts.get("done.title"), texts.get(TEXTS + ".done"));

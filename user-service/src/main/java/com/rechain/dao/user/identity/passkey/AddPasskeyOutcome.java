@@ -4,13 +4,13 @@ package com.rechain.dao.user.identity.passkey;
 sealed interface AddPasskeyOutcome {
     record Added(NewPasskeyView passkey) implements AddPasskeyOutcome {}
 
-    /** This platform has no address that passkeys work with. */
+    /** The platform's public URL does not support passkeys. */
     record Unavailable() implements AddPasskeyOutcome {}
 
-    /** It was not created here for a challenge of this account, or too long ago. */
+    /** The passkey does not match a challenge for this account, or the challenge has expired. */
     record Refused() implements AddPasskeyOutcome {}
 
-    /** It is registered already, for this account or another. */
+    /** The passkey is already registered, for this account or another. */
     record Taken() implements AddPasskeyOutcome {}
 
     record TooMany() implements AddPasskeyOutcome {}

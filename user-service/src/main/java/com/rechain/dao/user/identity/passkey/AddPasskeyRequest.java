@@ -16,7 +16,7 @@ public record AddPasskeyRequest(
         @Schema(required = true) @NotNull @Valid CreatedCredential credential) {
     /** Normalizes the name. */
     public AddPasskeyRequest {
-        // Validation comes later, and refuses null with the name of the field.
+        // Null is possible here: validation runs later and rejects it.
         if (name != null) {
             name = WrittenText.cleanLine(name);
         }

@@ -19,10 +19,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 
-/** Lets passkeys sign challenges, and checks the signatures. */
+/** Builds the browser options for signing a challenge with a passkey, and verifies the result. */
 @ApplicationScoped
 public class PasskeyChecks implements SignInMethod {
-    /** How long a browser waits for its holder. */
+    /** How long the browser waits for the user. */
     static final Duration TIMEOUT = Duration.ofMinutes(5);
 
     private final PasskeyRows rows;
@@ -38,14 +38,14 @@ public class PasskeyChecks implements SignInMethod {
     }
 
     /**
-     * Asks for any passkey for this platform, which must verify its holder. The options are the
-     * same for everyone. Empty if this platform has no address that passkeys work with.
+     * Options that accept any passkey for this platform, and require user verification. They are
+     * the same for all users. Empty if the public URL does not support passkeys.
      */
     public Optional<RequestOptions> askForAny(byte[] challenge) {
         return party.map(here -> options(here, challenge, List.of(), "required"));
     }
 
-    /** Asks for one of the account's passkeys after its password; empty if none can be used. */
+    /** Options for the account's passkeys as a second factor; empty if none is usable. */
     public Optional<RequestOptions> askFor(UUID accountId, byte[] challenge) {
         List<CredentialDescriptor> known =
                 rows.list(accountId).stream().map(Passkey::descriptor).toList();
@@ -74,9 +74,8 @@ public class PasskeyChecks implements SignInMethod {
     /**
      * The passkey that has signed {@code challenge}; empty if it is unknown, or refused for any
      * other reason. Changes nothing.
-     *
-     * @param alone whether there is no other factor. Then the authenticator must have verified its
-     *     holder by a PIN, a finger or the like
+     * @param alone whether the passkey is the only factor. Then the authenticator must have
+     * verified the user, for example by PIN or fingerprint
      */
     public Optional<VerifiedPasskey> verify(
             SignedChallenge signed, byte[] challenge, boolean alone) {
@@ -87,7 +86,7 @@ public class PasskeyChecks implements SignInMethod {
     }
 
     /**
-     * Notes the use of a passkey in the current transaction; returns false if it was removed or
+     * Records the use of a passkey in the current transaction; returns false if it was removed or
      * used with the same counter meanwhile.
      */
     @Transactional(TxType.MANDATORY)

@@ -18,7 +18,7 @@ import org.eclipse.microprofile.openapi.annotations.Operation;
 import org.eclipse.microprofile.openapi.annotations.responses.APIResponseSchema;
 import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 
-/** Tells the caller's browser over HTTP how to create a passkey. */
+/** Serves the options that the caller's browser needs to create a passkey. */
 @Path("/api/v1/auth/passkey-options")
 @Tag(name = "auth")
 @Authenticated

@@ -66,7 +66,7 @@ public class PasskeyResource {
                     String name) {
         /** Normalizes the name. */
         public RenamePasskeyRequest {
-            // Validation comes later, and refuses null with the name of the field.
+            // Null is possible here: validation runs later and rejects it.
             if (name != null) {
                 name = WrittenText.cleanLine(name);
             }

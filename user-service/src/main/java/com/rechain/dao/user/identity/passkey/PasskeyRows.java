@@ -14,7 +14,7 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.regex.Pattern;
 
-/** The rows of passkeys in the primary database. */
+/** The SQL of the table {@code passkey}, on the primary. */
 @ApplicationScoped
 class PasskeyRows {
     private static final String INSERT =
@@ -31,7 +31,7 @@ class PasskeyRows {
         this.primary = primary;
     }
 
-    /** Stores a passkey. The unique key decides whether its credential id is new. */
+    /** Stores a passkey. A duplicate credential id violates the unique key. */
     void insert(Passkey passkey) {
         primary.call(c ->
                 Sql.of(INSERT)
@@ -79,8 +79,8 @@ class PasskeyRows {
     }
 
     /**
-     * Notes the use of a passkey; returns false if it was deleted, or used with the same or a later
-     * counter meanwhile.
+     * Records the use of a passkey; returns false if it was deleted, or used with the same or a
+     * later counter meanwhile.
      */
     boolean use(VerifiedPasskey used, Instant now) {
         return primary.call(c ->

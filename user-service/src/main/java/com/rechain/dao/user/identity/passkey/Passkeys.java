@@ -76,10 +76,7 @@ class Passkeys {
         return rows.list(accountId).stream().map(PasskeyView::of).toList();
     }
 
-    /**
-     * What the caller's browser needs to create a passkey; empty if this platform has no address
-     * that passkeys work with.
-     */
+    /** The options for creating a passkey; empty if the public URL does not support passkeys. */
     Optional<CreationOptions> options(Caller caller) {
         return party.map(here -> options(here, caller));
     }
@@ -100,7 +97,7 @@ class Passkeys {
                         .toList(),
                 PasskeyChecks.TIMEOUT.toMillis(),
                 rows.list(accountId).stream().map(Passkey::descriptor).toList(),
-                // So that people can sign in with it alone, without typing a name.
+                // Require a discoverable credential, so users can sign in without a name.
                 new CreationOptions.Selection("required", true, "required"),
                 "none");
     }
@@ -154,7 +151,7 @@ class Passkeys {
         return new Added(new NewPasskeyView(PasskeyView.of(passkey), shown));
     }
 
-    /** A browser that got no response sends its request again. Recovery codes are shown once. */
+    /** Answers a retried request with the stored passkey, without the recovery codes. */
     private AddPasskeyOutcome addedBefore(Passkey passkey) {
         return rows.find(passkey.credentialId())
                 .filter(known -> known.accountId().equals(passkey.accountId()))
@@ -185,7 +182,7 @@ class Passkeys {
         return rows.find(accountId, id).map(PasskeyView::of);
     }
 
-    /** Removes a passkey, unless it is all that its holder can sign in with. */
+    /** Removes a passkey, unless it is the account's last sign-in method. */
     RemovalOutcome remove(UUID accountId, UUID id) {
         return QuarkusTransaction.requiringNew().call(() -> removeLocked(accountId, id));
     }

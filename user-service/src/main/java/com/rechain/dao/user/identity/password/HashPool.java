@@ -16,9 +16,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
 /**
- * Hashes passwords on a few threads of its own with a short queue. A flood of sign-ins is refused
- * at once, and cannot take all processors. These are platform threads, because native code would
- * block the carrier of a virtual thread.
+ * Hashes passwords on a small dedicated thread pool with a short queue, so a flood of sign-ins is
+ * rejected at once and cannot occupy all processors. It uses platform threads, because native code
+ * would block the carrier of a virtual thread.
  */
 @ApplicationScoped
 public class HashPool {

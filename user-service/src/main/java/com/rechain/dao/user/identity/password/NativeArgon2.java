@@ -23,7 +23,7 @@ final class NativeArgon2 implements Argon2Engine {
             NativeArgon2 engine =
                     new NativeArgon2(
                             Argon2Factory.createAdvanced(Argon2Types.ARGON2id, 16, HASH_LENGTH));
-            // A library is only linked at the first call, so this tries one.
+            // The library is only linked at the first call, so compute a test hash.
             engine.hash(new byte[15], new byte[16], SMALL);
             return Optional.of(engine);
         } catch (LinkageError | RuntimeException e) {

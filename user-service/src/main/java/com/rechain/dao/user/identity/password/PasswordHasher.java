@@ -10,8 +10,8 @@ import org.jboss.logging.Logger;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Hashes passwords and checks them. Without a stored hash, a check takes the same work, so that its
- * time does not tell which accounts exist.
+ * Hashes and verifies passwords. Without a stored hash, a check does the same work, so that its
+ * timing does not reveal which accounts exist.
  */
 @ApplicationScoped
 public class PasswordHasher {
@@ -73,9 +73,7 @@ public class PasswordHasher {
         return !stored.parameters().equals(parameters);
     }
 
-    /**
-     * The bytes to hash. Equal-looking texts give the same bytes, and the pepper is part of them.
-     */
+    /** The bytes to hash: the NFKC-normalized password, or its HMAC if a pepper is set. */
     private byte[] bytes(String password) {
         byte[] text = Normalizer.normalize(password, Form.NFKC).getBytes(StandardCharsets.UTF_8);
         return pepper.map(key -> key.of(text)).orElse(text);

@@ -23,7 +23,7 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.stream.Collectors;
 
-/** Reads from the replica what everyone may see of people. */
+/** Reads public profiles from the cache or the replica. */
 @Startup
 @ApplicationScoped
 class PeopleReads {
@@ -63,7 +63,7 @@ class PeopleReads {
                         .first(c, AccountReads::publicView));
     }
 
-    /** The people with these ids, by id. Ids that no account has are left out. */
+    /** The people with these ids, sorted by id. Unknown ids are left out. */
     List<PublicAccountView> find(List<UUID> ids) {
         List<UUID> sorted =
                 ids.stream()

@@ -1,4 +1,4 @@
-/** Finds people by their handle or id, and shows what everyone may see of them. */
+/** Finds public profiles by handle or id. */
 @NullMarked
 package com.rechain.dao.user.identity.people;
 

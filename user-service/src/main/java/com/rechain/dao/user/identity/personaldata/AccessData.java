@@ -12,7 +12,7 @@ import java.time.Instant;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
-/** Where a person was signed in, and the tokens of their programs. Secrets are left out. */
+/** Exports a user's sessions and program tokens, without their secrets. */
 @ApplicationScoped
 class AccessData implements PersonalData {
     private static final String SESSIONS =

@@ -17,7 +17,7 @@ import java.util.List;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
-/** The account, and the addresses to which links were mailed for it. It comes first. */
+/** Exports the account and the links that were mailed for it. This section comes first. */
 @Priority(1)
 @ApplicationScoped
 class AccountData implements PersonalData {

@@ -51,7 +51,7 @@ final class ArchiveReadme {
             try {
                 best = Locale.lookup(Locale.LanguageRange.parse(wanted), TEXTS.keySet());
             } catch (IllegalArgumentException _) {
-                // Not a list of languages.
+                // The header is malformed, so use the default language.
             }
         }
         return Objects.requireNonNull(TEXTS.get(best == null ? DEFAULT : best));

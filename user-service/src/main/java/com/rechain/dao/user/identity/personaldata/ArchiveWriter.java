@@ -46,12 +46,11 @@ class ArchiveWriter {
 
     /**
      * Writes the archive.
-     *
-     * @throws IOException if a part cannot be read, or the caller has disconnected. What was
-     *     written cannot be opened as a ZIP file then
+     * @throws IOException if a part cannot be read, or the caller has disconnected. The partial
+     * output is then not a valid ZIP file
      */
     void write(AccountView account, String readme, OutputStream output) throws IOException {
-        // Not closed if it fails, because that would complete the file.
+        // Deliberately not closed on failure, because closing would complete the file.
         ZipOutputStream zip = new ZipOutputStream(new BufferedOutputStream(output, BUFFER), UTF_8);
         Instant now = clock.instant();
         begin(zip, "README.txt", now);
@@ -75,7 +74,7 @@ class ArchiveWriter {
         }
     }
 
-    /** Begins a file. This ends the file before it. */
+    /** Starts a ZIP entry, which also ends the previous one. */
     private static void begin(ZipOutputStream zip, String name, Instant now) throws IOException {
         ZipEntry entry = new ZipEntry(name);
         entry.setTimeLocal(LocalDateTime.ofInstant(now, ZoneOffset.UTC));

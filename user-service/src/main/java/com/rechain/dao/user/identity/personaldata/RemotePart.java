@@ -15,12 +15,12 @@ enum RemotePart {
         this.file = file;
     }
 
-    /** The name of the service that stores it. */
+    /** The name of the service that stores this part. */
     String service() {
         return service;
     }
 
-    /** Its name in the archive. */
+    /** The file name in the archive. */
     String file() {
         return file;
     }

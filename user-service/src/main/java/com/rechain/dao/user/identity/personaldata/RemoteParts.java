@@ -25,15 +25,15 @@ import org.eclipse.microprofile.faulttolerance.Retry;
 import org.jboss.logging.Logger;
 
 /**
- * Reads the parts of other services. A part is passed on while it arrives, and no faster than it
- * can be passed on, so that its size does not matter.
+ * Fetches the archive parts that other services store. Each part is streamed with backpressure, so
+ * its size does not matter.
  */
 @ApplicationScoped
 class RemoteParts {
     private static final Logger LOG = Logger.getLogger(RemoteParts.class);
     private static final Duration SLOWEST_CHECK = Duration.ofSeconds(1);
     private static final Duration SLOWEST_START = Duration.ofSeconds(10);
-    // Shorter than the longest pause that the gateway allows.
+    // Shorter than the gateway's idle timeout.
     private static final Duration LONGEST_PAUSE = Duration.ofSeconds(20);
     private static final int BUFFER = 16_384;
 
@@ -128,7 +128,7 @@ class RemoteParts {
         }
     }
 
-    /** Ends a read that has waited for too long. */
+    /** Aborts a read that has timed out. */
     private static void abandon(InputStream body) {
         try {
             body.close();
@@ -158,7 +158,7 @@ class RemoteParts {
         return request;
     }
 
-    /** The response as soon as its headers have arrived. */
+    /** Sends the request, and returns as soon as the response headers have arrived. */
     private <T> HttpResponse<T> send(
             HttpRequest.Builder request, BodyHandler<T> body, Duration limit) throws IOException {
         try {

@@ -13,7 +13,7 @@ import java.time.Instant;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
-/** What a person signs in with. Passwords, keys and codes are left out. */
+/** Exports a user's sign-in methods, without passwords, keys and codes. */
 @ApplicationScoped
 class SignInData implements PersonalData {
     private static final String IDENTITIES =

@@ -1,9 +1,9 @@
 /**
- * All data of a person as one ZIP file. {@link
- * com.rechain.dao.user.identity.personaldata.ArchiveWriter} writes it from the sections of this
- * service, whose classes end in {@code Data}, while it reads the parts of the other services
- * through {@link com.rechain.dao.user.identity.personaldata.RemoteParts}. If a part cannot be read,
- * the file has no end, so that it cannot be taken for complete.
+ * Exports all of a person's data as one ZIP file. {@link
+ * com.rechain.dao.user.identity.personaldata.ArchiveWriter} writes this service's sections, whose
+ * classes end in {@code Data}, and streams the other services' parts through {@link
+ * com.rechain.dao.user.identity.personaldata.RemoteParts}. If a part cannot be read, the ZIP file
+ * is left unterminated, so that it cannot be mistaken for complete.
  */
 @NullMarked
 package com.rechain.dao.user.identity.personaldata;

@@ -9,7 +9,7 @@ import jakarta.validation.constraints.NotNull;
 import jakarta.validation.constraints.Size;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
 
-/** The body of a request for a new token. */
+/** The body of a request for a new program token. */
 public record CreateTokenRequest(
         @Schema(required = true, examples = "Monthly report", minLength = 1, maxLength = 100)
                 @NotNull
@@ -33,7 +33,7 @@ public record CreateTokenRequest(
                 String currentPassword) {
     /** Normalizes the name. */
     public CreateTokenRequest {
-        // Validation comes later, and refuses null with the name of the field.
+        // Null is possible here: validation runs later and rejects it.
         if (name != null) {
             name = WrittenText.cleanLine(name);
         }

@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 
-/** The rows of programs' tokens in the primary database. */
+/** The SQL of the table {@code program_token}, on the primary. */
 @ApplicationScoped
 class ProgramTokenRows {
     private static final String INSERT =
@@ -80,7 +80,7 @@ class ProgramTokenRows {
         primary.call(c -> Sql.of(REVOKE).with(now, accountId, now).update(c));
     }
 
-    /** Removes the names that the holder has given to the tokens. */
+    /** Erases the names that the user gave to the tokens. */
     void forgetNames(UUID accountId) {
         primary.call(c ->
                 Sql.of("UPDATE program_token SET name = '' WHERE account_id = ?")

@@ -29,7 +29,7 @@ import org.jspecify.annotations.Nullable;
 /** Creates, lists and revokes the tokens of people's programs. */
 @ApplicationScoped
 public class ProgramTokens implements AccountClosingStep {
-    // Requests at the same time may exceed it by a few.
+    // The limit per account. Concurrent requests may exceed it by a few.
     private static final int MAX_TOKENS = 50;
 
     private final ProgramTokenRows rows;
@@ -55,8 +55,8 @@ public class ProgramTokens implements AccountClosingStep {
     }
 
     /**
-     * Creates a token if the caller knows their password. Otherwise who finds an open browser could
-     * keep access for a year.
+     * Creates a token after checking the caller's password, so that a person at an unattended
+     * browser cannot gain access for a year.
      */
     public CreateTokenOutcome create(Caller caller, CreateTokenRequest request, Client client) {
         return switch (passwords.check(caller, request.currentPassword(), client)) {

@@ -28,7 +28,7 @@ class TokenExchange {
         this.clock = clock;
     }
 
-    /** Access for {@code secret}; empty if it is unknown, expired or revoked. */
+    /** Issues an access token; empty if {@code secret} is unknown, expired or revoked. */
     Optional<ProgramAccessView> accessFor(ProgramSecret secret) {
         Instant now = clock.instant();
         return rows.find(secret, now)

@@ -6,7 +6,7 @@ import java.util.Locale;
 public enum TokenScope {
     /** Read what the owner can read. */
     READ,
-    /** Also vote, and take votes back. */
+    /** Also cast and withdraw ballots. */
     VOTE,
     /**
      * Also everything else, but not the account itself (its password, address and tokens), and not

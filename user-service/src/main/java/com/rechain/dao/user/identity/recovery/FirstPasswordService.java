@@ -24,7 +24,7 @@ import java.util.UUID;
 /** Gives a password to an account that has none. */
 @ApplicationScoped
 class FirstPasswordService {
-    // The holder of a new account needs no warning about its first password.
+    // Accounts younger than this get no notification about their first password.
     private static final Duration NEW_ACCOUNT = Duration.ofHours(1);
 
     private final AccountService accounts;
@@ -56,7 +56,7 @@ class FirstPasswordService {
         return credentials.password(accountId).isPresent();
     }
 
-    /** Saves the password, or says why not. */
+    /** Saves the password. Returns a problem if it is refused, and empty on success. */
     Optional<Problem> choose(UUID accountId, String password) {
         AccountView account = accounts.find(accountId).orElseThrow();
         Optional<PasswordFlaw> flaw =

@@ -18,7 +18,7 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
 
-/** Mails links to choose a new password. */
+/** Mails password reset links. */
 @ApplicationScoped
 public class PasswordResets {
     private static final Duration VALID_FOR = Duration.ofHours(1);
@@ -41,10 +41,9 @@ public class PasswordResets {
     }
 
     /**
-     * Mails a link if an account has confirmed the address. If not, it does the same work, so that
-     * the time does not tell. An address that is not confirmed proves nothing: its mailbox may
-     * belong to another person than the account.
-     *
+     * Mails a link if an account has confirmed the email address. Otherwise does the same work, so
+     * that the response time does not reveal whether the account exists. An unconfirmed address
+     * gets no link, because it may belong to another person.
      * @return how long the client has to wait; empty if the request was accepted
      */
     public Optional<Duration> request(EmailAddress who, Client client) {

@@ -37,8 +37,8 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Sets a new password for who can read the mail of the account. Ends all sessions and the access of
- * all programs, and removes identities that a stranger who knew the old password may have added.
+ * Sets a new password when a reset link is used. Ends all sessions, revokes all program tokens, and
+ * removes identities that an attacker with the old password may have linked.
  */
 @ApplicationScoped
 public class ResetPasswordAction implements LinkAction {
@@ -115,14 +115,13 @@ public class ResetPasswordAction implements LinkAction {
         if (flaw.isPresent()) {
             return new Refused(flaw.get().problem("password"));
         }
-        // Hashed before the transaction, so that no connection is held while the password waits in
-        // the queue.
+        // Hash before the transaction, so that no connection is held while waiting for the pool.
         PasswordHash hash = hasher.hash(password);
         if (!QuarkusTransaction.requiringNew().call(() -> reset(link, account.get(), hash))) {
             return new Spent();
         }
         log.passwordReset(account.get().id());
-        // Otherwise the holder would have to wait before signing in with the new password.
+        // Clear the throttle, so that the user can sign in with the new password at once.
         EmailAddress.parse(account.get().email()).ifPresent(who -> throttle.forget(who, client));
         return new Done();
     }

@@ -29,12 +29,12 @@ import java.util.Set;
 import java.util.UUID;
 
 /**
- * Gives an account its old address back. Who changed it knew the password, so the password stops
- * working, all sessions end, and the old address gets a link to choose a new one.
+ * Restores an account's previous email address. The person who changed it knew the password, so the
+ * password is removed, all sessions end, and the restored address gets a reset link.
  */
 @ApplicationScoped
 public class UndoAddressChangeAction implements LinkAction {
-    // A thief adds a second factor before changing the address. Older ones are the holder's.
+    // Second factors added this long before the change, or later, may be an attacker's.
     private static final Duration SUSPECT_BEFORE = Duration.ofDays(7);
 
     private final AddressLinks addressLinks;
@@ -100,8 +100,8 @@ public class UndoAddressChangeAction implements LinkAction {
 
     private void undo(MailLink link, UUID id, EmailAddress address) {
         links.revoke(id, Set.of(LinkKind.RESET_PASSWORD, LinkKind.CHANGE_ADDRESS));
-        // Later addresses were not chosen by the holder either. Links to earlier ones stay open: if
-        // another person undoes their own change, the holder can still undo the first.
+        // Revoke the undo links of later changes, which the owner did not make either. Earlier undo
+        // links stay open, so an attacker who undoes their own change cannot block the owner.
         links.revokeNewer(id, link);
         addresses.give(id, address);
         credentials.removePassword(id);

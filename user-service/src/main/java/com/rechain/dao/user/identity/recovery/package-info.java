@@ -1,6 +1,6 @@
 /**
- * Gives people their account back: a new password by a link in a mail, a first password after a
- * sign-in without one, and the old address after a stranger has changed it.
+ * Account recovery: a password reset by mail, a first password after a passwordless sign-in, and
+ * undoing an attacker's change of the email address.
  */
 @NullMarked
 package com.rechain.dao.user.identity.recovery;

@@ -9,8 +9,8 @@ import java.util.HexFormat;
 import java.util.List;
 
 /**
- * Recognizes a repeated registration without storing anything from which the password could be
- * guessed. The idempotency table stores a fast hash of each request, so the password is first
+ * Fingerprints a registration for idempotency, without storing anything that helps to guess the
+ * password. The idempotency table stores a fast hash of each request, so the password is first
  * hashed with a key that is not in the database.
  */
 @Singleton
@@ -34,7 +34,7 @@ public class PasswordFingerprint {
                 HexFormat.of()
                         .formatHex(
                                 passwords.of(request.password().getBytes(StandardCharsets.UTF_8))));
-        // Left out where there is none, so that instances of the last version agree.
+        // Omit a null locale, so that the previous release computes the same fingerprint.
         if (request.locale() != null) {
             values.add(request.locale());
         }

@@ -50,7 +50,7 @@ public record RegisterRequest(
                 @Nullable String locale) {
     /** Normalizes the name. */
     public RegisterRequest {
-        // Validation comes later, and refuses null with the name of the field.
+        // Null is possible here: validation runs later and rejects it.
         if (displayName != null) {
             displayName = WrittenText.cleanLine(displayName);
         }

@@ -41,8 +41,8 @@ import org.jspecify.annotations.Nullable;
 @Produces(MediaType.APPLICATION_JSON)
 @RunOnVirtualThread
 public class RegistrationResource {
-    // There is no account yet. So the idempotency keys of all registrations share this scope, and
-    // the fingerprint tells the requests apart.
+    // There is no account yet, so all registrations share this scope for idempotency keys. The
+    // fingerprint distinguishes the requests.
     private static final UUID NO_ACCOUNT = new UUID(0, 0);
 
     private final RegistrationService registration;
@@ -98,8 +98,7 @@ public class RegistrationResource {
                         key,
                         "POST /auth/register",
                         fingerprint.of(request));
-        // Hashed before the transaction, so that no connection is held while the password waits in
-        // the queue.
+        // Hash before the transaction, so that no connection is held while waiting for the pool.
         PasswordHash hash = hasher.hash(request.password());
         return keys.once(once, () -> respond(register(request, hash)));
     }

@@ -15,7 +15,7 @@ import io.quarkus.narayana.jta.QuarkusTransaction;
 import jakarta.enterprise.context.ApplicationScoped;
 import org.jspecify.annotations.Nullable;
 
-/** Creates an account, and asks its holder to confirm the address. */
+/** Creates an account, and asks the user to confirm the email address. */
 @ApplicationScoped
 public class RegistrationService {
     private final AccountService accounts;
@@ -38,10 +38,9 @@ public class RegistrationService {
     }
 
     /**
-     * Creates an account. If two requests want the same handle or mailbox, the database decides. An
-     * address that others hold without proof does not prevent a registration.
-     *
-     * @param password null if the person signs in in another way
+     * Creates an account. Unique keys settle concurrent requests for the same handle or email
+     * address. An address that other accounts hold unconfirmed does not prevent a registration.
+     * @param password null if the user has another sign-in method
      */
     public RegistrationOutcome register(NewAccount wanted, @Nullable PasswordHash password) {
         try {

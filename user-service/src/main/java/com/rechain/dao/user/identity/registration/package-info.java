@@ -1,4 +1,4 @@
-/** Creates an account with a password, and asks its holder to confirm the address. */
+/** Creates an account with a password, and asks the user to confirm the email address. */
 @NullMarked
 package com.rechain.dao.user.identity.registration;
 

@@ -21,8 +21,8 @@ import java.util.Optional;
 import java.util.UUID;
 
 /**
- * What every change of an account's second factors brings along: recovery codes, a mail and a line
- * in the security log.
+ * Handles the side effects of every change to an account's second factors: recovery codes, a
+ * notification mail and a security log entry.
  */
 @ApplicationScoped
 public class FactorChanges implements AccountClosingStep {
@@ -51,8 +51,8 @@ public class FactorChanges implements AccountClosingStep {
     }
 
     /**
-     * Whether the account is active. If it is, no other transaction changes its second factors
-     * before the current one ends.
+     * Locks the account until the current transaction ends, to serialize changes to its second
+     * factors. Returns false if it is not active.
      */
     @Transactional(TxType.MANDATORY)
     public boolean lock(UUID accountId) {
@@ -89,7 +89,7 @@ public class FactorChanges implements AccountClosingStep {
 
     /**
      * Completes the removal of a factor, in the current transaction, which must have locked the
-     * account. Without another factor, recovery codes are of no use.
+     * account. Deletes the recovery codes if no factor remains.
      */
     @Transactional(TxType.MANDATORY)
     public void removed(UUID accountId) {
@@ -117,8 +117,8 @@ public class FactorChanges implements AccountClosingStep {
     }
 
     /**
-     * Removes all factors, for a person who has lost them. They stay if the person has only
-     * passkeys to sign in with.
+     * Removes all factors, for a user who has lost them. Refuses if passkeys are the user's only
+     * sign-in method.
      */
     @Transactional
     RemovalOutcome removeAll(UUID accountId) {
@@ -137,8 +137,8 @@ public class FactorChanges implements AccountClosingStep {
     }
 
     /**
-     * Removes the factors that were added after {@code instant}, in the current transaction: who
-     * had taken the account over may have added them.
+     * Removes the factors that were added after {@code instant}, in the current transaction,
+     * because an attacker may have added them.
      */
     @Transactional(TxType.MANDATORY)
     public void removeSince(UUID accountId, Instant instant) {

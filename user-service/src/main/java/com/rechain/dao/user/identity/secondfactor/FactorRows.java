@@ -45,10 +45,7 @@ class FactorRows {
                         .list(c, row -> Columns.id(row, "id")));
     }
 
-    /**
-     * Whether the account is active. If it is, no other transaction changes its second factors
-     * before this one ends.
-     */
+    /** Locks the account's row until the transaction ends; false if it is not active. */
     boolean lock(UUID accountId) {
         return primary.call(c ->
                 Sql.of("SELECT id FROM account WHERE id = ? AND status = 'ACTIVE' FOR UPDATE")

@@ -8,7 +8,7 @@ public record Factors(
         @Schema(examples = "2") int passkeys,
         @Schema(description = "Whether an authenticator app is set up") boolean authenticatorApp,
         @Schema(examples = "10") int recoveryCodesLeft) {
-    /** Whether the account is asked for a second factor after its password. */
+    /** Whether a sign-in needs a second factor after the password. */
     public boolean areAsked() {
         return passkeys > 0 || authenticatorApp;
     }

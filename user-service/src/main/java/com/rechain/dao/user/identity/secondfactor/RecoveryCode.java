@@ -8,8 +8,7 @@ import java.util.stream.Collectors;
 
 /**
  * A recovery code: its number from 0 to 9, and nine random characters. People copy it from paper,
- * so letters that look like digits mean these digits.
- *
+ * so the letters o, i and l are read as the digits 0 and 1.
  * @param text ten characters without a hyphen
  */
 record RecoveryCode(String text) {

@@ -93,7 +93,7 @@ public class RecoveryCodes {
                         .first(c, row -> PasswordHash.parse(row.getString("code_hash"))));
     }
 
-    /** Uses a code in the current transaction. Returns true once; later it returns false. */
+    /** Marks a code as used, in the current transaction. Returns false if it already was. */
     @Transactional(TxType.MANDATORY)
     public boolean use(UUID accountId, Match match) {
         return primary.call(c ->

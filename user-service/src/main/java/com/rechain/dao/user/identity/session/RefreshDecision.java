@@ -6,14 +6,12 @@ import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides what to do with a refresh token that a client sends: a pure function of what is known
- * about it.
- *
- * <p>A token can be used once. A second use means that two clients have the same token, so one of
- * them may have stolen it, and the session ends. There is one exception, because clients also
- * repeat a request whose response was lost, also several times in a row, or send two from two tabs.
- * So a token is rotated again if the same client sends it within the grace period. A thief would
- * need the same network address and the same program within that time.
+ * Decides what to do with a refresh token that a client sends, as a pure function of the token's
+ * state.
+ * <p>A token can be used once. A second use means that two clients have it and one may have stolen
+ * it, so the session ends. The exception is a grace period for the same client, because clients
+ * retry after lost responses, possibly several times, or refresh from two tabs. Within it, the
+ * token is rotated again. A thief would need the same IP address and user agent within that time.
  */
 sealed interface RefreshDecision {
     /** The token is the newest of its session: it is rotated. */
@@ -29,8 +27,7 @@ sealed interface RefreshDecision {
     record SessionEnded() implements RefreshDecision {}
 
     /**
-     * What is known about a token that a client has sent.
-     *
+     * The stored state of a refresh token that a client has sent.
      * @param rotatedAt when it was rotated; null if it was not
      * @param open whether its session has neither expired nor been revoked
      * @param revoked whether its session was revoked

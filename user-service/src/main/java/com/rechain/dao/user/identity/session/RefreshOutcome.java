@@ -6,6 +6,6 @@ import com.rechain.dao.user.identity.account.lookup.AccountView;
 public sealed interface RefreshOutcome {
     record Refreshed(OpenedSession session, AccountView account) implements RefreshOutcome {}
 
-    /** The token is unknown, expired, revoked or stolen. The client is not told which. */
+    /** The token is unknown, expired, revoked or stolen. The response hides which. */
     record Refused() implements RefreshOutcome {}
 }

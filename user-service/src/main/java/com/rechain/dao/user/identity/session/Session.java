@@ -91,7 +91,7 @@ class Session {
         return copy;
     }
 
-    /** Counts up the generation: each refresh token has its own. */
+    /** Increments the generation for the next refresh token, and records the use. */
     void rotate(Client client, Instant now, SessionConfig config) {
         generation++;
         use(client, now, config);
@@ -113,12 +113,12 @@ class Session {
         }
     }
 
-    /** Notes that the holder has entered the password again. */
+    /** Records that the user has entered the password again. */
     void confirmPassword(Instant now) {
         passwordConfirmedAt = now;
     }
 
-    /** Whether the holder has signed in here, or entered the password again, since then. */
+    /** Whether the user signed in or re-entered the password after {@code instant}. */
     boolean isProvedSince(Instant instant) {
         return createdAt.isAfter(instant)
                 || (passwordConfirmedAt != null && passwordConfirmedAt.isAfter(instant));

@@ -81,7 +81,7 @@ class SessionRepository implements PanacheRepositoryBase<Session, UUID> {
                 .list();
     }
 
-    /** Removes from all sessions of an account where and with which programs it was used. */
+    /** Erases the IP addresses and user agents of all sessions of an account. */
     void forgetClients(UUID accountId) {
         update("userAgent = '', address = '' where accountId = ?1", accountId);
     }

@@ -36,7 +36,7 @@ import org.jspecify.annotations.Nullable;
 @ApplicationScoped
 public class SessionService implements AccountClosingStep, AccountMergeStep {
 
-    // The owners of a contract can change, and a former one must not stay signed in.
+    // Limits a contract wallet's session, so that a former owner does not stay signed in.
     private static final Duration CONTRACT_LIFETIME = Duration.ofDays(1);
 
     private final SessionRepository sessions;
@@ -67,7 +67,7 @@ public class SessionService implements AccountClosingStep, AccountMergeStep {
         this.clock = clock;
     }
 
-    /** Signs the account in on {@code client}. It must not be a wallet's. */
+    /** Starts a session on {@code client}. Throws for a wallet account. */
     @Transactional
     public OpenedSession start(UUID accountId, Client client) {
         if (WalletView.isWalletId(accountId)) {
@@ -76,7 +76,7 @@ public class SessionService implements AccountClosingStep, AccountMergeStep {
         return open(accountId, client, config.absolute());
     }
 
-    /** Signs in the account of a wallet that has just signed. */
+    /** Starts a session for a wallet whose signature was just verified. */
     @Transactional
     public OpenedSession startForWallet(UUID accountId, Client client, boolean isContract) {
         boolean isCut = isContract && CONTRACT_LIFETIME.compareTo(config.absolute()) < 0;
@@ -122,7 +122,7 @@ public class SessionService implements AccountClosingStep, AccountMergeStep {
         return Page.of(rows, limit, row -> Cursor.encode(row.id()));
     }
 
-    /** Notes that the holder has entered the password again in this session. */
+    /** Records that the user has entered the password again in this session. */
     @Transactional
     public void confirmPassword(UUID accountId, UUID sessionId) {
         Instant now = clock.instant();
@@ -132,8 +132,8 @@ public class SessionService implements AccountClosingStep, AccountMergeStep {
     }
 
     /**
-     * Whether the holder has started this session, or entered the password again in it, since
-     * {@code instant}.
+     * Whether the user started this session, or re-entered the password in it, after {@code
+     * instant}.
      */
     @Transactional
     public boolean isProvedSince(UUID accountId, UUID sessionId, Instant instant) {
@@ -187,8 +187,8 @@ public class SessionService implements AccountClosingStep, AccountMergeStep {
     }
 
     /**
-     * The refresh tokens go on in sessions of {@code to}. The access tokens name the old account,
-     * so they end with the old sessions.
+     * Moves the refresh tokens to new sessions of {@code to}. The access tokens name the old
+     * account, so they end with the old sessions.
      */
     @Override
     public void pass(UUID from, UUID to) {
@@ -219,7 +219,7 @@ public class SessionService implements AccountClosingStep, AccountMergeStep {
         if (account == null) {
             return new Refused();
         }
-        // All of them: a token whose response was lost must not stay valid beside the next one.
+        // Rotate all tokens: one whose response was lost must not stay valid beside the new one.
         sessions.rotateAll(session, now);
         session.rotate(client, now, config);
         return new Refreshed(issue(session, now), account);

@@ -22,7 +22,7 @@ public class AccessTokens {
     /** The audience of the tokens for programs. */
     public static final String PROGRAM_AUDIENCE = "rechain-dao-api-programs";
 
-    /** What a program may do (RFC 8693, section 4.2). */
+    /** The claim that limits what a program may do (RFC 8693, section 4.2). */
     public static final String SCOPE_CLAIM = "scope";
 
     private static final Duration RETRY_AFTER = Duration.ofSeconds(1);
@@ -43,8 +43,7 @@ public class AccessTokens {
     }
 
     /**
-     * A signed token.
-     *
+     * Issues a signed access token for a user's session.
      * @throws ProblemException {@code unavailable} while there is no key to sign with
      */
     public String issue(UUID userId, String handle, UUID sessionId) {
@@ -52,10 +51,9 @@ public class AccessTokens {
     }
 
     /**
-     * A signed token for a program. It has another audience and a scope: a verifier that does not
-     * know scopes refuses it, and never takes it for a token of the person.
-     *
-     * @param programTokenId takes the place of the session, so that revoking it ends the access
+     * Issues an access token for a program. It has a scope and a different audience, so a verifier
+     * that does not know scopes refuses it instead of treating it as the user's token.
+     * @param programTokenId used as the session id, so that revoking it ends the access
      * @throws ProblemException {@code unavailable} while there is no key to sign with
      */
     public String issueForProgram(UUID userId, String handle, UUID programTokenId, String scope) {
@@ -66,10 +64,9 @@ public class AccessTokens {
     }
 
     /**
-     * A signed token that allows what the grant does. Like that of a program, it is refused by a
-     * verifier that does not know its scope.
-     *
-     * @param linkId takes the place of the session, so that revoking the link ends the access
+     * Issues an access token that is limited to {@code grant}. As with programs, a verifier that
+     * does not know its scope refuses it.
+     * @param linkId used as the session id, so that revoking the link ends the access
      * @throws ProblemException {@code unavailable} while there is no key to sign with
      */
     public String issueForBallot(

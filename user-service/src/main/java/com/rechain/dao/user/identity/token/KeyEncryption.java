@@ -4,7 +4,7 @@ import com.rechain.dao.user.shared.security.AesGcm;
 import jakarta.inject.Singleton;
 import java.util.Base64;
 
-/** Encrypts private keys for the database. Each ciphertext is bound to the name of its key. */
+/** Encrypts private keys for the database. Each ciphertext is bound to its key id. */
 @Singleton
 class KeyEncryption {
     private static final int KEY_LENGTH = 32;

@@ -30,7 +30,7 @@ final class KeyPairs {
         }
     }
 
-    /** The name of the key: its thumbprint by RFC 7638. */
+    /** The key id: the key's RFC 7638 thumbprint. */
     static String kid(PublicKey key) {
         return new RsaJsonWebKey((RSAPublicKey) key).calculateBase64urlEncodedThumbprint("SHA-256");
     }

@@ -15,7 +15,7 @@ record KeyRing(List<Entry> entries) {
         entries = List.copyOf(entries);
     }
 
-    /** A key pair with the times of its use. */
+    /** A key pair with its activation and revocation times. */
     record Entry(KeyTimes times, PublicKey publicKey, PrivateKey privateKey) {}
 
     /** The key pair that signs at {@code now}. */

@@ -24,12 +24,10 @@ public class KeyRotationResource {
         this.log = log;
     }
 
-    /**
-     * Whether the current keys may be known to others, so that they must not be trusted any more.
-     */
+    /** {@code compromised} revokes the current keys at once, because they may have leaked. */
     public record RotationRequest(boolean compromised) {}
 
-    /** The name of the key that signs next. */
+    /** The id of the key that signs next. */
     public record RotationView(String kid) {}
 
     @POST

@@ -14,8 +14,8 @@ import java.util.Optional;
  * @param retired the keys to delete: revoked ones, and those whose last token has expired
  */
 record RotationPlan(Optional<Instant> nextActivatesAt, List<String> retired) {
-    // Verifiers allow for clocks that differ. A key is deleted only when no verifier can still
-    // accept its tokens.
+    // Covers the clock skew that verifiers allow, so that a key is deleted only when no verifier
+    // still accepts its tokens.
     private static final Duration MARGIN = Duration.ofMinutes(2);
 
     /** The plan for {@code keys} at {@code now}. */

@@ -18,9 +18,9 @@ import org.jboss.logging.Logger;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Creates, publishes, activates and deletes the keys that sign access tokens, with any number of
- * instances. The keys are in the database. Each instance has a copy that is at most {@link
- * TokenConfig#checkEvery} old, and verifies tokens with it.
+ * Creates, publishes, activates and deletes the keys that sign access tokens. The keys are in the
+ * database, which all instances share. Each instance verifies tokens with a copy that is at most
+ * {@link TokenConfig#checkEvery} old.
  */
 @Singleton
 public class SigningKeys implements VerificationKeys {
@@ -75,10 +75,9 @@ public class SigningKeys implements VerificationKeys {
     }
 
     /**
-     * Rotates now: the new key is published at once, and signs as soon as every verifier can know
-     * it.
-     *
-     * @return the name of the new key
+     * Rotates now: the new key is published at once, and signs as soon as every verifier has had
+     * time to fetch it.
+     * @return the id of the new key
      */
     public String rotate() {
         String kid =
@@ -94,8 +93,7 @@ public class SigningKeys implements VerificationKeys {
     /**
      * Revokes all keys and signs with a new one from now on. All access tokens become invalid;
      * sessions continue.
-     *
-     * @return the name of the new key
+     * @return the id of the new key
      */
     public String replaceCompromised() {
         String kid = QuarkusTransaction.requiringNew().call(this::revokeAll);

@@ -1,6 +1,6 @@
 package com.rechain.dao.user.identity.twostep;
 
-/** What a person can show after the password. */
+/** The kinds of second factor. */
 enum SecondFactorMethod {
     PASSKEY,
     AUTHENTICATOR_APP,

@@ -4,7 +4,7 @@ import com.rechain.dao.user.identity.account.lookup.AccountView;
 import com.rechain.dao.user.identity.session.OpenedSession;
 import java.time.Duration;
 
-/** The result of showing a second factor. */
+/** The result of submitting a second factor. */
 sealed interface SecondFactorOutcome {
     record SignedIn(OpenedSession session, AccountView account) implements SecondFactorOutcome {}
 

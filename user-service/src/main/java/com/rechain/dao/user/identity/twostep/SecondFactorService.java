@@ -27,8 +27,8 @@ import java.util.UUID;
 import java.util.function.BooleanSupplier;
 
 /**
- * Completes a sign-in by a second factor. Attempts are limited as those of passwords are, but
- * counted apart from them: the right password must not clear the count of wrong codes.
+ * Completes a sign-in with a second factor. Attempts are throttled like passwords but counted
+ * separately, so that the right password does not clear the count of wrong codes.
  */
 @ApplicationScoped
 class SecondFactorService {
@@ -77,7 +77,7 @@ class SecondFactorService {
         if (ticket.isEmpty()) {
             return new Expired();
         }
-        // Attempts are counted by address. There are no mailboxes in this domain.
+        // Attempts are counted by email address, so use a synthetic one that no account has.
         EmailAddress who =
                 EmailAddress.parse(ticket.get().accountId() + "@second-factor.invalid")
                         .orElseThrow();
@@ -123,7 +123,7 @@ class SecondFactorService {
         return used;
     }
 
-    /** What uses up the second factor in the request; empty if that is wrong. */
+    /** Verifies the second factor, and returns the action that consumes it; empty if wrong. */
     private Optional<BooleanSupplier> proof(SignInTicket ticket, SecondFactorRequest request) {
         UUID accountId = ticket.accountId();
         if (request.code() != null) {

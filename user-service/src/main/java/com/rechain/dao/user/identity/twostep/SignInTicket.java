@@ -10,8 +10,7 @@ import java.util.UUID;
 import java.util.regex.Pattern;
 
 /**
- * Shows that a client has sent the right password for an account.
- *
+ * Proof that a client has sent the right password for an account.
  * @param token works once, and for this account and password only
  */
 @SuppressWarnings("ArrayRecordComponent") // read-only by agreement

@@ -10,8 +10,8 @@ import java.util.Optional;
 import java.util.UUID;
 
 /**
- * Makes and recognizes tickets. A ticket stops working when the password changes, so that a stolen
- * password cannot be used any more.
+ * Issues and validates sign-in tickets. A ticket stops working when the password changes, so that a
+ * stolen password cannot be used any more.
  */
 @ApplicationScoped
 class SignInTickets {
@@ -33,7 +33,7 @@ class SignInTickets {
                 .filter(ticket -> tokens.isValid(purpose(ticket.accountId()), ticket.token()));
     }
 
-    /** Uses a ticket in the current transaction. Returns true once; later it returns false. */
+    /** Marks a ticket as used, in the current transaction. Returns false if it already was. */
     @Transactional(TxType.MANDATORY)
     boolean use(SignInTicket ticket) {
         return tokens.use(ticket.token());

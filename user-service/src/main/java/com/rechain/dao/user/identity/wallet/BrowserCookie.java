@@ -24,8 +24,8 @@ class BrowserCookie {
     }
 
     /**
-     * The browser's random id, or a new one. It is kept, so that a second tab does not end a
-     * message that waits for its signers.
+     * The browser's random id, or a new one. An existing id is reused, so that a second tab does
+     * not invalidate a message that is waiting for signatures.
      */
     String idOf(HttpHeaders headers) {
         String id = cookie.read(headers);

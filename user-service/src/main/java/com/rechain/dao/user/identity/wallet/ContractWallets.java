@@ -34,7 +34,7 @@ class ContractWallets {
     /** The contract's answer at a block. An address without code accepts nothing. */
     record Checked(boolean valid, long blockNumber) implements Outcome {}
 
-    /** No node has answered, which says nothing about the signature. */
+    /** No node has answered, so the signature's validity is unknown. */
     record Unchecked(Problem problem) implements Outcome {}
 
     /** Asks at the newest block, so that an owner who was just removed is refused. */

@@ -17,7 +17,7 @@ import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
 import org.eclipse.microprofile.openapi.annotations.Operation;
 
-/** Checks the signatures of contracts for voting-service, which calls no node. */
+/** Verifies the signatures of contract wallets for voting-service, which calls no node. */
 @Path("/internal/v1/wallet-signatures")
 @InternalOnly
 @Produces(MediaType.APPLICATION_JSON)
@@ -29,7 +29,7 @@ public class InternalSignatureResource {
         this.contracts = contracts;
     }
 
-    /** A signature that the key of the address has not made. */
+    /** A signature that the wallet's own key did not make, so its contract must verify it. */
     public record SignatureRequest(
             @NotNull Long chainId,
             @NotNull String address,

@@ -15,9 +15,9 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Writes EIP-4361 messages, and recognizes them when they come back signed. The nonce is a one-time
- * token for the rest of the text and one browser, so nothing is stored before a sign-in, and no
- * byte can be changed.
+ * Builds EIP-4361 messages, and validates them when they come back signed. The nonce is a one-time
+ * token that is bound to the rest of the text and to one browser, so nothing is stored before a
+ * sign-in, and any change to the text is detected.
  */
 @ApplicationScoped
 class SignInMessages {
@@ -63,7 +63,7 @@ class SignInMessages {
     String write(long chainId, Address address, String browser) {
         Instant now = clock.instant().truncatedTo(ChronoUnit.SECONDS);
         Instant end = now.plus(VALID_FOR);
-        // The scheme defaults to https, and parsers from before 2024 know no scheme.
+        // Omit https: it is the default, and parsers from before 2024 accept no scheme.
         String domain = origin.replaceFirst("^https://", "");
         UnaryOperator<String> text =
                 nonce ->
@@ -94,7 +94,7 @@ class SignInMessages {
                 : Optional.empty();
     }
 
-    /** Uses the message in the current transaction. Returns true once. */
+    /** Marks the message as used, in the current transaction; false if it already was. */
     boolean use(Challenge challenge) {
         return tokens.use(HexFormat.of().parseHex(challenge.nonce()));
     }

@@ -12,7 +12,7 @@ import java.util.List;
 final class SignatureField {
     private SignatureField() {}
 
-    /** Its bytes; throws {@code malformed-request} with the fault. */
+    /** Parses the signature's bytes; throws {@code malformed-request} if it is invalid. */
     static byte[] require(String text) {
         Parsed<byte[]> parsed = Signatures.parse(text);
         if (parsed instanceof Parsed.Refused<byte[]>(List<Fault> faults)) {

@@ -27,7 +27,7 @@ import java.util.Optional;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 
-/** Signs wallets in. A key needs no node; a contract is asked on its chain. */
+/** Signs wallets in. Key signatures are verified locally, contract signatures on their chain. */
 @ApplicationScoped
 class WalletSignIns {
     private final SignInMessages messages;
@@ -83,7 +83,7 @@ class WalletSignIns {
             byte[] signature,
             @Nullable String locale,
             Client client) {
-        // The key comes first, because its address may have code too (EIP-7702).
+        // Try key recovery first, because a key's address may have code too (EIP-7702).
         boolean isContract = !KeyRecovery.isSignedBy(challenge.address(), hash, signature);
         Optional<Problem> refusal =
                 isContract ? askContract(challenge, hash, signature, client) : Optional.empty();
@@ -97,7 +97,7 @@ class WalletSignIns {
             if (UniqueKey.violatedBy(e).isEmpty()) {
                 throw e;
             }
-            // Another request has just created the account, or taken its handle.
+            // Retry: another request has just created the account, or taken its handle.
             return QuarkusTransaction.requiringNew().call(open);
         }
     }

@@ -5,11 +5,10 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Which accounts are wanted. All conditions must hold; null ones are ignored.
- *
- * @param handle the whole handle, in any case
- * @param email the whole address, in any spelling
- * @param wallet the address of a wallet on any chain, in any case
+ * A filter for accounts. All conditions must hold; null ones are ignored.
+ * @param handle the whole handle, case-insensitive
+ * @param email the whole email address, in any spelling
+ * @param wallet a wallet address on any chain, case-insensitive
  */
 record AccountFilter(
         @Nullable UUID id,

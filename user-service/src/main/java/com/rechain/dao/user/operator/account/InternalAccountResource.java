@@ -17,10 +17,7 @@ import jakarta.ws.rs.core.Response;
 import java.util.UUID;
 import org.eclipse.microprofile.openapi.annotations.Operation;
 
-/**
- * Lets programs inside the platform suspend accounts, those of operators too. The gateway does not
- * route it.
- */
+/** Lets internal callers suspend any account, even an operator's. The gateway does not route it. */
 @Path("/internal/v1/users")
 @InternalOnly
 @Produces(MediaType.APPLICATION_JSON)

@@ -40,7 +40,7 @@ class PlatformAccountReads {
         this.reads = reads;
     }
 
-    /** The account as the last commit has left it. */
+    /** Reads the account's latest committed state. */
     Optional<PlatformAccountView> find(UUID id) {
         return reads.read(
                         ReplicaReads.NEWEST,
@@ -64,7 +64,7 @@ class PlatformAccountReads {
             select.where("a.id = ?", filter.id());
         }
         if (filter.handle() != null) {
-            // A text that is no handle is the handle of no account.
+            // An invalid handle becomes "", which matches no account.
             select.where(
                     "a.handle = ?", Handle.parse(filter.handle()).map(Handle::text).orElse(""));
         }
@@ -78,7 +78,7 @@ class PlatformAccountReads {
         if (filter.status() != null) {
             select.where("a.status = ?", filter.status());
         }
-        // The ids of wallets are hashes, and tell nothing about age.
+        // Sort by creation time, because wallet ids are hashes and not time-ordered.
         select.add(" ORDER BY a.created_at DESC, a.id DESC LIMIT ?", limit + 1);
         List<PlatformAccountView> rows =
                 reads.read(c -> select.list(c, PlatformAccountReads::view));

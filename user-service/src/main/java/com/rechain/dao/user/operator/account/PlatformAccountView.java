@@ -9,7 +9,7 @@ import java.util.UUID;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.jspecify.annotations.Nullable;
 
-/** An account as operators see it. It has neither the address nor the spaces of the person. */
+/** An account as operators see it. It omits the user's email address and list of spaces. */
 @Schema(name = "PlatformAccount")
 public record PlatformAccountView(
         UUID id,

@@ -10,7 +10,7 @@ sealed interface SuspensionOutcome {
     /** The account is active. This is also the result of restoring it again. */
     record Restored() implements SuspensionOutcome {}
 
-    /** An operator keeps the account until the role has ended. */
+    /** Refused: an operator must be dismissed before being suspended. */
     record IsOperator() implements SuspensionOutcome {}
 
     /** There is no such account, or it was closed. */

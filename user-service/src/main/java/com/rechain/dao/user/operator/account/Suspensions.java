@@ -49,9 +49,9 @@ public class Suspensions {
     }
 
     /**
-     * Suspends an account. Its holder is signed out everywhere and cannot sign in.
-     *
-     * @param operatorId who does it. If it is null, the account of an operator can be suspended too
+     * Suspends an account. The user is signed out everywhere and cannot sign in.
+     * @param operatorId the acting operator; null for an internal request, which may also suspend
+     * operators
      */
     @Transactional
     SuspensionOutcome suspend(@Nullable UUID operatorId, UUID accountId, String reason) {
@@ -89,7 +89,7 @@ public class Suspensions {
                 .isPresent();
     }
 
-    /** An address that is not confirmed may belong to another person, who gets no mail about it. */
+    /** Mails the user only at a confirmed address: any other may belong to another person. */
     private void tell(AccountView account, MailNotice notice, Map<String, String> more) {
         account.noticeAddress()
                 .ifPresent(address -> {

@@ -1,6 +1,6 @@
 /**
  * Accounts as operators see them. {@link com.rechain.dao.user.operator.account.Suspensions}
- * suspends and restores them, and keeps the reason for the person who cannot sign in.
+ * suspends and restores them, and stores the reason, which the user sees when signing in.
  */
 @NullMarked
 package com.rechain.dao.user.operator.account;

@@ -75,7 +75,7 @@ class LimitsService {
         return new LimitsOutcome.Set(find(spaceId).orElseThrow());
     }
 
-    /** The new value of each limit that is another one than before. */
+    /** Describes each changed limit as "old -> new", for the audit log. */
     private static Map<String, String> changes(LimitsView before, LimitsRequest wanted) {
         Map<String, String> changes = new TreeMap<>();
         add(changes, "members", before.members(), wanted.members());

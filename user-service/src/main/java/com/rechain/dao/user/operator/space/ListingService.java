@@ -19,7 +19,7 @@ import java.util.Map;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
-/** Places spaces on the start page, and marks the official space of a token. */
+/** Sets the placement of spaces on the start page, and marks an ERC-20 token's official space. */
 @ApplicationScoped
 class ListingService {
     private static final String OF_TOKEN =
@@ -48,7 +48,10 @@ class ListingService {
         this.log = log;
     }
 
-    /** The official mark and the placement as organisation move here from any other space. */
+    /**
+     * Updates the listing. Only one space can be a token's official space, and only one the
+     * organisation, so the previous one loses that status.
+     */
     @Transactional
     void set(UUID operatorId, PlatformSpaceView space, ListingRequest request) {
         if (request.official()) {
@@ -60,7 +63,7 @@ class ListingService {
             primary.call(Sql.of(OTHER_ORGANISATIONS).with(space.id())::ids)
                     .forEach(id -> place(operatorId, id, Placement.BY_SIZE));
         }
-        // Counting creates the row of a new space.
+        // Counting the members creates the listing row if the space is new.
         sizes.count(space.id());
         place(operatorId, space.id(), request.placement());
         invalidations.afterCommit(List.of(PublicSpaceCache.LIST));

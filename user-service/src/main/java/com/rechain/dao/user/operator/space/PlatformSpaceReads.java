@@ -17,7 +17,7 @@ import java.util.Optional;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
-/** Reads spaces as operators see them, private ones too. */
+/** Reads spaces as operators see them, including private ones. */
 @ApplicationScoped
 class PlatformSpaceReads {
     private static final String SELECT =
@@ -35,7 +35,7 @@ class PlatformSpaceReads {
         this.reads = reads;
     }
 
-    /** The space as the last commit has left it. */
+    /** Reads the space's latest committed state. */
     Optional<PlatformSpaceView> find(UUID id) {
         return reads.read(
                         ReplicaReads.NEWEST,

@@ -9,7 +9,7 @@ import java.util.UUID;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.jspecify.annotations.Nullable;
 
-/** A space as operators see it. It has nothing of what happens in the space. */
+/** A space as operators see it. It omits the space's content and activity. */
 @Schema(name = "PlatformSpace")
 public record PlatformSpaceView(
         UUID id,

@@ -10,8 +10,8 @@ import jakarta.transaction.Transactional;
 import java.util.UUID;
 
 /**
- * Closes spaces and opens them again. It holds the lock of the space's roster, so that people join
- * either before the space is closed or not at all.
+ * Closes and reopens spaces. It locks the space's roster, so that no member joins while the space
+ * is being closed.
  */
 @ApplicationScoped
 class SpaceClosing {

@@ -5,8 +5,7 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Which entries of the audit log are wanted. All conditions must hold; null ones are ignored.
- *
+ * A filter for the audit log. All conditions must hold; null ones are ignored.
  * @param from the earliest time, inclusive
  * @param until the latest time, exclusive
  */

@@ -12,6 +12,6 @@ public enum AuditKind {
     LIMITS_CHANGED,
     /** An operator has changed the placement of a space, or its official mark. */
     LISTING_CHANGED,
-    /** A member of a space has got another role. */
+    /** The role of a space's member has changed. */
     ROLE_CHANGED
 }

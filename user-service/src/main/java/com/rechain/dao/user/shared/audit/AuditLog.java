@@ -57,9 +57,8 @@ public class AuditLog {
     }
 
     /**
-     * Adds an entry to the current transaction.
-     *
-     * @param actorId null if no person did it, but an internal request
+     * Adds an entry in the current transaction.
+     * @param actorId null for an internal request
      */
     @Transactional(TxType.MANDATORY)
     public void add(
@@ -68,9 +67,8 @@ public class AuditLog {
     }
 
     /**
-     * Adds an entry to the current transaction.
-     *
-     * @param actorId null if no person did it, but an internal request
+     * Adds an entry in the current transaction.
+     * @param actorId null for an internal request
      * @param details what was changed, in a few short words; nothing secret
      */
     @Transactional(TxType.MANDATORY)

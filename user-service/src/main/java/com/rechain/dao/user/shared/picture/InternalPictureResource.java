@@ -12,7 +12,7 @@ import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.core.MediaType;
 import org.eclipse.microprofile.openapi.annotations.Operation;
 
-/** Tells media-service which files people and spaces use as pictures. */
+/** Reports to media-service which files people and spaces use as pictures. */
 @Path("/internal/file-references")
 @InternalOnly
 @Produces(MediaType.APPLICATION_JSON)

@@ -15,12 +15,12 @@ import org.jspecify.annotations.Nullable;
  */
 @JsonDeserialize(using = PictureChange.Reader.class)
 public record PictureChange(@Nullable String key) {
-    /** The picture after {@code change}, which is null if the field was left out. */
+    /** The picture key after {@code change}. A null change keeps {@code present}. */
     public static @Nullable String apply(@Nullable PictureChange change, @Nullable String present) {
         return change == null ? present : change.key();
     }
 
-    /** Tells null from a field that was left out. */
+    /** Distinguishes an explicit null from an absent field. */
     static final class Reader extends JsonDeserializer<PictureChange> {
         @Override
         public PictureChange deserialize(JsonParser parser, DeserializationContext context)

@@ -18,10 +18,10 @@ import org.jspecify.annotations.Nullable;
 @Retention(RUNTIME)
 @Constraint(validatedBy = PictureKey.Check.class)
 public @interface PictureKey {
-    /** What such keys look like, for the API's description. */
+    /** The pattern of picture keys, for the OpenAPI document. */
     String FORM = "^[a-z2-7]{32}-[1-9][0-9]{0,4}x[1-9][0-9]{0,4}-[0-9a-f]{6}$";
 
-    /** A key for the API's description. */
+    /** An example key for the OpenAPI document. */
     String EXAMPLE = "mfrggzdfmztwq2lknnwg23tpobyxe43u-1600x1200-a3b18c";
 
     String message() default "must be the key of an uploaded picture";

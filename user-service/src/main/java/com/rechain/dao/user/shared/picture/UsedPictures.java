@@ -13,7 +13,7 @@ import java.util.Set;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
-/** Keeps which pictures accounts and spaces use, so that media-service does not delete them. */
+/** Records which pictures accounts and spaces use, so that media-service does not delete them. */
 @ApplicationScoped
 public class UsedPictures {
     private static final String FORGET = "DELETE FROM file_reference WHERE subject_id = ?";
@@ -27,10 +27,9 @@ public class UsedPictures {
     }
 
     /**
-     * Stores that an account or a space uses these pictures, and no others, in the transaction that
-     * changes its fields.
-     *
-     * @param keys null for a picture that it does not have
+     * Replaces the set of pictures that an account or a space uses, in the transaction that changes
+     * its fields.
+     * @param keys the picture keys; null entries are ignored
      */
     @Transactional(TxType.MANDATORY)
     public void set(UUID subjectId, @Nullable String... keys) {
@@ -49,7 +48,7 @@ public class UsedPictures {
         });
     }
 
-    /** Those of the requested pictures that are in use. */
+    /** Filters the requested pictures to the ones in use. */
     FileUseView among(FileUseRequest request) {
         return primary.call(connection -> FileUseView.of(connection, request));
     }

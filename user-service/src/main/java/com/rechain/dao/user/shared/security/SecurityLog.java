@@ -7,9 +7,9 @@ import java.util.UUID;
 import org.jboss.logging.Logger;
 
 /**
- * Logs what happens to accounts, one line for each event, under the category {@code
- * com.rechain.dao.user.security.SecurityLog}. No line has a secret, the address of a person or text
- * that a caller chose, so callers cannot forge lines.
+ * Logs account security events, one line each, under the category {@code
+ * com.rechain.dao.user.security.SecurityLog}. No line contains a secret, an email address or
+ * caller-supplied text, so callers cannot forge lines.
  */
 @ApplicationScoped
 public class SecurityLog {
@@ -111,7 +111,7 @@ public class SecurityLog {
         LOG.warnf("event=signing-keys-rotated kid=%s compromised=%s", kid, compromised);
     }
 
-    /** Always the same for one address. The address can only be found by trying addresses. */
+    /** A stable hash of the email address, which can only be reversed by guessing. */
     private static String pseudonym(EmailAddress who) {
         return Sha256.hex(who.key()).substring(0, 16);
     }

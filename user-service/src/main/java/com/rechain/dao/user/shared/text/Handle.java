@@ -4,9 +4,7 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 
 /**
- * The short unique name of a person. It is case-folded, so that two people cannot have the same
- * name in different letters.
- *
+ * A user's short unique name. It is case-folded, so that two handles cannot differ only in case.
  * @param text 3 to 32 of the characters {@code a-z 0-9 _ -}
  */
 public record Handle(String text) {

@@ -11,17 +11,16 @@ public final class HandleProposal {
     private static final Transliterator LATIN =
             Transliterator.getInstance("Any-Latin; Latin-ASCII");
     private static final String OTHERWISE = "member";
-    // Leaves room for a number.
+    // Leaves room for a numeric suffix.
     private static final int LONGEST = 24;
     private static final int NUMBERED = 9;
 
     private HandleProposal() {}
 
     /**
-     * Handles in the order of preference: made of the first of {@code names} that gives one, then
-     * the same with numbers.
-     *
-     * @param number makes the last of them unlikely to be taken
+     * Candidate handles in order of preference: the first usable entry of {@code names}, then the
+     * same with numeric suffixes.
+     * @param number the suffix of the last candidate, which makes it unlikely to be taken
      */
     public static List<Handle> of(Stream<@Nullable String> names, int number) {
         String name =
@@ -38,7 +37,7 @@ public final class HandleProposal {
                 .toList();
     }
 
-    /** The part of {@code text} before an @, with the characters that a handle can have. */
+    /** Converts the part of {@code text} before an @ to the characters of a handle. */
     private static String written(String text) {
         String latin = LATIN.transliterate(text.split("@", 2)[0]);
         String plain = CaseFolding.fold(latin).replaceAll("[^a-z0-9_]+", "-");

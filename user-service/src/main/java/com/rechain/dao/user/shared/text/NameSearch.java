@@ -11,9 +11,8 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A part of a name that a list is searched for. Case and accents do not matter.
- *
- * @param part not empty
+ * A substring search in names, which ignores case and accents.
+ * @param part the search text; not empty
  */
 public record NameSearch(String part) {
     private static final int MAX_LENGTH = 100;
@@ -25,8 +24,7 @@ public record NameSearch(String part) {
     private static final Pattern WILDCARD = Pattern.compile("[!%_]");
 
     /**
-     * The search in the parameter {@code q}; null if it asks for every name.
-     *
+     * Parses the query parameter {@code q}; null if it is absent or blank.
      * @throws ProblemException {@code malformed-request} if it is too long
      */
     public static @Nullable NameSearch of(@Nullable String q) {
@@ -41,7 +39,7 @@ public record NameSearch(String part) {
         return part.isEmpty() ? null : new NameSearch(part);
     }
 
-    /** The condition that one of {@code columns} has the part, to be added to a statement. */
+    /** An SQL {@code AND} clause: one of {@code columns} must contain the search text. */
     public Sql condition(String... columns) {
         String either =
                 Arrays.stream(columns)

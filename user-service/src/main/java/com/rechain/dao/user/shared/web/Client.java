@@ -5,8 +5,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The client that sent a request.
- *
- * @param address the network address that the gateway saw; without a gateway that of the peer
+ * @param address the IP address that the gateway saw, or the peer's if there is no gateway
  * @param userAgent the shortened {@code User-Agent} header; empty if there is none
  */
 public record Client(String address, String userAgent) {
@@ -22,7 +21,7 @@ public record Client(String address, String userAgent) {
                 printable(request.getHeader("User-Agent"), MAX_USER_AGENT));
     }
 
-    /** Whether {@code other} seems to be the same program at the same address. */
+    /** Whether {@code other} has the same IP address and user agent. */
     public boolean looksLike(Client other) {
         return equals(other);
     }

@@ -5,7 +5,7 @@ import com.rechain.dao.platform.problem.ProblemException;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
-/** Reads query parameters that have one of several values. */
+/** Parses query parameters as enum values. */
 public final class EnumParameters {
     private EnumParameters() {}
 

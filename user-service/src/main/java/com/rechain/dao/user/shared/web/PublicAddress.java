@@ -6,7 +6,7 @@ import java.util.Locale;
 import java.util.Objects;
 import org.eclipse.microprofile.config.inject.ConfigProperty;
 
-/** Where people reach the platform: the setting {@code dao.public-url}. */
+/** The platform's public URL, from the setting {@code dao.public-url}. */
 @Singleton
 public class PublicAddress {
     private final URI url;
@@ -25,7 +25,7 @@ public class PublicAddress {
         return Objects.requireNonNullElse(url.getHost(), "").toLowerCase(Locale.ROOT);
     }
 
-    /** The origin of pages at this address, such as {@code https://dao.example.org}. */
+    /** The origin of the URL, such as {@code https://dao.example.org}. */
     public String origin() {
         String port = url.getPort() < 0 ? "" : ":" + url.getPort();
         return scheme() + "://" + host() + port;

@@ -8,13 +8,13 @@ import java.time.Duration;
 
 /** A cookie that scripts cannot read and that browsers do not send from other sites. */
 public record StrictCookie(String name, String path, boolean secure) {
-    /** With HTTPS, the name gets the prefix that makes browsers bind the cookie to this host. */
+    /** With HTTPS, adds the {@code __Host-} prefix, which binds the cookie to this host. */
     public static StrictCookie hostOnly(String name, String pathWithoutHttps, boolean secure) {
         return new StrictCookie(
                 secure ? "__Host-" + name : name, secure ? "/" : pathWithoutHttps, secure);
     }
 
-    /** The value in a request; an empty text if the request has no such cookie. */
+    /** The cookie's value in a request; an empty string if it is absent. */
     public String read(HttpHeaders headers) {
         Cookie cookie = headers.getCookies().get(name);
         return cookie == null ? "" : cookie.getValue();

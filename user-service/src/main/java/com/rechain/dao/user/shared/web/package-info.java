@@ -1,6 +1,6 @@
 /**
- * Shared by the HTTP resources: the client of a request, its origin and its times, entity tags,
- * common problems, and the OpenAPI document.
+ * Shared by the HTTP resources: client and origin checks, parameter parsing, cookies, common
+ * problems, and the OpenAPI document.
  */
 @NullMarked
 package com.rechain.dao.user.shared.web;

@@ -8,7 +8,7 @@ import java.util.UUID;
  * runs in the transaction that closes the account.
  */
 public interface AccountClosingStep {
-    /** The reasons why the account cannot be closed yet, for people; empty if it can be closed. */
+    /** Readable reasons why the account cannot be closed yet; empty if it can be closed. */
     default List<String> obstacles(UUID accountId) {
         return List.of();
     }

@@ -5,6 +5,6 @@ import java.util.UUID;
 /** Moves a sign-in method from an unused account to that of a member without an email address. */
 public interface AccountMergeStep {
 
-    /** Runs in the transaction that then closes {@code from}. */
+    /** Moves the data. Runs in the transaction that then closes {@code from}. */
     void pass(UUID from, UUID to);
 }

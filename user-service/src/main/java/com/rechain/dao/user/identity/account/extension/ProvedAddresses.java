@@ -6,12 +6,11 @@ import java.util.UUID;
 public interface ProvedAddresses {
 
     /**
-     * Call it when the holder has just proved the address, and after that has been committed: it
-     * locks rosters, which come before accounts. An address that was confirmed before it was
-     * invited gives nothing.
-     *
-     * @return the id under which the person goes on. It is another one if the account was merged
-     *     into that of a member
+     * Call this after the email confirmation has committed, because it locks rosters, which must be
+     * locked before accounts. An address that was confirmed before it was invited gets no
+     * membership.
+     * @return the user's account id from now on. It changes if the account was merged into a
+     * member's
      */
     UUID takeOverMemberships(UUID accountId);
 }

@@ -23,8 +23,8 @@ public class AccountReads {
     }
 
     /**
-     * The account as its holder sees it; empty if it was closed. The holder of a token has an
-     * account, so one that the replica does not have yet is read from the primary.
+     * The account as its owner sees it; empty if it was closed. A caller with an access token has
+     * an account, so a miss on the replica falls back to the primary.
      */
     public Optional<AccountView> own(UUID id) {
         SqlFunction<Connection, Optional<AccountView>> find =
@@ -34,7 +34,7 @@ public class AccountReads {
                 .filter(account -> account.status() != AccountStatus.DELETED);
     }
 
-    /** What everyone may see of an account. The name and handle of a closed one were replaced. */
+    /** The public profile. A closed account has a placeholder name and handle. */
     public Optional<PublicAccountView> visible(UUID id) {
         return reads.read(c -> Sql.of(BY_ID).with(id).first(c, AccountReads::publicView));
     }

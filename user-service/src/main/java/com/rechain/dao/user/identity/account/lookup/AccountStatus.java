@@ -5,6 +5,6 @@ public enum AccountStatus {
     ACTIVE,
     /** Keeps its data, but its holder cannot sign in. */
     SUSPENDED,
-    /** Closed by its holder. What identified the person was removed. */
+    /** Closed by its owner. The personal data has been removed. */
     DELETED
 }

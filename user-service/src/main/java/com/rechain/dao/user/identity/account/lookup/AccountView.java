@@ -39,12 +39,12 @@ public record AccountView(
                 @Nullable String statement,
         @JsonIgnore long version) {
 
-    /** The confirmed address to which notices go. Never send a link there that gives access. */
+    /** The confirmed email address for notifications. Never send a link there that gives access. */
     public Optional<String> noticeAddress() {
         return Optional.ofNullable(emailVerifiedAt == null ? notificationEmail : email);
     }
 
-    /** The confirmed address in the form that all of its spellings have. */
+    /** The confirmed email address, normalized so that all its spellings are equal. */
     public Optional<String> confirmedMailbox() {
         return emailVerifiedAt == null
                 ? Optional.empty()

@@ -8,7 +8,7 @@ import java.util.UUID;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.jspecify.annotations.Nullable;
 
-/** What everyone may see of an account. */
+/** The public profile of an account. */
 @Schema(name = "PublicAccount")
 public record PublicAccountView(
         UUID id,

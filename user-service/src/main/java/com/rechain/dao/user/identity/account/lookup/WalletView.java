@@ -20,9 +20,7 @@ public record WalletView(
         return id.version() == ID_VERSION;
     }
 
-    /**
-     * The name in a row of {@code account}, after the short address of its wallet if it has one.
-     */
+    /** The name in an {@code account} row, prefixed with the short wallet address, if any. */
     public static @Nullable String label(ResultSet row, String nameColumn) throws SQLException {
         String name = row.getString(nameColumn);
         return name == null ? null : WalletNames.label(name, row.getString("wallet_address"));

@@ -1,5 +1,5 @@
 /**
- * Accounts as they are shown: to their holder, and to everyone else. {@link
+ * The private and public views of accounts. {@link
  * com.rechain.dao.user.identity.account.lookup.AccountReads} reads them from the replica.
  */
 @NullMarked

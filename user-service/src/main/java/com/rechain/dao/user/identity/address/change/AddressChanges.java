@@ -23,7 +23,7 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.Set;
 
-/** Mails a link to the address that a person wants to have. The old one stays until it is used. */
+/** Mails a confirmation link to a user's new email address. The old one stays until then. */
 @ApplicationScoped
 public class AddressChanges {
     private static final Duration VALID_FOR = Duration.ofDays(1);
@@ -44,7 +44,7 @@ public class AddressChanges {
         this.throttle = throttle;
     }
 
-    /** Asks {@code wanted} to confirm that it is to be the address of the caller's account. */
+    /** Checks the caller's password, then mails a confirmation link to {@code wanted}. */
     public ChangeOutcome request(
             Caller caller, EmailAddress wanted, String password, Client client) {
         Optional<AccountView> account = accounts.findActive(caller.userId());

@@ -27,7 +27,7 @@ import org.eclipse.microprofile.openapi.annotations.Operation;
 import org.eclipse.microprofile.openapi.annotations.responses.APIResponse;
 import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 
-/** Changes the address of the caller's account over HTTP. */
+/** Changes the caller's email address over HTTP. */
 @Path("/api/v1/users/me/email")
 @Tag(name = "users")
 @Authenticated

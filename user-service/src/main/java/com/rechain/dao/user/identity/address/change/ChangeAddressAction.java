@@ -24,7 +24,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.UUID;
 
-/** Gives an account its new address, and tells both addresses. */
+/** Gives an account its new email address, and notifies the old and the new address. */
 @ApplicationScoped
 public class ChangeAddressAction implements LinkAction {
     private static final Duration UNDO_WITHIN = Duration.ofDays(7);
@@ -97,7 +97,7 @@ public class ChangeAddressAction implements LinkAction {
                     UNDO_WITHIN,
                     about);
         } else if (AddressOwnership.isMailbox(before.email())) {
-            // Without a link: the reader of this mailbox may not be the account's holder.
+            // No undo link: the unconfirmed old address may belong to another person.
             mails.request(MailNotice.ADDRESS_CHANGED, before.email(), before.id(), about);
         }
     }

@@ -6,13 +6,13 @@ import jakarta.validation.constraints.NotNull;
 import jakarta.validation.constraints.Size;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
 
-/** The body of a request to change the address of an account. */
+/** The body of a request to change the email address of an account. */
 public record ChangeAddressRequest(
         @Schema(required = true, examples = "babbage@example.org", maxLength = 254)
                 @NotNull
                 @EmailForm
                 String email,
-        // Not the password of the demo data: trying the example must not change its address.
+        // Not the demo password, so that trying the example cannot change demo data.
         @Schema(required = true, examples = ExampleAccounts.NEW_PASSWORD)
                 @NotNull
                 @Size(min = 1, max = 256)

@@ -2,9 +2,9 @@ package com.rechain.dao.user.identity.address.change;
 
 import java.time.Duration;
 
-/** The result of asking for another address. */
+/** The result of requesting a new email address. */
 public sealed interface ChangeOutcome {
-    /** The address has got a link, whether it belongs to another account or not. */
+    /** A link was mailed, whether or not the address belongs to another account. */
     record Requested() implements ChangeOutcome {}
 
     record WrongPassword() implements ChangeOutcome {}

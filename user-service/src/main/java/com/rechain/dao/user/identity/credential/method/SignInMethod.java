@@ -6,8 +6,8 @@ import java.util.UUID;
 /** A way to sign in, such as by a password. An account must keep at least one that works. */
 public interface SignInMethod {
     /**
-     * The ids of what the holder of an account can sign in with in this way, read from the primary.
-     * What does not work with the present settings is not among them.
+     * The ids of the account's credentials of this kind, read from the primary. Omits credentials
+     * that the current configuration makes unusable.
      */
     List<UUID> usable(UUID accountId);
 }

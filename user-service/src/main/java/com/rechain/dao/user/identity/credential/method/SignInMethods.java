@@ -8,7 +8,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.UUID;
 
-/** Knows all ways to sign in, so that no account loses its last one. */
+/** Checks all sign-in methods, so that no account loses its last one. */
 @ApplicationScoped
 public class SignInMethods {
     private final List<SignInMethod> methods;
@@ -18,10 +18,8 @@ public class SignInMethods {
     }
 
     /**
-     * Whether the holder of an account can still sign in when {@code removed} is gone. Call it in
-     * the transaction that removes these things, after it has locked the account: two removals that
-     * see each other's things would leave none.
-     *
+     * Whether the user can still sign in without {@code removed}. Call it in the transaction that
+     * removes them, after locking the account; otherwise two concurrent removals could leave none.
      * @param removed ids of passwords, passkeys or identities
      */
     @Transactional(TxType.MANDATORY)

@@ -1,8 +1,8 @@
 /**
- * The ways to sign in. Features that store passwords, passkeys or identities at a provider
- * implement {@link com.rechain.dao.user.identity.credential.method.SignInMethod}. Before one of
- * these things is removed, {@link com.rechain.dao.user.identity.credential.method.SignInMethods}
- * tells whether the holder of the account could still sign in.
+ * Sign-in methods. Features that store passwords, passkeys or provider identities implement {@link
+ * com.rechain.dao.user.identity.credential.method.SignInMethod}. Before a credential is removed,
+ * {@link com.rechain.dao.user.identity.credential.method.SignInMethods} checks that the user can
+ * still sign in.
  */
 @NullMarked
 package com.rechain.dao.user.identity.credential.method;

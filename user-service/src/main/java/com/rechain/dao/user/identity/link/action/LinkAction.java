@@ -7,29 +7,30 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Does what a link was mailed for, when its button is pressed. Each kind of link has one
- * implementation, a CDI bean. The web app has a page for each kind.
+ * The action that runs when the user presses the button on a mail link's page. Each kind of link
+ * has one implementation, a CDI bean, and one page in the web app.
  */
 public interface LinkAction {
-    /** The kind of links that it is for. */
+    /** The kind of link that this action handles. */
     LinkKind kind();
 
-    /** What the person has to fill in first. */
+    /** The form fields that the user must fill in first. */
     default List<LinkField> fields(MailLink link) {
         return List.of();
     }
 
     /**
-     * The words for the placeholders in the texts of the page, such as {@code handle}, and its
-     * {@code locale} if that is known.
+     * The values for the page's text placeholders, such as {@code handle}, and the page's {@code
+     * locale} if it is known.
      */
     default Map<String, String> words(MailLink link) {
         return Map.of();
     }
 
     /**
-     * Does it. An implementation must call {@link com.rechain.dao.user.identity.link.MailLinks#use}
-     * in the transaction of its change, and change nothing if that returns false.
+     * Performs the action. An implementation must call {@link
+     * com.rechain.dao.user.identity.link.MailLinks#use} in the transaction of its change, and
+     * change nothing if that returns false.
      */
     LinkOutcome perform(MailLink link, LinkAnswers answers, Client client);
 }

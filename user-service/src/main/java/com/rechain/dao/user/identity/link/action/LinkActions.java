@@ -12,7 +12,7 @@ import jakarta.enterprise.context.ApplicationScoped;
 import java.util.List;
 import java.util.Optional;
 
-/** Finds the open link with a token, together with its action. */
+/** Looks up an open mail link and its action by the link's token. */
 @ApplicationScoped
 public class LinkActions {
     private final MailLinks links;
@@ -32,14 +32,14 @@ public class LinkActions {
                 .flatMap(link -> action(link.kind()).map(action -> new OpenLink(link, action)));
     }
 
-    /** Why the link with this token cannot be used. */
+    /** Builds the problem that explains why the link with this token cannot be used. */
     public Problem closed(String token) {
         LinkState state = links.state(token).orElse(null);
         LinkKind kind = links.kind(token).orElse(null);
         if (state == null || kind == null) {
             return PlatformProblem.NOT_FOUND.with("There is no such link.");
         }
-        // A link may be open and still lead nowhere, as when its account was closed.
+        // An open link can be unusable, for example after its account was closed.
         LinkState shown = state == LinkState.OPEN ? LinkState.REVOKED : state;
         String next =
                 state == LinkState.USED

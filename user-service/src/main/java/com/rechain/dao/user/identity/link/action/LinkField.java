@@ -1,6 +1,6 @@
 package com.rechain.dao.user.identity.link.action;
 
-/** What a person may have to fill in on the page of a link. */
+/** A form field that a link's page can ask for. */
 public enum LinkField {
     /** A new password. */
     PASSWORD("password"),

@@ -21,14 +21,13 @@ public interface SignInAction extends LinkAction {
         record Spent<T>() implements Proof<T> {}
     }
 
-    /** What the person has to fill in to be signed in; empty if this link signs no one in. */
+    /** The form fields needed to sign in; empty if this link cannot be used to sign in. */
     Optional<List<LinkField>> signInFields(MailLink link);
 
     /**
-     * Does what the link is for, as {@link #perform} does, and signs its reader in.
-     *
-     * @param signIn gets the reader's account in the transaction that uses the link. If it throws,
-     *     the link can still be used
+     * Performs the action, as {@link #perform} does, and signs the recipient in.
+     * @param signIn called with the recipient's account id, in the transaction that uses the link.
+     * If it throws, the link can still be used
      */
     <T> Proof<T> prove(MailLink link, LinkAnswers answers, Function<UUID, T> signIn);
 }

@@ -1,5 +1,5 @@
 /**
- * What the button of a link does. A feature with links of its own implements {@link
+ * The actions behind mail links. A feature with its own links implements {@link
  * com.rechain.dao.user.identity.link.action.LinkAction} for its {@link
  * com.rechain.dao.user.identity.link.LinkKind}.
  */

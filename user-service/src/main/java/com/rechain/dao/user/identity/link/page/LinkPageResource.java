@@ -18,8 +18,9 @@ import org.eclipse.microprofile.openapi.annotations.Operation;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The addresses of the links in mails. Browsers are led to the page of the web app, with the token
- * behind the #, which they keep to themselves. Programs get what {@link LinkResource} answers.
+ * Serves the URLs in mails. Browsers are redirected to the web app with the token in the URL
+ * fragment, which they never send to a server. API clients get the response of {@link
+ * LinkResource}.
  */
 @Path("/links/{token}")
 @RunOnVirtualThread
@@ -40,7 +41,7 @@ public class LinkPageResource {
                 : AppPages.asJson(api.show(token));
     }
 
-    /** Takes the form that released versions showed here. */
+    /** Accepts the HTML form that earlier releases served at this URL. */
     @POST
     @Consumes(MediaType.APPLICATION_FORM_URLENCODED)
     @Operation(hidden = true)

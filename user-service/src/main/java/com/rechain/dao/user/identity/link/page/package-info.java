@@ -1,6 +1,6 @@
 /**
- * Links over HTTP: as JSON for the web app, and the addresses in mails, which lead there. Opening a
- * link changes nothing, because mail programs open links by themselves.
+ * Mail links over HTTP: the JSON API for the web app, and the URLs in mails, which redirect to the
+ * app. Opening a link changes nothing, because mail clients open links automatically.
  */
 @NullMarked
 package com.rechain.dao.user.identity.link.page;

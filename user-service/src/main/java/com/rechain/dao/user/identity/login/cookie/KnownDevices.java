@@ -25,9 +25,9 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Tells people by mail when their account is used on a device for the first time. A device keeps a
- * cookie with a mark for each of its accounts. Marks are computed from the account with a key, so
- * nothing is stored here, and others cannot make one.
+ * Notifies users by mail when their account signs in from a new device. The device keeps a cookie
+ * with one mark per account. A mark is an HMAC of the account id, so it needs no storage and cannot
+ * be forged.
  */
 @Singleton
 public class KnownDevices {
@@ -35,11 +35,11 @@ public class KnownDevices {
     private static final String PATH = "/api/v1/auth/login";
     private static final String PURPOSE = "known devices ";
     private static final int MARK_LENGTH = 16;
-    // A device that more people share forgets the one who has not signed in for longest.
+    // Above this many accounts on a device, the least recently used mark is dropped.
     private static final int MAX_MARKS = 8;
     // Browsers keep no cookie for longer than 400 days.
     private static final Duration KEPT = Duration.ofDays(400);
-    // The holder of a new account knows that it has just been used for the first time.
+    // Accounts younger than this get no new-device mail.
     private static final Duration NEW_ACCOUNT = Duration.ofHours(1);
 
     private final HmacSha256 marks;
@@ -55,16 +55,15 @@ public class KnownDevices {
     }
 
     /**
-     * Returns the cookie that marks the device of a successful sign-in as known. If it was unknown,
-     * the holder of the account gets a mail, provided that their address is confirmed.
+     * Returns the cookie that marks the device as known. If the device was unknown, also mails the
+     * user, provided that their email address is confirmed.
      */
     NewCookie signedIn(AccountView account, Client client, HttpHeaders headers) {
         return signedIn(account, client, headers, PATH);
     }
 
     /**
-     * The same for another way to sign in. Each has marks of its own.
-     *
+     * The same for a sign-in method with its own cookie path, and so its own marks.
      * @param path the path of the sign-in, to which the browser sends the cookie
      */
     public NewCookie signedIn(

@@ -35,8 +35,8 @@ import org.eclipse.microprofile.openapi.annotations.responses.APIResponseSchema;
 import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 
 /**
- * Exchanges the refresh cookie for the next access token, and signs people out. Requests that
- * another site has caused are refused.
+ * Exchanges the refresh cookie for a new access token, and signs people out. Cross-site requests
+ * are refused.
  */
 @Path("/api/v1/auth")
 @Tag(name = "auth")

@@ -10,7 +10,7 @@ import jakarta.ws.rs.core.HttpHeaders;
 import jakarta.ws.rs.core.NewCookie;
 import jakarta.ws.rs.core.Response;
 
-/** Builds the response that carries both tokens of a session. */
+/** Builds the response with a session's access token and refresh cookie. */
 @ApplicationScoped
 public class SignedInResponses {
     private final AccessTokens tokens;
@@ -27,8 +27,8 @@ public class SignedInResponses {
     }
 
     /**
-     * The response to a sign-in that is complete. It marks the device as known. Only routes below
-     * {@code /api/v1/auth/login} get this mark from browsers.
+     * The response to a completed sign-in. It marks the device as known. Browsers send the device
+     * cookie only to routes below {@code /api/v1/auth/login}.
      */
     public Response afterSignIn(
             OpenedSession session, AccountView account, Client client, HttpHeaders headers) {
@@ -36,12 +36,12 @@ public class SignedInResponses {
     }
 
     public Response of(OpenedSession session, AccountView account, NewCookie... others) {
-        // The replica may not have a new account yet, so its holder reads from the primary for now.
+        // The replica may not have a new account yet, so route its reads to the primary for now.
         writes.note(account.id());
         return withTokens(session, account, others);
     }
 
-    /** The same for a session that began earlier. */
+    /** Builds the response with a new access token. A refresh calls it directly. */
     Response withTokens(OpenedSession session, AccountView account, NewCookie... others) {
         String accessToken = tokens.issue(account.id(), account.handle(), session.id());
         return Response.ok(

@@ -21,7 +21,7 @@ public record CodeSignInRequest(
                 @NotNull
                 @Size(max = 32)
                 String code) {
-    /** The digits of the code, also if they were typed in another script. */
+    /** The code as ASCII digits, even if it was typed in another writing system. */
     String digits() {
         return code.codePoints()
                 .filter(Character::isDigit)

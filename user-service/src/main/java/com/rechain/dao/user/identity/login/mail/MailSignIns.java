@@ -109,7 +109,7 @@ class MailSignIns {
         return outcome.orElseGet(MailSignIns::wrongCode);
     }
 
-    /** Empty if the account was closed or suspended meanwhile. */
+    /** Starts a session or asks for a second factor; empty if the account is not active. */
     private Optional<MailSignInOutcome> complete(UUID accountId, Client client) {
         return accounts.findActive(accountId)
                 .flatMap(account -> {

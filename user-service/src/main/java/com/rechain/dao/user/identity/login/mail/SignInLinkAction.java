@@ -27,7 +27,7 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.function.Function;
 
-/** Mails the links that sign in, and uses them. */
+/** Mails sign-in links, and redeems them. */
 @ApplicationScoped
 class SignInLinkAction implements SignInAction {
     private static final Duration VALID_FOR = Duration.ofMinutes(15);
@@ -53,8 +53,8 @@ class SignInLinkAction implements SignInAction {
     }
 
     /**
-     * Mails a link if an account has confirmed the address. If not, it does the same work, so that
-     * the time does not tell.
+     * Mails a link if an account has confirmed the email address. Otherwise does the same work, so
+     * that the response time does not reveal whether the account exists.
      */
     @Transactional
     void send(EmailAddress who) {
@@ -114,7 +114,7 @@ class SignInLinkAction implements SignInAction {
         if (!isOwn || !links.use(link)) {
             return new Proof.Spent<>();
         }
-        // People who have asked twice have a second mail.
+        // Revoke the other sign-in links, in case the user requested several mails.
         links.revoke(id, Set.of(LinkKind.SIGN_IN));
         return new Proof.Used<>(signIn.apply(id));
     }

@@ -5,7 +5,7 @@ import com.rechain.dao.user.shared.web.ExampleAccounts;
 import jakarta.validation.constraints.NotNull;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
 
-/** The body of a request for a mail to sign in by. */
+/** The body of a request for a sign-in mail. */
 public record SignInMailRequest(
         @Schema(required = true, examples = ExampleAccounts.DEMO_EMAIL, maxLength = 254)
                 @NotNull

@@ -1,6 +1,6 @@
 /**
- * Signing in by a link from a mail, or by the code in the same mail. Either stands in for the
- * password: a second factor is still asked for.
+ * Signing in by a mailed link, or by the code in the same mail. Both replace only the password: a
+ * second factor is still required.
  */
 @NullMarked
 package com.rechain.dao.user.identity.login.mail;

@@ -7,7 +7,7 @@ import org.eclipse.microprofile.openapi.annotations.media.Schema;
 
 /** The body of a request to change the password. */
 public record ChangePasswordRequest(
-        // Not the password of the demo data: trying the example must not change that.
+        // Not the demo password, so that trying the example cannot change demo data.
         @Schema(required = true, examples = ExampleAccounts.NEW_PASSWORD)
                 @NotNull
                 @Size(min = 1, max = 256)

@@ -105,7 +105,7 @@ public class PasswordChangeService {
         boolean replaced = credentials.replace(caller.userId(), present, next);
         if (replaced) {
             sessions.endAll(caller.userId(), caller.sessionId(), EndReason.PASSWORD_CHANGED);
-            // A stranger who knew the old password may have asked for them.
+            // Revoke these links: an attacker with the old password may have requested them.
             links.revoke(caller.userId(), Set.of(LinkKind.CHANGE_ADDRESS, LinkKind.RESET_PASSWORD));
             notices.tell(caller.userId(), MailNotice.PASSWORD_CHANGED, Map.of());
         }

@@ -23,8 +23,8 @@ import java.time.Duration;
 import java.util.Optional;
 
 /**
- * Checks the password of a signed-in caller before a change that could lock them out. Wrong
- * passwords count like those of sign-ins.
+ * Rechecks a signed-in caller's password before a change that could lock them out. Wrong passwords
+ * count towards the sign-in throttle.
  */
 @ApplicationScoped
 public class PasswordConfirmation {
@@ -51,7 +51,7 @@ public class PasswordConfirmation {
                         "currentPassword is not the password of your account."));
     }
 
-    /** Loads the caller's account first. An account that is not active has no right password. */
+    /** Loads the caller's account and checks the password. An inactive account always fails. */
     public PasswordVerdict check(Caller caller, String password, Client client) {
         return accounts.findActive(caller.userId())
                 .map(account -> check(caller, account, password, client))

@@ -1,6 +1,6 @@
 /**
- * The passwords of people who are signed in: changing them, and asking for them again before a
- * change that could lock the holder out.
+ * Passwords of signed-in users: changing them, and asking for them again before a change that could
+ * lock the user out.
  */
 @NullMarked
 package com.rechain.dao.user.identity.login.password;

@@ -2,7 +2,7 @@ package com.rechain.dao.user.identity.login.throttle;
 
 import java.util.OptionalLong;
 
-/** A delete that Redis is asked for: of one attempt under a key, or of all attempts under it. */
+/** A Redis delete of one attempt, or of all attempts, under a key. */
 record AttemptDelete(String key, OptionalLong attempt) {
     static AttemptDelete one(String key, long attempt) {
         return new AttemptDelete(key, OptionalLong.of(attempt));

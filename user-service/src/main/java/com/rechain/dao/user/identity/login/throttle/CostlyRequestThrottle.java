@@ -12,9 +12,9 @@ import java.util.UUID;
 import java.util.concurrent.ThreadLocalRandom;
 
 /**
- * Limits requests that cost much, whether they succeed or not. Each method counts one, and returns
- * how long the caller has to wait; empty if it is allowed. The class counts as {@link
- * LoginThrottle} does, under keys of its own.
+ * Rate-limits expensive requests, whether they succeed or not. Each method counts one request and
+ * returns how long the caller must wait; empty if the request is allowed. Counting works as in
+ * {@link LoginThrottle}, but under separate keys.
  */
 @ApplicationScoped
 public class CostlyRequestThrottle {
@@ -33,8 +33,8 @@ public class CostlyRequestThrottle {
     }
 
     /**
-     * Counts a sign-in whose signature needs a node. The wallet is not counted, so strangers cannot
-     * lock it out.
+     * Counts a sign-in whose signature check calls a blockchain node. It is counted per client, not
+     * per wallet, so an attacker cannot lock a wallet out.
      */
     public Optional<Duration> contractSignIn(Client client) {
         String from = Sha256.hex(Networks.of(client.address()));

@@ -18,10 +18,10 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * Slows down password guessing. Every attempt counts as a failure until the password turns out to
- * be right, so parallel guesses get no further than guesses in a row. Attempts are counted in Redis
- * for all instances, and in the process while Redis does not answer. Addresses without an account
- * are counted too, so that the limit does not tell which accounts exist.
+ * Slows down password guessing. Every attempt counts as a failure until the password is verified,
+ * so parallel guesses gain nothing. Attempts are counted in Redis for all instances, or locally
+ * while Redis is down. Email addresses without an account are counted too, so that the limit does
+ * not reveal which accounts exist.
  */
 @ApplicationScoped
 public class LoginThrottle {
@@ -34,7 +34,7 @@ public class LoginThrottle {
         this.config = config;
     }
 
-    /** The limits that one attempt counts towards. */
+    /** The limits for one attempt: per account and client (the pair), per account, per client. */
     private record Limits(AttemptLimit pair, AttemptLimit account, AttemptLimit client) {
         List<AttemptLimit> all() {
             return List.of(pair, account, client);
@@ -53,7 +53,7 @@ public class LoginThrottle {
         PROCESS
     }
 
-    /** An attempt that was counted. It can be taken back. */
+    /** A counted attempt, which can be rolled back. */
     public static final class Attempt {
         private final long number;
         private final Limits limits;
@@ -81,7 +81,7 @@ public class LoginThrottle {
             return countedIn != CountedIn.REDIS;
         }
 
-        /** The deletions that take this attempt back in Redis, under these keys. */
+        /** The Redis deletes that roll back this attempt under these keys. */
         private Stream<AttemptDelete> deletes(List<String> keys) {
             return countedIn == CountedIn.PROCESS
                     ? Stream.empty()
@@ -99,8 +99,9 @@ public class LoginThrottle {
     }
 
     /**
-     * The same for a code. For the account it counts as a password does. For the client it has a
-     * higher limit of its own: a whole hall mistypes codes, and there are no leaked ones to try.
+     * Counts an attempt with a mailed code. It shares the account's limits with passwords. The
+     * client has a separate, higher limit: many people on one network may mistype codes, and there
+     * are no leaked codes to try.
      */
     public Attempt attemptCode(EmailAddress who, Client client) {
         Limits passwords = limits(who, client);
@@ -135,9 +136,9 @@ public class LoginThrottle {
     }
 
     /**
-     * Records that the password was right. This deletes all earlier failures on the account. Of the
-     * client's failures it only takes back this attempt: otherwise an attacker could reset the
-     * client's count by signing in to an account of their own.
+     * Records that the password was right, and clears the account's failures. The client's count
+     * only drops by this attempt: otherwise an attacker could reset it by signing in to their own
+     * account.
      */
     public void succeeded(Attempt attempt) {
         String pair = attempt.limits.pair().key();
@@ -153,10 +154,7 @@ public class LoginThrottle {
         }
     }
 
-    /**
-     * Forgets the failures on an account, because its holder has a new password. Those of the
-     * client on other accounts still count.
-     */
+    /** Clears an account's failures after a password reset. The client's own count is kept. */
     public void forget(EmailAddress who, Client client) {
         Limits limits = limits(who, client);
         List<String> keys = List.of(limits.pair().key(), limits.account().key());
@@ -164,7 +162,7 @@ public class LoginThrottle {
         keys.forEach(local::delete);
     }
 
-    /** Takes back an attempt whose password was not checked. */
+    /** Rolls back an attempt whose password was not checked. */
     public void takeBack(Attempt attempt) {
         shared.delete(attempt.deletes(attempt.limits.keys()).toList());
         if (attempt.isCountedInProcess()) {
@@ -189,7 +187,7 @@ public class LoginThrottle {
                 new AttemptLimit("client:" + from, config.perClient()));
     }
 
-    /** Keeps addresses of people and clients out of Redis. */
+    /** Hashes key parts, to keep email and IP addresses out of Redis. */
     private static String hash(String text) {
         return Sha256.hex(text).substring(0, 32);
     }

@@ -17,9 +17,9 @@ import java.util.concurrent.ThreadLocalRandom;
 import java.util.stream.IntStream;
 
 /**
- * Limits how many mails a client can have sent to an address, whether it has an account or not. It
- * counts as {@link LoginThrottle} does, under keys of its own. So people who have used up their
- * sign-ins can still ask for a new password.
+ * Limits how many mails a client can trigger to an email address, whether it has an account or not.
+ * Counting works as in {@link LoginThrottle}, but under separate keys, so a user whose sign-ins are
+ * throttled can still request a password reset.
  */
 @ApplicationScoped
 public class MailThrottle {
@@ -94,7 +94,7 @@ public class MailThrottle {
         }
     }
 
-    /** Keeps addresses of people and clients out of Redis. */
+    /** Hashes key parts, to keep email and IP addresses out of Redis. */
     private static String hash(String text) {
         return Sha256.hex(text).substring(0, 32);
     }

@@ -21,13 +21,12 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.jboss.logging.Logger;
 
 /**
- * Counts attempts in Redis for all instances together. Each attempt has a number, and Redis keeps a
- * set of these numbers for each key. So an attempt is taken back exactly once, even if the request
- * is repeated or the response to the first count was lost.
- *
- * <p>After a failure Redis is not asked for a second, so that an outage costs one time-out a second
- * and not one per sign-in. Deletions that Redis has not confirmed are sent again later: otherwise a
- * successful sign-in would still count as a failure.
+ * Counts attempts in Redis, shared by all instances. Each attempt has a random number, and Redis
+ * keeps a set of these numbers per key. So a rollback is idempotent, even if the request is
+ * repeated or the response to the count was lost.
+ * <p>After a failure, Redis is skipped for one second, so an outage costs one timeout per second
+ * and not one per sign-in. Unconfirmed deletes are retried later: otherwise a successful sign-in
+ * would still count as a failure.
  */
 @ApplicationScoped
 class SharedAttempts {
@@ -35,8 +34,8 @@ class SharedAttempts {
     private static final long PAUSE_NANOS = Duration.ofSeconds(1).toNanos();
     private static final String PREFIX = "dao:user-service:attempts:";
 
-    // The first attempt starts the window. The set stops growing at the limit: every further
-    // attempt is one too many anyway.
+    // The first attempt starts the window. The set stops growing at the limit, because all further
+    // attempts are refused anyway.
     private static final String ADD =
             """
             local before = redis.call('SCARD', KEYS[1])
@@ -122,7 +121,7 @@ class SharedAttempts {
                 response.get(0).toLong(), Duration.ofMillis(Math.max(1, response.get(1).toLong())));
     }
 
-    /** Whether Redis has just failed and is not asked at the moment. */
+    /** Whether Redis is being skipped after a recent failure. */
     boolean isPaused() {
         return System.nanoTime() - pausedUntil.get() < 0;
     }
@@ -135,7 +134,7 @@ class SharedAttempts {
         }
         long end = System.nanoTime() + timeout.toNanos();
         try {
-            // Not cancelled at the time-out: a connection that arrives late must still be returned.
+            // Not cancelled on timeout: a late connection must still go back to the pool.
             responses =
                     redis.connect()
                             .flatMap(connection -> send(connection, requests, end))
@@ -155,9 +154,9 @@ class SharedAttempts {
     }
 
     /**
-     * Sends the requests without waiting between them, because all callers share a few connections.
-     * Sends nothing after {@code end}: by then the caller may have sent a delete for the same
-     * attempt, and this request would arrive after it.
+     * Pipelines the requests, because all callers share a few connections. Sends nothing after
+     * {@code end}: by then the caller may have sent a delete for the same attempt, and this request
+     * would arrive after it.
      */
     private static Uni<List<Optional<Response>>> send(
             RedisConnection connection, List<Request> requests, long end) {

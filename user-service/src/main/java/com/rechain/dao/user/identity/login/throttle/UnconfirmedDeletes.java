@@ -21,8 +21,7 @@ final class UnconfirmedDeletes {
 
     /**
      * Creates an empty collection.
-     *
-     * @param window after which Redis deletes attempts by itself
+     * @param window the time after which attempts expire in Redis anyway
      */
     UnconfirmedDeletes(Duration window, Ticker ticker) {
         this.window = window;
@@ -46,7 +45,7 @@ final class UnconfirmedDeletes {
         return taken;
     }
 
-    /** Returns a deletion that was taken and has failed again. */
+    /** Requeues a deletion whose retry has failed. */
     void putBack(AttemptDelete delete, long end) {
         if (untilNanos.size() < MAX_DELETES) {
             untilNanos.put(delete, end);

@@ -10,7 +10,7 @@ import org.eclipse.microprofile.config.inject.ConfigProperty;
 /** Checks the settings of the provider when the service starts in production. */
 @ApplicationScoped
 public class OidcCheck implements ProductionCheck {
-    // What fits into the table of identities.
+    // Limits the issuer to what its database column can store.
     private static final Pattern ISSUER = Pattern.compile("[\\x21-\\x7e]{1,255}");
 
     private final OidcConfig config;
@@ -34,7 +34,7 @@ public class OidcCheck implements ProductionCheck {
         return List.copyOf(findings);
     }
 
-    /** What is wrong with the settings; empty if they are complete, or if there is no issuer. */
+    /** Lists the errors in the settings; empty if there are none, or no issuer is set. */
     static List<String> flaws(OidcConfig config) {
         if (config.issuer().isEmpty()) {
             return List.of();

@@ -3,7 +3,7 @@ package com.rechain.dao.user.identity.oidc.config;
 import java.net.InetAddress;
 import java.net.URI;
 
-/** Decides which addresses can be trusted with secrets: HTTPS, or plain HTTP on this machine. */
+/** Decides which URLs are safe to send secrets to: HTTPS, or plain HTTP on loopback. */
 public final class ProviderAddress {
     private ProviderAddress() {}
 
@@ -24,7 +24,7 @@ public final class ProviderAddress {
                 || ("http".equalsIgnoreCase(address.getScheme()) && isLoopback(host));
     }
 
-    /** Looks up no name: a DNS server must not decide what counts as this machine. */
+    /** Does no DNS lookup: a DNS server must not decide what counts as loopback. */
     private static boolean isLoopback(String host) {
         if (host.equalsIgnoreCase("localhost")) {
             return true;

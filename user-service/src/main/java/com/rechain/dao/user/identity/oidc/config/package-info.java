@@ -1,5 +1,5 @@
 /**
- * The settings of the OpenID Connect provider, and their check at the start in production. Without
+ * The settings of the OpenID Connect provider, and their startup check in production. Without
  * {@code dao.oidc.issuer} there is no provider.
  */
 @NullMarked

@@ -32,7 +32,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 
-/** Lets people add identities at the provider to their account, and remove them. */
+/** Links OpenID Connect identities to a user's account, and unlinks them. */
 @ApplicationScoped
 public class IdentityLinking {
     private static final int MOST = 10;
@@ -68,10 +68,9 @@ public class IdentityLinking {
     }
 
     /**
-     * Adds an identity if the caller knows their password. Otherwise who finds an open browser
-     * could keep access to the account.
-     *
-     * @param ticket the ticket of the browser that has come back from the provider
+     * Links an identity after checking the caller's password, so that a person at an unattended
+     * browser cannot gain lasting access.
+     * @param ticket the value of the browser's sign-in cookie
      */
     public LinkOutcome link(
             Caller caller, LinkIdentityRequest request, String ticket, Client client) {
@@ -111,13 +110,13 @@ public class IdentityLinking {
         return new Linked(owned.identity());
     }
 
-    /** Removes one of the caller's identities, unless it is all that they can sign in with. */
+    /** Removes one of the caller's identities, unless it is their last sign-in method. */
     public RemovalOutcome remove(Caller caller, UUID id) {
         return QuarkusTransaction.requiringNew().call(() -> remove(caller.userId(), id));
     }
 
     private RemovalOutcome remove(UUID accountId, UUID id) {
-        // One removal at a time: two that see each other's identity would leave none.
+        // Lock the account: two concurrent removals could otherwise leave no sign-in method.
         boolean active = accounts.lockAloneIfActive(accountId);
         Optional<IdentityView> identity =
                 identities.list(accountId).stream().filter(one -> one.id().equals(id)).findFirst();

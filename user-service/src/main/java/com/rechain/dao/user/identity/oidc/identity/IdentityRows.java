@@ -12,10 +12,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 
-/** The rows of identities in the primary database. */
+/** The SQL of the table {@code linked_identity}, on the primary. */
 @ApplicationScoped
 class IdentityRows {
-    // The unique key decides: another request may add the same identity at the same time.
+    // Ignores duplicates, because another request may add the same identity concurrently.
     private static final String INSERT =
             "INSERT IGNORE INTO linked_identity (id, account_id, issuer, subject, label, original, created_at,"
                     + " last_used_at) VALUES (?, ?, ?, ?, ?, ?, ?, ?)";
@@ -83,7 +83,7 @@ class IdentityRows {
                         .update(c));
     }
 
-    /** Deletes those that the account was not created with. */
+    /** Deletes the account's identities, except the one it was created with. */
     void deleteAdded(UUID accountId) {
         primary.call(c ->
                 Sql.of("DELETE FROM linked_identity WHERE account_id = ? AND original = FALSE")

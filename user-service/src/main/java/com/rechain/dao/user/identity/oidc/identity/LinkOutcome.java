@@ -5,7 +5,7 @@ import java.time.Duration;
 
 /** The result of adding an identity to an account. */
 public sealed interface LinkOutcome {
-    /** The identity belongs to the account, now or already before. */
+    /** The identity is linked to the account, by this request or an earlier one. */
     record Linked(IdentityView identity) implements LinkOutcome {}
 
     record WrongPassword() implements LinkOutcome {}

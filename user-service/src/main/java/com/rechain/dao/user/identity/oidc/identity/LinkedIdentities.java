@@ -30,7 +30,7 @@ public class LinkedIdentities implements AccountClosingStep, AccountMergeStep, S
         this.clock = clock;
     }
 
-    /** The account of a person who signs in with the provider, if the provider's id is known. */
+    /** Records a sign-in with the identity, and returns its account id; empty if unknown. */
     @Transactional(TxType.MANDATORY)
     public Optional<UUID> signIn(ProviderClaims claims) {
         Optional<Owned> known = rows.find(claims);
@@ -75,8 +75,8 @@ public class LinkedIdentities implements AccountClosingStep, AccountMergeStep, S
     }
 
     /**
-     * Removes the identities that were added to an account later, in the current transaction. Call
-     * it when a stranger may have known the password, which is all that adding one takes.
+     * Removes the identities that were linked after registration, in the current transaction. Call
+     * it when the password may have leaked, because the password is enough to link an identity.
      */
     @Transactional(TxType.MANDATORY)
     public void removeAdded(UUID accountId) {

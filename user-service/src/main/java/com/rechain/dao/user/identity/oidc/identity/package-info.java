@@ -1,7 +1,8 @@
 /**
- * The identities at the provider that belong to accounts. An identity belongs to one account, and
- * an account can have several. {@link com.rechain.dao.user.identity.oidc.identity.IdentityResource}
- * adds and removes those of the caller.
+ * The OpenID Connect identities that are linked to accounts. An identity belongs to one account,
+ * and an account can have several. {@link
+ * com.rechain.dao.user.identity.oidc.identity.IdentityResource} adds and removes the caller's
+ * identities.
  */
 @NullMarked
 package com.rechain.dao.user.identity.oidc.identity;

@@ -40,15 +40,14 @@ public final class PageHtml {
         this.texts = texts;
     }
 
-    /** A page that tells something. */
+    /** A page with only a title and a message. */
     public String notice(String title, String text) {
         return page(title, text).data("form", false).render();
     }
 
     /**
      * A page with one button.
-     *
-     * @param kind what the keys of its texts begin with
+     * @param kind the key prefix of its texts
      * @param provider the name that replaces {@code {provider}} in the text
      */
     public String form(String kind, String provider) {

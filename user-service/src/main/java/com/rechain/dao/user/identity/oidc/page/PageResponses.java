@@ -4,8 +4,8 @@ import jakarta.ws.rs.core.HttpHeaders;
 import jakarta.ws.rs.core.Response;
 
 /**
- * Responds with a page of {@link PageHtml}. Its address contains secrets, so it is not stored, and
- * not told to other sites.
+ * Builds the response for a {@link PageHtml} page. The page's URL contains secrets, so caching and
+ * the referrer are disabled.
  */
 public final class PageResponses {
     /** The media type of pages. */

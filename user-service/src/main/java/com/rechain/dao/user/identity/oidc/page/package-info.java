@@ -1,4 +1,4 @@
-/** The small page that the provider sends people back to who did not begin in the web app. */
+/** The small OpenID Connect callback page, for users who did not start in the web app. */
 @NullMarked
 package com.rechain.dao.user.identity.oidc.page;
 

@@ -6,9 +6,8 @@ import com.rechain.dao.user.identity.oidc.provider.SignInAttempt;
 /** The result of beginning an attempt to sign in at the provider. */
 public sealed interface BeginOutcome {
     /**
-     * The person can go to the provider.
-     *
-     * @param address where they sign in
+     * The user can be redirected to the provider.
+     * @param address the provider's sign-in URL
      */
     record Begun(SignInAttempt attempt, String address) implements BeginOutcome {}
 

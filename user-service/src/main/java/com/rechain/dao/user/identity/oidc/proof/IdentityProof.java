@@ -3,7 +3,7 @@ package com.rechain.dao.user.identity.oidc.proof;
 import com.rechain.dao.platform.problem.Problem;
 import com.rechain.dao.user.identity.oidc.provider.ProviderClaims;
 
-/** Whether the provider has proved who a person is. */
+/** The result of authenticating a user at the OpenID Connect provider. */
 public sealed interface IdentityProof {
     record Proved(ProviderClaims claims) implements IdentityProof {}
 

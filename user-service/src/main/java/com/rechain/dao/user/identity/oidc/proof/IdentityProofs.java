@@ -16,8 +16,8 @@ import java.util.Optional;
 import org.jboss.logging.Logger;
 
 /**
- * Lets the provider prove who a person is. Calls can take several seconds, so make none in a
- * transaction.
+ * Authenticates users at the OpenID Connect provider. Calls can take several seconds, so make none
+ * in a transaction.
  */
 @ApplicationScoped
 public class IdentityProofs {
@@ -35,7 +35,7 @@ public class IdentityProofs {
         this.used = used;
     }
 
-    /** Begins an attempt, whose ticket only the caller's browser may get. */
+    /** Begins an attempt. Send its ticket only to the caller's browser. */
     public BeginOutcome begin() {
         if (provider.name().isEmpty()) {
             return new BeginOutcome.Refused(notOffered());
@@ -51,10 +51,9 @@ public class IdentityProofs {
     }
 
     /**
-     * Finishes an attempt. If the provider was not available, the same call can be repeated.
-     *
-     * @param ticket the ticket of the browser
-     * @param code the code that the browser has brought back
+     * Finishes an attempt. The call can be retried if the provider was unavailable.
+     * @param ticket the value of the browser's sign-in cookie
+     * @param code the authorization code from the provider's redirect
      * @param state the state that came with the code
      */
     public IdentityProof finish(String ticket, String code, String state) {

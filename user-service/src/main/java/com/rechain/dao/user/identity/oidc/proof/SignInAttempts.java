@@ -16,10 +16,9 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 
 /**
- * Begins attempts to sign in at the provider, and recognizes them when their browser comes back. A
- * browser keeps a random ticket in a cookie. State, nonce and verifier are computed from it with a
- * key that all instances have, so nothing is stored, and a state is worth nothing in another
- * browser.
+ * Begins OpenID Connect sign-in attempts, and recognizes them when the browser returns. The browser
+ * keeps a random ticket in a cookie. State, nonce and PKCE verifier are HMACs of the ticket, with a
+ * key that all instances share. So nothing is stored, and a state is useless in another browser.
  */
 @Singleton
 class SignInAttempts {

@@ -20,7 +20,7 @@ public class SignInCookie {
         cookie = StrictCookie.hostOnly("dao_sign_in", "/", config.secureCookie());
     }
 
-    /** The ticket in the cookie of a request; an empty text if there is none. */
+    /** The ticket in the request's cookie; an empty string if there is none. */
     public String read(HttpHeaders headers) {
         return cookie.read(headers);
     }
@@ -30,7 +30,7 @@ public class SignInCookie {
         return cookie.set(attempt.ticket(), SignInAttempts.VALID_FOR);
     }
 
-    /** A cookie that makes the browser forget its attempt. */
+    /** A cookie that makes the browser delete its ticket. */
     public NewCookie none() {
         return cookie.set("", Duration.ZERO);
     }

@@ -1,7 +1,7 @@
 /**
- * Proves who a person is by the provider. {@link
+ * Authenticates users at the OpenID Connect provider. {@link
  * com.rechain.dao.user.identity.oidc.proof.IdentityProofs} begins an attempt in a browser, and
- * finishes it with what the same browser brings back. An attempt works once, on any instance.
+ * finishes it with the code that the same browser returns. An attempt works once, on any instance.
  */
 @NullMarked
 package com.rechain.dao.user.identity.oidc.proof;

@@ -5,7 +5,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import java.util.stream.Collectors;
 
-/** Writes parameters for an address or a form. */
+/** URL-encodes parameters for a query string or a form body. */
 final class FormText {
     private FormText() {}
 

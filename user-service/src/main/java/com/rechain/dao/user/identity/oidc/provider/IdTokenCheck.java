@@ -34,7 +34,7 @@ record IdTokenCheck(ProviderSettings settings, List<JsonWebKey> keys, String non
     // By the standard, at most 255 ASCII characters.
     private static final Pattern SUBJECT = Pattern.compile("[\\x20-\\x7e]{1,255}");
 
-    /** No algorithm with a shared secret, and not "none". */
+    /** Only asymmetric algorithms: no HMAC, and not "none". */
     private static final AlgorithmConstraints ALGORITHMS =
             new AlgorithmConstraints(
                     ConstraintType.PERMIT,

@@ -31,13 +31,13 @@ import org.jose4j.lang.JoseException;
  */
 @ApplicationScoped
 public class IdentityProvider {
-    /** The path that the provider sends people back to. */
+    /** The callback path that the provider redirects to. */
     public static final String RETURN_PATH = "/sign-in/callback";
 
-    /** The longest code that is accepted. Those of Entra ID have several thousand characters. */
+    /** The maximum length of a code. Entra ID's codes have several thousand characters. */
     public static final int MAX_CODE_LENGTH = 16_384;
 
-    /** For all requests of one call. The gateway waits for ten seconds. */
+    /** The total timeout for all requests of one call. The gateway's timeout is ten seconds. */
     private static final Duration LIMIT = Duration.ofSeconds(8);
 
     private static final ObjectMapper JSON = new ObjectMapper();
@@ -70,9 +70,8 @@ public class IdentityProvider {
     }
 
     /**
-     * The address where a person signs in at the provider.
-     *
-     * @throws IOException if the provider does not answer as it should
+     * Builds the provider's sign-in URL for this attempt.
+     * @throws IOException if the provider is unreachable or its response is invalid
      */
     public String signInAddress(SignInAttempt attempt) throws IOException {
         ProviderSettings provider = settings.orElseThrow();
@@ -90,9 +89,8 @@ public class IdentityProvider {
     }
 
     /**
-     * Asks the provider whom a code belongs to.
-     *
-     * @throws IOException if the provider does not answer as it should
+     * Exchanges an authorization code for the user's verified claims.
+     * @throws IOException if the provider is unreachable or its response is invalid
      */
     public ProviderAnswer exchange(String code, SignInAttempt attempt) throws IOException {
         ProviderSettings provider = settings.orElseThrow();
@@ -125,7 +123,7 @@ public class IdentityProvider {
                 .verify(idToken, clock.instant());
     }
 
-    /** The claims that some providers leave out of the ID token. */
+    /** Fetches UserInfo claims if the ID token has no email, as with some providers. */
     private Map<String, Object> userInfo(
             ProviderMetadata metadata, JsonNode tokens, JwtClaims claims, TimeBudget budget)
             throws IOException, MalformedClaimException {

@@ -43,7 +43,7 @@ public record ProviderClaims(
                 Boolean.TRUE.equals(verified) || "true".equals(verified));
     }
 
-    /** The address if the provider has verified it. Any other address proves nothing. */
+    /** The email address, if the provider has verified it. Others are not trusted. */
     public Optional<EmailAddress> provedAddress() {
         return Optional.ofNullable(address).filter(_ -> addressVerified);
     }

@@ -14,7 +14,7 @@ import org.jose4j.jwk.JsonWebKeySet;
 import org.jose4j.lang.JoseException;
 import org.jspecify.annotations.Nullable;
 
-/** Caches what the provider publishes: its addresses and its keys. */
+/** Caches the provider's discovery document and signing keys. */
 @ApplicationScoped
 class ProviderDirectory {
     private static final Duration CACHED_FOR = Duration.ofHours(1);
@@ -34,7 +34,7 @@ class ProviderDirectory {
         }
     }
 
-    /** Where the provider answers. */
+    /** The provider's endpoint URLs, from the cache or freshly loaded. */
     ProviderMetadata metadata(String issuer, TimeBudget budget) throws IOException {
         return current(issuer, budget).metadata();
     }

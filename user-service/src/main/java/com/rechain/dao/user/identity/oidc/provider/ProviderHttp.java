@@ -14,8 +14,8 @@ import java.time.Duration;
 import java.util.concurrent.Semaphore;
 
 /**
- * Sends requests to the provider. Their number at the same time, their time and the size of their
- * responses are limited, so that a slow provider costs nothing but sign-ins with it.
+ * Sends requests to the provider, with limits on concurrency, duration and response size, so that a
+ * slow provider affects only the sign-ins that use it.
  */
 @ApplicationScoped
 class ProviderHttp {
@@ -25,7 +25,7 @@ class ProviderHttp {
     private static final ObjectMapper JSON = new ObjectMapper();
 
     private final Semaphore places = new Semaphore(MAX_AT_ONCE);
-    // Never follows redirects: they could lead the client secret elsewhere.
+    // Never follows redirects, which could leak the client secret.
     private final HttpClient http =
             HttpClient.newBuilder()
                     .version(HttpClient.Version.HTTP_1_1)

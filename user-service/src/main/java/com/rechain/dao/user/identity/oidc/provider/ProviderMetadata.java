@@ -7,21 +7,19 @@ import java.net.URI;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Where a provider answers (OpenID Connect Discovery 1.0).
- *
+ * A provider's endpoints (OpenID Connect Discovery 1.0).
  * @param authorization where people sign in
  * @param token where codes are exchanged for tokens
- * @param keys where the keys are that sign ID tokens
- * @param userInfo where claims are that the ID token leaves out; null if there is no such place
+ * @param keys the URL of the keys that sign ID tokens
+ * @param userInfo serves claims that the ID token omits; null if the provider has none
  * @param secretInBody whether the client secret is sent in the body, because the provider does not
- *     accept it in the header
+ * accept it in the header
  */
 record ProviderMetadata(
         URI authorization, URI token, URI keys, @Nullable URI userInfo, boolean secretInBody) {
     /**
-     * Reads the document that {@code issuer} publishes.
-     *
-     * @throws IOException if it is incomplete, belongs to another issuer or names unsafe addresses
+     * Parses the discovery document of {@code issuer}.
+     * @throws IOException if it is incomplete, belongs to another issuer or has unsafe URLs
      */
     static ProviderMetadata read(JsonNode document, String issuer) throws IOException {
         String named = document.path("issuer").asText();
@@ -47,7 +45,7 @@ record ProviderMetadata(
         return URI.create(address);
     }
 
-    /** Without a list, the header is what every provider accepts. */
+    /** Prefers the header, which is also the default if the provider lists no methods. */
     private static boolean wantsSecretInBody(JsonNode methods) {
         boolean header = methods.isMissingNode();
         boolean body = false;

@@ -6,17 +6,16 @@ import java.time.Instant;
 import java.util.Base64;
 
 /**
- * What ties a response of the provider to the browser that was sent there.
- *
+ * The values that bind the provider's response to the browser that started the sign-in.
  * @param ticket the value that the browser keeps in a cookie
  * @param state comes back with the code
  * @param nonce comes back in the ID token
- * @param verifier proves to the provider that the code was asked for here (RFC 7636)
- * @param expiresAt when the attempt cannot be finished any more
+ * @param verifier the PKCE verifier, which proves that this platform requested the code (RFC 7636)
+ * @param expiresAt the deadline for finishing the attempt
  */
 public record SignInAttempt(
         String ticket, String state, String nonce, String verifier, Instant expiresAt) {
-    /** The hash of the verifier, by which the provider will recognize it. */
+    /** The PKCE code challenge: the hash of the verifier. */
     String challenge() {
         return Base64.getUrlEncoder()
                 .withoutPadding()

@@ -13,7 +13,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
 
-/** Exchanges the code that a person has brought back from the provider for tokens. */
+/** Exchanges an authorization code for ID and access tokens at the provider. */
 @ApplicationScoped
 class TokenEndpoint {
     private static final int BAD_REQUEST = 400;
@@ -27,8 +27,7 @@ class TokenEndpoint {
 
     /**
      * The provider's response with the tokens; empty if it does not accept the code.
-     *
-     * @param returnAddress where the person came back to
+     * @param returnAddress the redirect URI of the authorization request
      * @throws IOException if the provider does not answer, or does not know this platform
      */
     Optional<JsonNode> tokens(
@@ -75,7 +74,7 @@ class TokenEndpoint {
         request.header("Authorization", "Basic " + Base64.getEncoder().encodeToString(bytes));
     }
 
-    /** Any other error than a wrong code is a mistake in the settings, not of the person. */
+    /** Throws unless the error means a wrong code. Other errors indicate wrong settings. */
     private static void requireInvalidCode(String error) throws IOException {
         if (!error.equals("invalid_grant")) {
             throw new IOException(

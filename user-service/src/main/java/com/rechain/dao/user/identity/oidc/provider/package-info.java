@@ -1,8 +1,9 @@
 /**
- * Talks to the OpenID Connect provider. {@link
- * com.rechain.dao.user.identity.oidc.provider.IdentityProvider} makes the address that people are
- * sent to, and exchanges the code that they come back with for {@link
- * com.rechain.dao.user.identity.oidc.provider.ProviderClaims}. Only verified ID tokens count.
+ * The client of the OpenID Connect provider. {@link
+ * com.rechain.dao.user.identity.oidc.provider.IdentityProvider} builds the sign-in URL, and
+ * exchanges the returned code for {@link
+ * com.rechain.dao.user.identity.oidc.provider.ProviderClaims}. Only verified ID tokens are
+ * accepted.
  */
 @NullMarked
 package com.rechain.dao.user.identity.oidc.provider;

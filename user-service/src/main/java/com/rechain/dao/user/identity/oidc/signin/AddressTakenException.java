@@ -1,6 +1,6 @@
 package com.rechain.dao.user.identity.oidc.signin;
 
-/** Another account has confirmed the address of a new person. Rolls the new account back. */
+/** Another account has confirmed a new user's email address. Rolls the new account back. */
 final class AddressTakenException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 

@@ -29,9 +29,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds the account of a person who signs in with the provider, or creates one. An address that the
- * provider has verified counts like one that was confirmed by a link in a mail. Any other address
- * proves nothing.
+ * Finds or creates the account of a user who signs in with the provider. An email address that the
+ * provider has verified counts as confirmed; any other address is not trusted.
  */
 @ApplicationScoped
 class ProviderAccounts {
@@ -60,10 +59,9 @@ class ProviderAccounts {
     }
 
     /**
-     * The account of the person, in the current transaction.
-     *
-     * @throws AddressTakenException if the person is new, and another account has confirmed their
-     *     address
+     * Finds or creates the user's account, in the current transaction.
+     * @throws AddressTakenException if the user is new, and another account has confirmed their
+     * email address
      * @throws ConcurrentSignUpException if another request was faster
      */
     @Transactional(TxType.MANDATORY)
@@ -108,7 +106,7 @@ class ProviderAccounts {
         };
     }
 
-    /** Whether the account has no confirmed address yet, and would have this one. */
+    /** Whether the account is active and unconfirmed, and has this email address or none. */
     private static boolean isWanting(AccountView account, EmailAddress proved) {
         boolean same =
                 EmailAddress.parse(account.email())
@@ -124,7 +122,7 @@ class ProviderAccounts {
             return account;
         }
         addresses.give(account.id(), proved);
-        // The mail that a new account gets is not needed any more.
+        // The new account's confirmation link is no longer needed.
         links.revoke(account.id(), Set.of(LinkKind.CONFIRM_ADDRESS));
         log.addressConfirmed(account.id());
         return accounts.find(account.id()).orElseThrow();

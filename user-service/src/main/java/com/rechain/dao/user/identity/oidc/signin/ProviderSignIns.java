@@ -18,7 +18,7 @@ import io.quarkus.narayana.jta.QuarkusTransaction;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.util.UUID;
 
-/** Signs people in whom the provider knows. */
+/** Signs in users who have authenticated at the OpenID Connect provider. */
 @ApplicationScoped
 public class ProviderSignIns {
     private static final int MAX_ATTEMPTS = 3;
@@ -49,9 +49,8 @@ public class ProviderSignIns {
     }
 
     /**
-     * Signs a person in who has come back from the provider.
-     *
-     * @param ticket the ticket of their browser
+     * Finishes the sign-in of a user who has returned from the provider.
+     * @param ticket the value of the browser's sign-in cookie
      */
     public ProviderSignInOutcome finish(String ticket, String code, String state, Client client) {
         ProviderSignInOutcome outcome =

@@ -1,6 +1,6 @@
 /**
- * Opens the account of a person who has signed in at the provider. At the first sign-in there is
- * none, so it is created from what the provider says about them.
+ * Signs in a user who has authenticated at the provider. The first sign-in creates an account from
+ * the provider's claims.
  */
 @NullMarked
 package com.rechain.dao.user.identity.oidc.signin;

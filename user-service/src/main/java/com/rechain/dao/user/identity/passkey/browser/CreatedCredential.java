@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 @Schema(name = "RegistrationResponseJSON")
 @JsonIgnoreProperties(ignoreUnknown = true)
 public record CreatedCredential(@Schema(required = true) @NotNull @Valid Response response) {
-    /** What the authenticator has answered. */
+    /** The authenticator's attestation response. */
     @Schema(name = "AuthenticatorAttestationResponseJSON")
     @JsonIgnoreProperties(ignoreUnknown = true)
     public record Response(

@@ -3,7 +3,7 @@ package com.rechain.dao.user.identity.passkey.browser;
 import java.util.List;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
 
-/** What a browser needs to create a passkey, in the standard form. */
+/** The WebAuthn options that a browser needs to create a passkey. */
 @Schema(name = "PublicKeyCredentialCreationOptionsJSON")
 public record CreationOptions(
         Party rp,
@@ -21,13 +21,13 @@ public record CreationOptions(
         excludeCredentials = List.copyOf(excludeCredentials);
     }
 
-    /** The platform. */
+    /** The relying party, which is this platform. */
     @Schema(name = "PasskeyParty")
     public record Party(
             @Schema(examples = "dao.example.org") String id,
             @Schema(examples = "REChain DAO") String name) {}
 
-    /** The holder. */
+    /** The user who owns the passkey. */
     @Schema(name = "PasskeyUser")
     public record User(
             @Schema(description = "Base64url") String id,
@@ -39,7 +39,7 @@ public record CreationOptions(
     public record Algorithm(
             @Schema(examples = "public-key") String type, @Schema(examples = "-7") long alg) {}
 
-    /** What the authenticator must be able to do. */
+    /** The requirements for the authenticator. */
     @Schema(name = "PasskeySelection")
     public record Selection(
             @Schema(examples = "required") String residentKey,

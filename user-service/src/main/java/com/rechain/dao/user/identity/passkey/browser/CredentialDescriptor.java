@@ -4,7 +4,7 @@ import java.util.Base64;
 import java.util.List;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
 
-/** Names a passkey to a browser. */
+/** Identifies a passkey to a browser. */
 @Schema(name = "PublicKeyCredentialDescriptorJSON")
 public record CredentialDescriptor(
         @Schema(examples = "public-key") String type,
@@ -20,7 +20,7 @@ public record CredentialDescriptor(
         return new CredentialDescriptor("public-key", base64(credentialId), transports);
     }
 
-    /** {@code bytes} as browsers want them. */
+    /** Encodes as base64url without padding, which browsers expect. */
     public static String base64(byte[] bytes) {
         return Base64.getUrlEncoder().withoutPadding().encodeToString(bytes);
     }

@@ -3,7 +3,7 @@ package com.rechain.dao.user.identity.passkey.browser;
 import java.util.List;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
 
-/** What a browser needs to use a passkey, in the standard form. */
+/** The WebAuthn options that a browser needs to use a passkey. */
 @Schema(name = "PublicKeyCredentialRequestOptionsJSON")
 public record RequestOptions(
         @Schema(description = "Base64url") String challenge,

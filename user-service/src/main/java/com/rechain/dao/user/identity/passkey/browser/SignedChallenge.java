@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 public record SignedChallenge(
         @Schema(required = true, description = "Base64url") @NotNull @Base64Url String id,
         @Schema(required = true) @NotNull @Valid Response response) {
-    /** What the authenticator has answered. */
+    /** The authenticator's assertion response. */
     @Schema(name = "AuthenticatorAssertionResponseJSON")
     @JsonIgnoreProperties(ignoreUnknown = true)
     public record Response(

@@ -7,10 +7,7 @@ import com.rechain.dao.user.identity.session.OpenedSession;
 sealed interface PasskeySignInOutcome {
     record SignedIn(OpenedSession session, AccountView account) implements PasskeySignInOutcome {}
 
-    /**
-     * The passkey is unknown, or has not signed a challenge that is valid here. The caller is not
-     * told which.
-     */
+    /** The passkey is unknown, or has not signed a valid challenge. The response hides which. */
     record Refused() implements PasskeySignInOutcome {}
 
     /** The passkey was right, but the account is suspended. */

@@ -41,7 +41,7 @@ class PasskeySignInService {
         this.signIns = signIns;
     }
 
-    /** A new challenge; empty if this platform has no address that passkeys work with. */
+    /** Options with a new challenge; empty if the public URL does not support passkeys. */
     Optional<RequestOptions> options() {
         return passkeys.askForAny(challenges.make(PURPOSE));
     }

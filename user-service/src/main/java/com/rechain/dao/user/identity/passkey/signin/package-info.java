@@ -1,7 +1,7 @@
 /**
- * Signing in with a passkey alone. The browser gets the same options for everyone, so they tell
- * nothing about accounts. The passkey names the account, and its authenticator verifies the holder,
- * which counts as two factors.
+ * Signing in with a passkey alone. All users get the same options, so these reveal nothing about
+ * accounts. The passkey identifies the account, and its authenticator verifies the user, which
+ * counts as two factors.
  */
 @NullMarked
 package com.rechain.dao.user.identity.passkey.signin;

@@ -8,13 +8,12 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A stored passkey.
- *
  * @param credential the model of its authenticator, its id and its public key, as Web
- *     Authentication encodes them
+ * Authentication encodes them
  * @param transports how browsers reach the authenticator, such as {@code usb}
  * @param signCount the authenticator's counter at the last use; 0 if it does not count
- * @param backupEligible whether its holder can have it on more than one device
- * @param backedUp whether they have
+ * @param backupEligible whether the passkey can be synced to other devices
+ * @param backedUp whether the passkey is synced
  */
 @SuppressWarnings("ArrayRecordComponent") // read-only by agreement
 public record Passkey(

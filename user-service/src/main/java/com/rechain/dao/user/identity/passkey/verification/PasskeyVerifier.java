@@ -33,8 +33,8 @@ import java.util.Optional;
 import org.jboss.logging.Logger;
 
 /**
- * Verifies what authenticators have created and signed, by the rules of Web Authentication. Which
- * model an authenticator is does not matter, so its attestation is not checked.
+ * Verifies WebAuthn registrations and assertions. Any authenticator model is accepted, so
+ * attestation is not checked.
  */
 @Singleton
 public class PasskeyVerifier {
@@ -59,7 +59,7 @@ public class PasskeyVerifier {
         credentials = new AttestedCredentialDataConverter(converter);
     }
 
-    /** What an authenticator has created. */
+    /** A verified new credential. */
     @SuppressWarnings("ArrayRecordComponent") // read-only by agreement
     public record Created(
             byte[] credentialId,
@@ -78,13 +78,13 @@ public class PasskeyVerifier {
         try {
             CollectedClientData data = clientData.convert(decode(json));
             return Optional.ofNullable(data).map(found -> found.getChallenge().getValue());
-        } catch (RuntimeException e) { // whatever the parser throws, the input is to blame
+        } catch (RuntimeException e) { // any parser exception means invalid input
             LOG.debug("A browser has sent client data that cannot be read", e);
             return Optional.empty();
         }
     }
 
-    /** The new passkey, if it was created here for {@code challenge}, and its holder verified. */
+    /** The new passkey; empty unless it matches {@code challenge} and the user was verified. */
     public Optional<Created> verify(
             RelyingParty party, CreatedCredential created, byte[] challenge) {
         RegistrationRequest request =
@@ -99,7 +99,7 @@ public class PasskeyVerifier {
                                     expected(party, challenge), ALGORITHMS, true, true));
             return Optional.of(created(data.getAttestationObject().getAuthenticatorData()))
                     .filter(found -> found.credential().length <= MAX_CREDENTIAL_LENGTH);
-        } catch (RuntimeException e) { // whatever the parser throws, the input is to blame
+        } catch (RuntimeException e) { // any parser exception means invalid input
             LOG.debug("A new passkey was refused", e);
             return Optional.empty();
         }
@@ -117,10 +117,9 @@ public class PasskeyVerifier {
 
     /**
      * Verifies that {@code passkey} has signed {@code challenge} for this platform. A counter that
-     * has not moved on means that there is a copy of the passkey: then it is refused.
-     *
-     * @param alone whether there is no other factor: then the authenticator must have verified its
-     *     holder, and must name the account
+     * has not increased indicates a cloned passkey, which is refused.
+     * @param alone whether the passkey is the only factor. Then the authenticator must have
+     * verified the user, and must identify the account
      */
     public Optional<VerifiedPasskey> verify(
             RelyingParty party,
@@ -147,7 +146,7 @@ public class PasskeyVerifier {
                             passkey.id(), passkey.accountId(), now.getSignCount(), now.isFlagBS()));
         } catch (MaliciousCounterValueException _) {
             return refused(passkey, "cloned");
-        } catch (RuntimeException e) { // whatever the parser throws, the input is to blame
+        } catch (RuntimeException e) { // any parser exception means invalid input
             LOG.debug("A passkey was refused", e);
             return refused(passkey, "invalid");
         }

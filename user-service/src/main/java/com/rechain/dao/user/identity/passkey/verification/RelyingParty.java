@@ -8,10 +8,9 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 
 /**
- * The platform as browsers know it. Passkeys belong to the name of its host, and only pages of its
- * origin can use them.
- *
- * @param id the name of the host
+ * This platform as a WebAuthn relying party. Passkeys are bound to its host name, and only pages of
+ * its origin can use them.
+ * @param id the host name
  * @param origin such as {@code https://dao.example.org}
  */
 public record RelyingParty(String id, String origin) {
@@ -20,8 +19,8 @@ public record RelyingParty(String id, String origin) {
             Pattern.compile("\\[.*|(.*\\.)?([0-9]+|0x[0-9a-f]*)\\.?");
 
     /**
-     * The relying party at {@code address}; empty if browsers allow no passkeys there. They need a
-     * name, and HTTPS or {@code localhost}.
+     * The relying party for the public URL; empty if browsers allow no passkeys there. They require
+     * a host name, and HTTPS or {@code localhost}.
      */
     public static Optional<RelyingParty> at(PublicAddress address) {
         String host = address.host();
@@ -33,7 +32,7 @@ public record RelyingParty(String id, String origin) {
                 : Optional.empty();
     }
 
-    /** The response where there is none. */
+    /** The response if the public URL does not support passkeys. */
     public static Response missing() {
         return ProblemResponses.of(
                 UserProblem.PASSKEYS_UNAVAILABLE.with(

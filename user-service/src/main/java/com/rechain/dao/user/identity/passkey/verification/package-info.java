@@ -1,7 +1,4 @@
-/**
- * Verifies what authenticators have created and signed, by the rules of Web Authentication. Only
- * this package knows the library that does it.
- */
+/** Verifies WebAuthn registrations and assertions. Only this package uses the WebAuthn library. */
 @NullMarked
 package com.rechain.dao.user.identity.passkey.verification;
 

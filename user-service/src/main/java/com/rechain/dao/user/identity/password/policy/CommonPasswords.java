@@ -8,11 +8,11 @@ import java.util.HashSet;
 import java.util.Set;
 
 /**
- * The 30,000 most frequent passwords of leaked collections (the list of the zxcvbn library). Also
- * detects those that were made longer in a simple way.
+ * The 30,000 most frequent leaked passwords (the list of the zxcvbn library). Also detects variants
+ * that are padded or repeated.
  */
 public final class CommonPasswords {
-    // Repeated or padded, shorter entries would match almost any text.
+    // A repeated or padded core shorter than this counts as common without a lookup.
     private static final int MIN_CORE_LENGTH = 3;
 
     private final Set<String> words;

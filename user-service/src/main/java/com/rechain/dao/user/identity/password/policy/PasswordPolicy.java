@@ -20,7 +20,7 @@ public class PasswordPolicy {
     private static final List<String> PRODUCT_WORDS =
             List.of("rechain dao", "rechain-dao", "rechaindao", "rechain");
     private static final int MIN_CONTEXT_WORD_LENGTH = 3;
-    // A password may contain a name if enough characters besides it are hard to guess.
+    // The minimum number of characters that must remain once names are removed.
     private static final int OWN_CHARACTERS = 8;
 
     private final CommonPasswords common = CommonPasswords.load();

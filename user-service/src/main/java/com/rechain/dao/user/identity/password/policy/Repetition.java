@@ -35,7 +35,7 @@ final class Repetition {
 
     /**
      * Whether {@code text} only follows the alphabet, the digits or the keys of a keyboard,
-     * forwards or backwards, and starts again at the end.
+     * forwards or backwards. The sequence may wrap around.
      */
     static boolean isSequence(String text) {
         String backwards = new StringBuilder(text).reverse().toString();

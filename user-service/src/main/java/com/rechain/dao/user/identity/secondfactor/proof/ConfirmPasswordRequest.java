@@ -5,7 +5,7 @@ import jakarta.validation.constraints.NotNull;
 import jakarta.validation.constraints.Size;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
 
-/** The body of a request that shows that the caller knows the password. */
+/** The body of a request to re-enter the password. */
 public record ConfirmPasswordRequest(
         @Schema(required = true, examples = ExampleAccounts.NEW_PASSWORD)
                 @NotNull

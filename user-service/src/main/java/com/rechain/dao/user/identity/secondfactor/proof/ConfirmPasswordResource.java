@@ -24,7 +24,7 @@ import org.eclipse.microprofile.openapi.annotations.Operation;
 import org.eclipse.microprofile.openapi.annotations.responses.APIResponse;
 import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 
-/** Takes the password of a signed-in caller again, before they change how they sign in. */
+/** Lets a signed-in caller re-enter their password before changing sign-in methods. */
 @Path("/api/v1/auth/confirm-password")
 @Tag(name = "auth")
 @Authenticated

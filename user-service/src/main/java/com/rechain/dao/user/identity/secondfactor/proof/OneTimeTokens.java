@@ -19,9 +19,9 @@ import java.util.Arrays;
 import java.util.UUID;
 
 /**
- * Makes random tokens that work once, for a limited time, and for one purpose. Every instance
- * recognizes them by a key, so nothing is stored for a token that is never used, and strangers
- * cannot fill the database by asking for them.
+ * Issues random single-use tokens with an expiry and a purpose. Tokens carry an HMAC that every
+ * instance can verify, so only used tokens are stored, and an attacker cannot fill the database by
+ * requesting them.
  */
 @ApplicationScoped
 public class OneTimeTokens {
@@ -84,7 +84,7 @@ public class OneTimeTokens {
     }
 
     /**
-     * Uses a valid token in the current transaction. Returns true once; later it returns false.
+     * Marks a valid token as used, in the current transaction. Returns false if it already was.
      * Another transaction that uses the same token waits until this one has ended.
      */
     @Transactional(TxType.MANDATORY)

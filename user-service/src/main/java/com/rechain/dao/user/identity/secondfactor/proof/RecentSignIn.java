@@ -11,8 +11,8 @@ import java.time.Clock;
 import java.time.Duration;
 
 /**
- * Makes sure that a change of the ways to sign in comes from the holder of the account, and not
- * from a person who has found their browser open.
+ * Requires a recent sign-in before sign-in methods change, so that a person at an unattended
+ * browser cannot change them.
  */
 @ApplicationScoped
 public class RecentSignIn {
@@ -27,8 +27,8 @@ public class RecentSignIn {
     }
 
     /**
-     * Whether the caller may change their ways to sign in now. Wallets are {@linkplain
-     * WalletAccounts#refuse refused}.
+     * Whether the caller may change their sign-in methods now. Throws for wallet accounts; see
+     * {@link WalletAccounts#refuse}.
      */
     public boolean isGivenBy(Caller caller) {
         WalletAccounts.refuse(caller);
@@ -41,7 +41,7 @@ public class RecentSignIn {
                 caller.userId(), caller.sessionId(), clock.instant().minus(RECENT));
     }
 
-    /** The response to a caller who has to do it now. */
+    /** The response to a caller who must sign in or enter the password again. */
     public static Response missing() {
         return ProblemResponses.of(
                 UserProblem.RECENT_SIGN_IN_REQUIRED.with(

@@ -1,7 +1,7 @@
 /**
- * What callers must prove. {@link com.rechain.dao.user.identity.secondfactor.proof.RecentSignIn} is
- * asked for before a change of the ways to sign in. {@link
- * com.rechain.dao.user.identity.secondfactor.proof.OneTimeTokens} make the challenges and tickets
+ * Proofs of authentication. {@link com.rechain.dao.user.identity.secondfactor.proof.RecentSignIn}
+ * guards changes of sign-in methods. {@link
+ * com.rechain.dao.user.identity.secondfactor.proof.OneTimeTokens} issues the challenges and tickets
  * of a sign-in.
  */
 @NullMarked

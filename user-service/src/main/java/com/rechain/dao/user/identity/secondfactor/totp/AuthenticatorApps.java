@@ -33,7 +33,7 @@ import org.jboss.logging.Logger;
 public class AuthenticatorApps {
     private static final Logger LOG = Logger.getLogger(AuthenticatorApps.class);
     private static final Duration CONFIRMED_WITHIN = Duration.ofMinutes(15);
-    // NIST SP 800-63B allows at most 100 failures in a row: a code has only six digits.
+    // NIST SP 800-63B allows at most 100 consecutive failures; a code has only six digits.
     private static final int MAX_FAILURES = 100;
     private static final int TOLD_AFTER_FAILURES = 10;
 
@@ -63,10 +63,9 @@ public class AuthenticatorApps {
     }
 
     /**
-     * Makes the secret for a new app. It counts once {@link #confirm} has accepted a code. Until
-     * then the app that is in use stays valid.
-     *
-     * @return empty if the account is not active any more
+     * Creates and stores the secret for a new app. The current app stays valid until {@link
+     * #confirm} accepts a code from the new one.
+     * @return empty if the account is no longer active
      */
     Optional<NewTotpView> begin(Caller caller) {
         UUID accountId = caller.userId();
@@ -90,9 +89,8 @@ public class AuthenticatorApps {
     }
 
     /**
-     * Makes the new app a second factor, if {@code code} is one of its codes. The same code again
-     * changes nothing: a client that got no response sends its request once more.
-     *
+     * Activates the new app, if {@code code} is one of its codes. Repeating the same code changes
+     * nothing, so clients can retry.
      * @throws HashPoolFullException if too many passwords are waiting to be hashed
      */
     ConfirmAppOutcome confirm(UUID accountId, String code) {
@@ -123,9 +121,9 @@ public class AuthenticatorApps {
     }
 
     /**
-     * What to respond to a code that confirms no new app. Only the last code that was accepted is
-     * recognized, because it is of no more use: this must not tell who guesses codes which one is
-     * right.
+     * The outcome for a code that confirms no new app. Only the last accepted code is recognized,
+     * as a retry. That code is spent, so the response does not help an attacker to guess a valid
+     * one.
      */
     private ConfirmAppOutcome withoutNewApp(UUID accountId, String code) {
         if (recent(accountId, false).isPresent()) {
@@ -140,7 +138,7 @@ public class AuthenticatorApps {
                 .orElseGet(NothingToConfirm::new);
     }
 
-    /** The app that was begun or confirmed within the last minutes. */
+    /** The app that was created or confirmed within {@link #CONFIRMED_WITHIN}. */
     private Optional<StoredTotp> recent(UUID accountId, boolean confirmed) {
         Instant oldest = clock.instant().minus(CONFIRMED_WITHIN);
         return rows.find(accountId, confirmed).filter(app -> app.createdAt().isAfter(oldest));
@@ -159,11 +157,10 @@ public class AuthenticatorApps {
     }
 
     /**
-     * Compares a code with the app that is in use. Every code counts as a failure until a sign-in
-     * is complete. After 100 failures in a row the app is not asked any more, until its holder has
-     * signed in with another second factor.
-     *
-     * @return what {@link #use} needs; empty if the code is wrong or was used
+     * Checks a code against the active app. Every code counts as a failure until a sign-in
+     * completes. After 100 consecutive failures the app is blocked until the user signs in with
+     * another second factor.
+     * @return the time step to pass to {@link #use}; empty if the code is wrong or was used
      */
     public OptionalLong check(UUID accountId, String code) {
         Optional<StoredTotp> app =
@@ -183,13 +180,13 @@ public class AuthenticatorApps {
         return step;
     }
 
-    /** Uses a code in the current transaction. Returns true once; later it returns false. */
+    /** Marks a code as used, in the current transaction. Returns false if it already was. */
     @Transactional(TxType.MANDATORY)
     public boolean use(UUID accountId, long step) {
         return rows.use(accountId, step);
     }
 
-    /** Forgets wrong codes, because the holder has signed in. */
+    /** Resets the count of wrong codes after a successful sign-in. */
     @Transactional(TxType.MANDATORY)
     public void forgetFailures(UUID accountId) {
         rows.forgetFailures(accountId);

@@ -14,6 +14,6 @@ sealed interface ConfirmAppOutcome {
 
     record WrongCode() implements ConfirmAppOutcome {}
 
-    /** No app was begun, or too long ago. */
+    /** No setup is pending, or it has expired. */
     record NothingToConfirm() implements ConfirmAppOutcome {}
 }

@@ -3,10 +3,9 @@ package com.rechain.dao.user.identity.secondfactor.totp;
 import java.time.Instant;
 
 /**
- * An authenticator app as it is stored.
- *
+ * A stored authenticator app.
  * @param secret encrypted
- * @param lastStep the step of the last accepted code
+ * @param lastStep the 30-second time step of the last accepted code
  * @param failures wrong codes since then
  */
 @SuppressWarnings("ArrayRecordComponent") // read-only by agreement

@@ -21,8 +21,7 @@ final class TotpCodes {
     private TotpCodes() {}
 
     /**
-     * The step that {@code typed} is the code of.
-     *
+     * Finds the time step whose code is {@code typed}.
      * @param lastStep the step of the last accepted code: codes up to it are refused
      * @return empty if the code is wrong, too old or used
      */

@@ -9,8 +9,8 @@ import java.util.Optional;
 import java.util.UUID;
 
 /**
- * The rows of authenticator apps in the primary database. An account can have one that is in use,
- * and one that waits for its first code.
+ * The SQL of the table {@code totp}. An account can have one active authenticator app, and one that
+ * waits for its first code.
  */
 @ApplicationScoped
 class TotpRows {
@@ -63,7 +63,7 @@ class TotpRows {
         primary.call(c -> Sql.of(CONFIRM).with(step, now, accountId).update(c));
     }
 
-    /** Counts a failure; returns false if there is no app, or if it has {@code most} failures. */
+    /** Counts a failure; returns false if there is no app or the limit is reached. */
     boolean countFailure(UUID accountId, int most) {
         return primary.call(c -> Sql.of(COUNT_FAILURE).with(accountId, most).update(c)) == 1;
     }
@@ -75,7 +75,7 @@ class TotpRows {
                         .update(c));
     }
 
-    /** Notes that the code of {@code step} was used; returns false if it or a later one was. */
+    /** Marks {@code step} as used; returns false if it or a later step already was. */
     boolean use(UUID accountId, long step) {
         return primary.call(c -> Sql.of(USE).with(step, accountId, step).update(c)) == 1;
     }

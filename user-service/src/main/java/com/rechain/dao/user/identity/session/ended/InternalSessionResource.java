@@ -15,8 +15,8 @@ import org.eclipse.microprofile.openapi.annotations.Operation;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tells the gateway and the other services which sessions have ended, and whose memberships have
- * changed. They poll it.
+ * The endpoint that the gateway and the other services poll for ended sessions and changed
+ * memberships.
  */
 @Path("/internal/v1/sessions")
 @InternalOnly

@@ -26,12 +26,12 @@ import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Lists the ended sessions, and the revoked tokens of programs and ballot links, whose access
- * tokens have not expired yet.
+ * Lists the ended sessions, revoked program tokens and revoked ballot links whose access tokens
+ * have not expired yet.
  */
 @ApplicationScoped
 public class RecentlyEndedSessions implements EndedSessionsSource {
-    // Access tokens name the program's token or the link where those of a person name the session.
+    // The id of a program token or ballot link is the session id in its access tokens.
     private static final String ENDED =
             "SELECT id, NULL FROM session WHERE revoked_at >= ?"
                     + " UNION ALL SELECT id, NULL FROM program_token WHERE revoked_at >= ?"
@@ -40,10 +40,10 @@ public class RecentlyEndedSessions implements EndedSessionsSource {
     /** The longest time between setting {@code revoked_at} and the commit of that transaction. */
     private static final Duration LONGEST_COMMIT = Duration.ofSeconds(30);
 
-    /** For so long, one reading answers all services. */
+    /** How long one query result is shared among all polling services. */
     private static final long SHARED_NANOS = Duration.ofMillis(200).toNanos();
 
-    /** With more changes, none are listed, and the services ask for each membership. */
+    /** Above this many changes, none are listed, and the services look up each membership. */
     private static final int MAX_CHANGES = 1_000;
 
     private final AtomicReference<@Nullable Shared> shared = new AtomicReference<>();
@@ -71,9 +71,7 @@ public class RecentlyEndedSessions implements EndedSessionsSource {
         return tokens.lifetime().plus(AccessTokenVerifier.LEEWAY).plus(LONGEST_COMMIT);
     }
 
-    /**
-     * A session that has ended, or with {@code changedAt} an account whose membership has changed.
-     */
+    /** An ended session or, if {@code changedAt} is set, an account with a changed membership. */
     private record Row(UUID id, @Nullable Instant changedAt) {}
 
     private record Shared(long nanos, CompletableFuture<Reading> reading) {}
@@ -81,7 +79,7 @@ public class RecentlyEndedSessions implements EndedSessionsSource {
     private record Reading(
             long nanos, Instant asOf, List<UUID> sessions, List<ChangedMembers.Change> changes) {}
 
-    /** With the changed members, unless the primary is down or the last call is long ago. */
+    /** Includes changed members, unless the primary is down or {@code since} is null or old. */
     @Override
     public EndedSessionsUpdate endedSince(@Nullable Instant since) {
         Instant now = clock.instant();

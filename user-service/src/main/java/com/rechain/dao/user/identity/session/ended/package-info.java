@@ -1,6 +1,6 @@
 /**
- * Tells the gateway and the services which sessions have ended, so that they refuse the access
- * tokens of these sessions.
+ * Reports ended sessions to the gateway and the services, so that they refuse those sessions'
+ * access tokens.
  */
 @NullMarked
 package com.rechain.dao.user.identity.session.ended;

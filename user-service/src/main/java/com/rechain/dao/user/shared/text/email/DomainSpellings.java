@@ -34,7 +34,7 @@ final class DomainSpellings {
         return spellings;
     }
 
-    /** Decodes a Punycode label. Leaves it unchanged if no domain can have the decoded text. */
+    /** Decodes a Punycode label. Leaves it unchanged if the result is not a valid label. */
     private static String readable(String label) {
         if (!label.startsWith("xn--")) {
             return label;
@@ -43,7 +43,7 @@ final class DomainSpellings {
         return LABEL.matcher(CaseFolding.fold(text)).matches() ? text : label;
     }
 
-    /** Encodes a label in Punycode. Leaves it unchanged if no domain can have it. */
+    /** Encodes a label in Punycode. Leaves it unchanged if it is not a valid label. */
     private static String ascii(String label) {
         String text = UTS46.labelToASCII(label, new StringBuilder(), new IDNA.Info()).toString();
         return text.contains(FAILED) ? label : text;

@@ -62,7 +62,7 @@ public record EmailAddress(String text, String key, String typed) {
                 .collect(Collectors.toCollection(LinkedHashSet::new));
     }
 
-    /** A name for the mailbox that is the same for all of its spellings. */
+    /** The canonical key, which is the same for all spellings of this address. */
     public String mailbox() {
         return otherKeys().stream().reduce(key, BinaryOperator.minBy(Comparator.naturalOrder()));
     }
