@@ -2,13 +2,13 @@ package com.rechain.dao.voting;
 
 import com.rechain.dao.platform.problem.ProblemType;
 
-/** The errors of voting-service. It passes those about an agenda on from proposal-service. */
+/** The errors of voting-service. Errors about an agenda come from proposal-service. */
 public enum VotingProblem implements ProblemType {
     NOT_ELIGIBLE(403, "You have no vote on this proposal"),
     SIGNATURE_REQUIRED(403, "This vote takes only ballots that a wallet has signed"),
     INVALID_SIGNATURE(403, "The voter's wallet has not signed this ballot"),
     WRONG_REVISION(409, "The ballot is signed with the wrong revision"),
-    // The gateway takes a 503 for overload, and would turn other ballots away.
+    // Not 503: the gateway would treat that as overload and reject other ballots.
     CHAIN_UNAVAILABLE(424, "The signature cannot be checked on the chain at the moment"),
     RESULT_NOT_READY(404, "There is no certified result yet"),
     NO_RESULT(404, "A canceled vote has no result"),

@@ -1,5 +1,5 @@
 /**
- * Takes ballots, counts them and proves the count. Each subject uses only those listed before it:
+ * Takes ballots, counts them and proves the count. Each package uses only those listed before it:
  *
  * <ol>
  *   <li>{@code log}: the public log, with a record of each step of a vote. Start there for a new
@@ -7,7 +7,7 @@
  *   <li>{@code box}: a vote's frozen rules, its state, its electorate, and who may see it.
  *   <li>{@code secret}: trustees, keys, encrypted ballots and decryption.
  *   <li>{@code counting}: the running tally, closing, the certified result and its archive.
- *   <li>{@code casting}: the way of a ballot from the request to the receipt.
+ *   <li>{@code casting}: the path of a ballot from the request to the receipt.
  *   <li>{@code overview}: lists of votes and voters, and live streams.
  *   <li>{@code meeting}: the desk, the chair, the tellers and the stream of a general meeting.
  *   <li>{@code token}: votes of token holders, with balances and signed ballots.

@@ -32,9 +32,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The ballot box of a vote: its choices, rules and times as they were published. They never change.
- *
  * @param scheduledEnd the end as it was published; {@link BoxStatus#endsAt} has the current one
- * @param meeting its place in a meeting; null outside meetings. Ordinary code uses {@link #kind}
+ * @param meeting the vote's meeting details; null outside meetings. Prefer {@link #kind}
  */
 public record Box(
         UUID proposalId,
@@ -108,7 +107,7 @@ public record Box(
         return rules.isSecret() ? new PatternTally() : system().emptyTally(choices.size());
     }
 
-    /** A secret vote can be asked only for a quorum that counts the turnout. */
+    /** Whether the quorum is met. For a secret vote, only a turnout quorum can be checked. */
     public boolean hasQuorum(Tally tally, Eligibility eligible) {
         return (rules.isSecret()
                         ? Arithmetic.quorum(
@@ -128,7 +127,7 @@ public record Box(
                 : choice;
     }
 
-    /** Whether a stored choice stands for slips or hands that were counted without names. */
+    /** Whether a stored choice marks an anonymous vote: a paper slip or a raised hand. */
     public static boolean isInUrn(String stored) {
         return stored.startsWith("{\"" + Urn.FIELD);
     }
@@ -138,10 +137,7 @@ public record Box(
         return valid(StrictJson.parse(stored).orElseThrow());
     }
 
-    /**
-     * Reads a stored choice that is already parsed. Until it is decrypted, a secret one counts for
-     * no option.
-     */
+    /** Converts a stored choice from JSON. An encrypted choice counts for no option. */
     public Choice valid(JsonNode stored) {
         if (rules.isSecret()) {
             return new Choice.Approved(Collections.emptySortedSet());
@@ -165,7 +161,7 @@ public record Box(
         return SecretSystem.of(rules).decide(secretVote().sums(totals, cast), rules, eligible);
     }
 
-    /** The scale of its scores. Numbers of victories have none, and points have no unit. */
+    /** The scale for showing scores. Pairwise wins are plain numbers; points have no unit. */
     public WeightScale scoreScale(WeightScale weights) {
         WeightScale points = new WeightScale(weights.decimals(), null);
         return switch (rules.system()) {

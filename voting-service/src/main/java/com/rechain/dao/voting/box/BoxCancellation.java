@@ -25,17 +25,17 @@ public final class BoxCancellation {
         TOO_LARGE,
         /** The vote's totals were not decrypted in time. */
         NOT_OPENED,
-        /** Too few of its trustees are still members when it is to open. */
+        /** Too few trustees are still members when the vote is due to open. */
         TRUSTEES_LEFT,
         /** The vote had ended when a backup without its result was restored. */
         RESTORED,
-        /** Its sheet was not confirmed in time. */
+        /** The sheet of paper ballots was not confirmed in time. */
         PAPER_MISSING,
-        /** The holders of its token were not read within a quarter of its time. */
+        /** The token holders could not be read within a quarter of the voting period. */
         NODES_FAILED,
-        /** Its token has more holders than a vote can list. */
+        /** The token has more holders than a vote can list. */
         TOO_MANY_HOLDERS,
-        /** The balances of its token do not add up to the supply. */
+        /** The token balances do not add up to the total supply. */
         SUPPLY_MISMATCH
     }
 
@@ -43,9 +43,8 @@ public final class BoxCancellation {
     record VoteFailed(UUID proposalId, UUID spaceId, Failure reason) {}
 
     /**
-     * A closed box stays closed: canceling does not remove a result. Needs a transaction.
-     *
-     * @param by the account that has canceled it; null or only zeros for the platform
+     * Cancels a box; returns false if it is already closed or canceled. Needs a transaction.
+     * @param by the account that canceled it; null or the all-zero id for the platform
      */
     public static boolean cancel(Connection connection, UUID proposalId, @Nullable UUID by)
             throws SQLException {
@@ -53,7 +52,7 @@ public final class BoxCancellation {
                 connection, MeetingRecords.canceled(proposalId, PLATFORM.equals(by) ? null : by));
     }
 
-    /** The same with the record that the log gets. */
+    /** Cancels a box, and appends the given record to the public log. */
     public static boolean cancel(Connection connection, VoteRecord cancellation)
             throws SQLException {
         Sql.of(DROP_ELECTORATE).with(cancellation.proposalId()).update(connection);

@@ -14,8 +14,8 @@ import java.util.List;
 import java.util.UUID;
 
 /**
- * Creates the box of a published proposal. Both the event and a request to proposal-service lead
- * here, in any order: the first one stores the box, the second changes nothing.
+ * Creates the box of a published proposal, either from its event or from a request to
+ * proposal-service. Whichever comes first stores the box; the second changes nothing.
  */
 public final class BoxCreation {
     private static final String AWAIT_ELECTORATE =
@@ -26,7 +26,7 @@ public final class BoxCreation {
 
     private BoxCreation() {}
 
-    /** The box, or the first thing that is wrong with what was published. */
+    /** Validates a published proposal; returns its box or the first error. */
     public static Parsed<Box> check(ProposalPublished published) {
         if (!(Rules.parse(published.rules()) instanceof Parsed.Accepted<Rules>(Rules rules))) {
             return Parsed.refused(

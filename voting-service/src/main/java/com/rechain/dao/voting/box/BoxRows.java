@@ -65,7 +65,7 @@ public final class BoxRows {
     private static final String OPEN =
             "SELECT proposal_id FROM box WHERE state = 'OPEN' ORDER BY ends_at LIMIT ?";
 
-    /** Rules by their text. Most votes of a space have the same, and lists read many at once. */
+    /** Caches parsed rules by their text: votes often share rules, and lists read many. */
     private static final Cache<String, Rules> RULES =
             Caffeine.newBuilder().executor(Runnable::run).maximumSize(1_000).build();
 
@@ -98,7 +98,7 @@ public final class BoxRows {
         Sql.of(SET_RUNOFF_OF).with(firstId, proposalId).update(connection);
     }
 
-    /** The vote whose runoff this is; empty if it is none. */
+    /** The first round of this runoff; empty if the vote is not a runoff. */
     public static Optional<UUID> runoffOf(Connection connection, UUID proposalId)
             throws SQLException {
         return Sql.of(RUNOFF_OF).with(proposalId).first(connection, row -> Columns.id(row, 1));
@@ -168,7 +168,7 @@ public final class BoxRows {
         return Sql.of(BEGIN).with(votersListed, proposalId).update(connection) == 1;
     }
 
-    /** Finds a row if a vote without a result has ended. */
+    /** A query that returns a row if an open or tallying vote ended by {@code endedBy}. */
     public static Sql anyEnded(Instant endedBy) {
         return Sql.of(ANY_ENDED).with(endedBy);
     }

@@ -50,7 +50,7 @@ public record BoxStatus(
         return now.isBefore(endsAt) ? Phase.ACTIVE : Phase.TALLYING;
     }
 
-    /** The same status with another end. */
+    /** A copy with a different end time. */
     public BoxStatus ending(Instant end) {
         return new BoxStatus(proposalId, state, outcome, startsAt, end, delegated);
     }

@@ -21,14 +21,14 @@ import java.util.Optional;
 import java.util.UUID;
 
 /**
- * Finds boxes by proposal. A box is frozen, so a cached copy never gets outdated. If the event of a
- * published proposal has not arrived yet, proposal-service is asked. If that is not available
- * either, the proposal is unknown here until its event arrives.
+ * Finds boxes by proposal. A box is immutable, so a cached copy is never stale. If a proposal's
+ * event has not arrived yet, fetches the proposal from proposal-service and stores its box. If that
+ * service is down, the proposal is unknown here until the event arrives.
  */
 @Startup
 @ApplicationScoped
 public class Boxes {
-    // The size of the rules and choices as objects.
+    // The estimated heap size of a box with its rules and choices.
     private static final int BYTES = 4_096;
     private static final long MAX_BYTES = 10_000 * BYTES;
     private static final int WARMED = 200;
@@ -75,7 +75,7 @@ public class Boxes {
         return cache.get(proposalId);
     }
 
-    /** Keeps a box that this instance has just stored. */
+    /** Caches a box that this instance has just stored. */
     public void keep(Box box) {
         cache.keep(box.proposalId(), new Versioned<>(FROZEN, box));
     }

@@ -6,7 +6,7 @@ import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.rechain.dao.platform.domain.meeting.MeetingPart;
 import com.rechain.dao.platform.encoding.UncheckedJson;
 
-/** Converts a vote's place in its meeting to and from its JSON in the database. */
+/** Converts a vote's meeting details to and from their JSON in the database. */
 final class MeetingPartJson {
     private static final JsonMapper JSON =
             JsonMapper.builder()

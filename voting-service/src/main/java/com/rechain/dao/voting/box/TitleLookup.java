@@ -39,7 +39,7 @@ public class TitleLookup {
                 .orElseGet(() -> find(List.of(proposalId)).get(proposalId));
     }
 
-    /** The titles of up to 100 proposals, as far as proposal-service can tell them now. */
+    /** Fetches and stores the titles of up to 100 proposals. Some may be missing. */
     public Map<UUID, String> find(List<UUID> proposalIds) {
         if (proposalIds.isEmpty()) {
             return Map.of();

@@ -21,9 +21,9 @@ import java.util.concurrent.TimeUnit;
 import org.jboss.logging.Logger;
 
 /**
- * Announces to all instances which votes have changed, over the Redis channel of the caches. {@link
- * CacheRegistry#observe} receives it. All ballots of a vote within {@link #PAUSE} share one
- * message. While Redis is down, the other instances have to wait for it.
+ * Announces changed votes to all instances, over the Redis channel of the caches; {@link
+ * CacheRegistry#observe} receives the messages. All ballots of a vote within {@link #PAUSE} share
+ * one message. While Redis is down, other instances learn of changes late.
  */
 @ApplicationScoped
 public class VoteChanges {
@@ -32,7 +32,7 @@ public class VoteChanges {
 
     private final Map<UUID, Long> unannounced = new ConcurrentHashMap<>();
 
-    /** When each vote last changed, for as long as something from before may be kept in memory. */
+    /** The time of each vote's last change, kept as long as older data may be cached. */
     private final Cache<String, Long> changes =
             Caffeine.newBuilder()
                     .executor(Runnable::run)
@@ -67,9 +67,7 @@ public class VoteChanges {
         return Tags.of("vote", proposalId);
     }
 
-    /**
-     * The last change of a vote that this instance has heard of lately, in microseconds; 0 if none.
-     */
+    /** The time of a vote's last recently announced change, in microseconds; 0 if none. */
     public long changedAt(UUID proposalId) {
         return Objects.requireNonNullElse(changes.getIfPresent(tag(proposalId)), 0L);
     }

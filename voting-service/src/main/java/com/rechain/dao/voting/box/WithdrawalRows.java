@@ -19,9 +19,8 @@ public final class WithdrawalRows {
     private WithdrawalRows() {}
 
     /**
-     * The transaction must hold the lock of the box.
-     *
-     * @param by null if the candidate has withdrawn in an earlier vote
+     * Logs a withdrawal. The transaction must hold the lock of the box.
+     * @param by null if the candidate withdrew in an earlier vote
      */
     public static void add(
             Connection connection, Box box, int choice, @Nullable UUID by, Instant at)
@@ -34,10 +33,7 @@ public final class WithdrawalRows {
                         .with("at", at));
     }
 
-    /**
-     * The numbers of the candidates, in ascending order. Reads nothing unless the vote is an
-     * election.
-     */
+    /** The numbers of the withdrawn candidates, ascending. Only elections need a query. */
     public static List<Integer> find(Connection connection, Box box) throws SQLException {
         if (!box.rules().isElection()) {
             return List.of();

@@ -6,7 +6,7 @@ import com.rechain.dao.voting.box.ballot.SubmittedBallot;
 import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
 
-/** How a kind of vote establishes who casts a ballot, and that they may cast it. */
+/** Identifies and authorizes the sender of a ballot, for one kind of vote. */
 public interface BallotAuthorization {
     /**
      * Authorizes a ballot and stores it through {@link BallotService}. Never blocks.
@@ -17,7 +17,7 @@ public interface BallotAuthorization {
     CompletionStage<SubmitOutcome> submit(
             Box box, @Nullable Caller sender, BallotRequest request, @Nullable String key);
 
-    /** Whether the voter must check in first. A preview asks this; it may block. */
+    /** Whether the voter must check in first. Used by previews; may block. */
     default boolean isAbsent(SubmittedBallot cast) {
         return false;
     }

@@ -116,7 +116,7 @@ public record BallotRequest(
         if (!errors.isEmpty()) {
             throw malformed(NOT_WELL_FORMED, errors);
         }
-        // A wallet signs an empty reason and none alike, so they must be the same ballot.
+        // An empty and a missing reason have the same signature, so treat them alike.
         boolean isEmptyReason = wallet.voter() != null && "".equals(reason);
         return new BallotRequest(
                 json.path("choice"),
@@ -135,7 +135,7 @@ public record BallotRequest(
                 : Optional.of(new WalletSignature(voter, revision, signature, null));
     }
 
-    /** The fault if an open ballot is sent to a secret vote, or the other way round. */
+    /** The fault if a plain ballot is sent to a secret vote, or the other way round. */
     Optional<Fault> unfitFor(Rules rules) {
 
         if (!rules.isSecret()) {
@@ -216,7 +216,7 @@ public record BallotRequest(
         return text;
     }
 
-    /** The API has its own names for the rules of a reason. */
+    /** Translates the name of a broken text rule into the name that this API uses. */
     private static FieldError named(FieldError flaw) {
         String rule = flaw.rule().equals("length") ? "max-length" : "unicode";
         return new FieldError(flaw.field(), rule, flaw.message());

@@ -13,8 +13,9 @@ import org.jboss.resteasy.reactive.server.spi.ServerMessageBodyReader;
 import org.jboss.resteasy.reactive.server.spi.ServerRequestContext;
 
 /**
- * Reads ballots from requests. It implements the server's own reader interface: with any other,
- * even for a plain byte array, the server parses the method's annotations again for every request.
+ * Reads ballots from requests. It implements RESTEasy's own reader interface, because with a
+ * standard reader (even for a byte array) RESTEasy parses the method's annotations on every
+ * request.
  */
 @Provider
 @Consumes(MediaType.APPLICATION_JSON)

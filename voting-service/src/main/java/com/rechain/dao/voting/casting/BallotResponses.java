@@ -40,7 +40,7 @@ public class BallotResponses {
     static final String SIGNATURE_HEADER = "Receipt-Signature";
     static final String FINGERPRINT_HEADER = "Key-Fingerprint";
 
-    /** Makes the gateway count a response against the sender's network address. */
+    /** Tells the gateway to count this response against the sender's IP address. */
     private static final String REFUSED_HEADER = "Signature-Refused";
 
     private final String service;

@@ -51,7 +51,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** Casts ballots: first checks them by the frozen rules, then passes them to the writer. */
+/** Casts ballots: validates them against the frozen rules, then passes them to the writer. */
 @ApplicationScoped
 public class BallotService {
     private static final String OPERATION = "PUT ballot";
@@ -125,7 +125,9 @@ public class BallotService {
         };
     }
 
-    /** The ballot of a request, if it fits the frozen rules. It is received now. */
+    /**
+     * Validates a request against the frozen rules, and stamps the ballot with the current time.
+     */
     public Parsed<SubmittedBallot> read(
             Box box, UUID voterId, BallotRequest request, @Nullable String key) {
         Optional<Fault> unfit =
@@ -155,7 +157,7 @@ public class BallotService {
         };
     }
 
-    /** Passes a ballot to the writer, a secret one after the check of its proofs. Never blocks. */
+    /** Passes a ballot to the writer; verifies a secret ballot's proofs first. Never blocks. */
     public CompletionStage<SubmitOutcome> store(SubmittedBallot cast) {
         String encrypted = cast.encrypted();
         return encrypted == null ? write(cast) : submitSecret(cast, encrypted);
@@ -227,7 +229,7 @@ public class BallotService {
         };
     }
 
-    /** The decision that the writer would take now. */
+    /** The decision that the writer would make now. */
     public BallotDecision forecast(SubmittedBallot cast) {
         BoxStatus row =
                 primary.call(connection ->

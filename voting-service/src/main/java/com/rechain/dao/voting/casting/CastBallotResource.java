@@ -38,7 +38,7 @@ import org.eclipse.microprofile.openapi.annotations.security.SecurityRequirement
 import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 import org.jspecify.annotations.Nullable;
 
-/** Takes ballots: those of signed-in callers, and those that a wallet has signed. */
+/** Accepts ballots from signed-in callers, and ballots signed by a wallet. */
 @Path("/api/v1/proposals/{id}/ballot")
 @Tag(name = "votes")
 @Produces(MediaType.APPLICATION_JSON)
@@ -141,7 +141,7 @@ public class CastBallotResource {
         if (sender == null && caller.tokenFlaw().isPresent()) {
             throw new UnauthorizedException();
         }
-        // Signing a receipt on the writer's thread would delay its next batch.
+        // Respond on the event loop: signing on the writer's thread would delay its next batch.
         Context context = Vertx.currentContext();
         Executor eventLoop = task -> context.runOnContext(_ -> task.run());
         return box(proposalId, sender == null ? null : sender.userId())

@@ -12,8 +12,8 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutorService;
 
 /**
- * Passes ballots to the writer. If a vote counts invitees and the voter has no entry, it admits a
- * voter who has accepted an invitation, and casts the ballot again.
+ * Passes ballots to the writer. If a ballot is refused as not eligible and the vote includes
+ * invitees, it tries to admit the voter as an invitee and casts the ballot again.
  */
 @ApplicationScoped
 class InviteeBallotWriter {
@@ -30,7 +30,7 @@ class InviteeBallotWriter {
         this.virtualThreads = virtualThreads;
     }
 
-    /** Never blocks. */
+    /** Casts a ballot, with one retry for an invitee. Never blocks. */
     CompletionStage<CastResponse> cast(SubmittedBallot cast) {
         CompletionStage<CastResponse> written = writer.cast(cast);
         return cast.box().rules().inviteesEligible()

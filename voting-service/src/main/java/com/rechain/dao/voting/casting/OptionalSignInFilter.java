@@ -4,7 +4,7 @@ import io.quarkus.security.identity.CurrentIdentityAssociation;
 import io.smallrye.mutiny.Uni;
 import org.jboss.resteasy.reactive.server.ServerRequestFilter;
 
-/** Authenticates the caller before a non-blocking method runs, which cannot wait for that. */
+/** Authenticates the caller in advance, because a non-blocking method cannot wait for it. */
 public class OptionalSignInFilter {
     private final CurrentIdentityAssociation identity;
 

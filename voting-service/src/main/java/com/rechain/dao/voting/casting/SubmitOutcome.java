@@ -19,7 +19,7 @@ public sealed interface SubmitOutcome {
     /** The vote needs a sign-in, and the request has no access token. */
     record NotSignedIn() implements SubmitOutcome {}
 
-    /** Like {@link Refused}, and the gateway counts it against the sender's network address. */
+    /** Like {@link Refused}, but the gateway also counts it against the sender's IP address. */
     record RefusedSignature(Problem problem) implements SubmitOutcome {}
 
     /** The writer has decided the ballot. */

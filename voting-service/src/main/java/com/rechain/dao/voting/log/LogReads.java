@@ -45,7 +45,7 @@ public class LogReads {
         return newest.read(LogKeyRows::all);
     }
 
-    /** Whether the platform had a log at that time. */
+    /** Whether the public log already existed at this time. */
     public boolean existedAt(Instant time) {
         Instant known = began;
         if (known == null) {
@@ -98,7 +98,7 @@ public class LogReads {
                 signed.note());
     }
 
-    /** Rows never change, so a tile is right on any database that has all of it. */
+    /** Rows never change, so any database that has the complete tile can serve it. */
     private Optional<List<byte[]>> parts(Tile tile) {
         SqlFunction<Connection, Optional<List<byte[]>>> query =
                 connection ->

@@ -31,7 +31,7 @@ import org.eclipse.microprofile.openapi.annotations.responses.APIResponse;
 import org.eclipse.microprofile.openapi.annotations.responses.APIResponseSchema;
 import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 
-/** The HTTP routes of the public log. They need no token, because the log has only hashes. */
+/** The HTTP routes of the public log. They need no sign-in, because the log has only hashes. */
 @Path("/log")
 @Tag(name = "log")
 @RunOnVirtualThread
@@ -49,7 +49,7 @@ public class LogResource {
         this.log = log;
     }
 
-    /** The keys of a platform. */
+    /** The public keys that sign checkpoints and receipts. */
     public record LogKeys(
             @Schema(
                             description =

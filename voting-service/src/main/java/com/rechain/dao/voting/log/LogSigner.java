@@ -18,8 +18,8 @@ import org.bouncycastle.crypto.params.Ed25519PrivateKeyParameters;
 import org.bouncycastle.math.ec.rfc8032.Ed25519;
 
 /**
- * Signs receipts and checkpoints. The keys are derived from a secret, so all instances have the
- * same, and no database or backup has them.
+ * Signs receipts and checkpoints. The keys are derived from a configured secret, so all instances
+ * share them, and they are in no database or backup.
  */
 @Startup
 @ApplicationScoped
@@ -39,7 +39,7 @@ public class LogSigner {
         fingerprint = Fingerprint.of(checkpoints.generatePublicKey().getEncoded()).toString();
     }
 
-    /** The fingerprint of the key of checkpoints. */
+    /** The fingerprint of the checkpoint key. */
     public String fingerprint() {
         return fingerprint;
     }
@@ -48,7 +48,7 @@ public class LogSigner {
         return receiptKey;
     }
 
-    /** The key of checkpoints, which is named like the log. */
+    /** The checkpoint key, whose name is the log's origin. */
     public NoteKey checkpointKey(String origin) {
         return NoteKey.of(origin, checkpoints.generatePublicKey().getEncoded());
     }
@@ -65,12 +65,12 @@ public class LogSigner {
                 checkpoint.text(), List.of(new SignedNote.Line(checkpoint.origin(), signature)));
     }
 
-    /** A hash for the log against which readers cannot test guesses. It changes with the secret. */
+    /** An HMAC for the log, so that readers cannot guess the text. It changes with the secret. */
     public String keyedHash(String text) {
         return HexFormat.of().formatHex(Digests.hmacSha256(hashKey, text.getBytes(UTF_8)));
     }
 
-    /** With Bouncy Castle, because the JDK takes twenty times as long. */
+    /** Uses Bouncy Castle, because the JDK's Ed25519 takes twenty times as long. */
     private static byte[] sign(Ed25519PrivateKeyParameters key, String text) {
         byte[] message = text.getBytes(UTF_8);
         byte[] signature = new byte[Ed25519.SIGNATURE_SIZE];

@@ -16,8 +16,8 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Checks who may see a box. In a private space, only present members may see its boxes and vote.
- * For all others, also for members who left after the vote began, the box does not exist.
+ * Checks who may see a box. In a private space, only current members may see boxes and vote. All
+ * others get "not found", including members who left after the vote began.
  */
 @ApplicationScoped
 public class BoxAccess {
@@ -46,8 +46,8 @@ public class BoxAccess {
     }
 
     /**
-     * The box of a proposal, if it is in memory and this user is known to see it. Then the caller
-     * does not need {@link #find}. Never blocks.
+     * The box, if cached data alone shows that this user may see it. If the result is empty, call
+     * {@link #find}. Never blocks.
      */
     public Optional<Box> known(UUID proposalId, @Nullable UUID userId) {
         return boxes.known(proposalId)

@@ -23,7 +23,7 @@ public class HiddenTallyCheck {
         this.clock = clock;
     }
 
-    /** Why {@code what}, such as "tally", is hidden; empty if it may be shown. */
+    /** The error if {@code what}, such as "tally", is hidden; empty if it may be shown. */
     public Optional<Problem> refusal(Box box, String what) {
         return box.hidesUntilClose()
                 ? refusal(box, boxes.status(box.proposalId()), clock.instant(), what)
@@ -49,8 +49,7 @@ public class HiddenTallyCheck {
     }
 
     /**
-     * Why the list of ballots is hidden. A secret vote's list shows no choice, so it is never
-     * hidden.
+     * The error if the ballot list is hidden. A secret vote's list has no choices, so it is shown.
      */
     public Optional<Problem> refusalOfBallots(Box box) {
         return box.rules().isSecret() ? Optional.empty() : refusal(box, "list of ballots");

@@ -29,11 +29,10 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The electorate of a meeting's vote, and its voters so far.
- *
  * @param own the own weight of each voter with an account
- * @param flows all flows as they were frozen
+ * @param flows all flows of delegated weight, as they were frozen
  * @param voted the voters who have a ballot
- * @param castBy for each of them whose ballot a proxy holder has cast, that holder
+ * @param castBy maps each voter whose ballot was cast by proxy to the proxy holder
  */
 public record VoteRoll(
         Box box,
@@ -95,8 +94,8 @@ public record VoteRoll(
     }
 
     /**
-     * The roll as the tellers' sheet meets it. A giver's own paper replaces the ballot that the
-     * holder has cast for them, and the holder's paper does not carry that weight.
+     * The roll for checking paper ballots. A giver's own paper ballot replaces the one cast by
+     * their proxy holder, and the holder's paper ballot does not carry that giver's weight.
      */
     public VoteRoll forPaper() {
         Set<UUID> inPerson = new HashSet<>(voted);
@@ -109,7 +108,7 @@ public record VoteRoll(
                 Map.of());
     }
 
-    /** The members who were in at any time during a vote. */
+    /** The members who were checked in at any time during a vote. */
     public static Set<UUID> there(Box box, BoxStatus status, Journal journal) {
         Instant heldAt = Objects.requireNonNull(box.meeting()).heldAt();
         return heldAt == null
@@ -117,9 +116,7 @@ public record VoteRoll(
                 : journal.inAt(heldAt);
     }
 
-    /**
-     * All who were in during the vote or have cast a ballot, and the members whom they represent.
-     */
+    /** Counts members who were checked in or voted, and the members they represent. */
     public Attendance attendance(Journal journal, BoxStatus status) {
         Set<UUID> all = new HashSet<>(there(box, status, journal));
         voted.forEach(voterId -> all.add(castBy.getOrDefault(voterId, voterId)));

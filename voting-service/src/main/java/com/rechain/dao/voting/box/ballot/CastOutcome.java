@@ -29,10 +29,10 @@ public sealed interface CastOutcome {
 
     record AlreadyVoted(int revision, Instant castAt) implements CastOutcome {}
 
-    /** A proxy holder's ballot comes after the giver's own. */
+    /** A proxy holder's ballot was refused because the giver has already voted. */
     record GiverVoted() implements CastOutcome {}
 
-    /** A signed ballot names another revision than the next, which is {@code expected}. */
+    /** A signed ballot has the wrong revision; {@code expected} is the right one. */
     record WrongRevision(int expected) implements CastOutcome {}
 
     record NotOpen(String state, Instant startsAt, Instant endsAt) implements CastOutcome {}

@@ -111,7 +111,7 @@ public record Receipt(
                         signatureBlock == null ? null : Long.valueOf(signatureBlock));
     }
 
-    /** The hash of the record that stands before this ballot in the log. */
+    /** The hash of the label record that precedes this ballot in the log. */
     public String labelHash() {
         return Sha256.hex(
                 HolderBallot.label(

@@ -16,8 +16,8 @@ import java.util.UUID;
 import java.util.function.Function;
 
 /**
- * The SQL that adds up tallies, from the counters or from the ballots. The tally of open ballots
- * leaves out those in an urn, which have no choice.
+ * The SQL that adds up tallies, from the counters or from the ballots. Anonymous (urn) ballots have
+ * no choice, so a non-secret tally leaves them out.
  */
 public final class TallyRows {
     private static final String COUNTERS =
@@ -42,8 +42,7 @@ public final class TallyRows {
             SELECT COALESCE(SUM(weight), 0), COUNT(*) FROM ballot FORCE INDEX (PRIMARY)
             WHERE proposal_id = ? AND weight > 0\
             """;
-    // Counting a million ballots with one statement would take longer than the driver's time limit,
-    // in every attempt.
+    // Ballots per statement. Counting a million at once would always exceed the driver's timeout.
     private static final int PART = 100_000;
     private static final String END_OF_PART =
             """

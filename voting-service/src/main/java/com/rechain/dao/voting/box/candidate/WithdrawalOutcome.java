@@ -6,7 +6,7 @@ import org.eclipse.microprofile.openapi.annotations.media.Schema;
 /** The result of withdrawing a candidate. */
 sealed interface WithdrawalOutcome {
 
-    /** All candidates who have withdrawn by now. */
+    /** Lists all candidates who have withdrawn so far. */
     @Schema(name = "Withdrawals")
     record Withdrawn(
             @Schema(description = "The numbers of the candidates, from 1") List<Integer> withdrawn)

@@ -24,7 +24,7 @@ import org.eclipse.microprofile.openapi.annotations.parameters.Parameter;
 import org.eclipse.microprofile.openapi.annotations.responses.APIResponseSchema;
 import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 
-/** The HTTP route by which admins enter that a candidate has withdrawn. */
+/** The HTTP route by which admins record that a candidate has withdrawn. */
 @Path("/api/v1/proposals/{id}/withdrawals/{choice}")
 @Tag(name = "votes")
 @Authenticated

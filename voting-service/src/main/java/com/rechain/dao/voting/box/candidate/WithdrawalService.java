@@ -21,8 +21,8 @@ import java.util.TreeSet;
 import java.util.UUID;
 
 /**
- * Withdraws candidates. It locks the box as closing does, so a withdrawal is either refused or in
- * the result.
+ * Withdraws candidates. It takes the same lock as closing the vote, so a withdrawal is either
+ * refused or reflected in the result.
  */
 @ApplicationScoped
 class WithdrawalService {

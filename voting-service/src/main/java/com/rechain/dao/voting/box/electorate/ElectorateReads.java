@@ -62,9 +62,8 @@ public class ElectorateReads {
     }
 
     /**
-     * The voter's weight and delegations, from the database of {@code connection}.
-     *
-     * @param delegated whether anybody in the electorate has delegated weight
+     * The voter's weight and delegations, read through {@code connection}.
+     * @param delegated whether any voter in the electorate has delegated weight
      */
     public static VoterView explained(
             Connection connection,
@@ -93,7 +92,7 @@ public class ElectorateReads {
                 last -> Cursor.encode(last.number()));
     }
 
-    /** Whether all that a giver's ballot would weigh flows directly to one holder. */
+    /** Whether a giver's entire weight flows directly to this proxy holder. */
     public boolean holdsAllOf(UUID proposalId, UUID holderId, UUID giverId) {
         return reads.read(
                 connection -> FlowRows.isWhole(connection, proposalId, giverId, holderId));

@@ -17,7 +17,7 @@ final class FlowRows {
             WHERE proposal_id = ? AND %s = ? AND flow_no > ? ORDER BY flow_no LIMIT ?\
             """;
 
-    // The votes of a meeting pass no weight on, so a flow's target is its only hop.
+    // Meeting votes have no chains of delegation, so a flow's target is its only hop.
     private static final String WHOLE =
 """
 SELECT flow.flow_no FROM electorate_flow flow

@@ -27,7 +27,7 @@ public class VoterLookup {
         this.invitees = invitees;
     }
 
-    /** A voter. Only the voter may learn whether there is a ballot. */
+    /** A voter that was found. Show {@code hasBallot} only to that voter. */
     public record Found(VoterView view, boolean hasBallot) {}
 
     /**
@@ -46,7 +46,10 @@ public class VoterLookup {
                 });
     }
 
-    /** Asks user-service only while the vote has invitees without an account. */
+    /**
+     * Admits all invitees who have joined, then repeats the lookup. Calls user-service only while
+     * some invitees have no account.
+     */
     private Optional<ElectorateRows.Entry> admittedWithAll(Box box, UUID userId) {
         if (!box.rules().inviteesEligible()) {
             return Optional.empty();

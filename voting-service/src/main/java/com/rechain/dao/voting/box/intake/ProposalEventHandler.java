@@ -62,8 +62,8 @@ public class ProposalEventHandler implements EventHandler {
     }
 
     /**
-     * Only prepares: the meeting of a vote must be fetched and logged outside the vote's
-     * transaction. A late event of a deleted rehearsal is dropped.
+     * Fetches and logs the vote's meeting, which must happen outside the vote's transaction.
+     * Returns true only to drop a late event of a deleted rehearsal.
      */
     @Override
     public boolean handleAlone(Event event) {

@@ -5,7 +5,7 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.UUID;
 
-/** The SQL that notes a veto or cancellation after the result. The result stays. */
+/** The SQL that records a veto or cancellation of a closed vote. The result is kept. */
 final class StopRows {
     private static final String MARK =
             "UPDATE box SET stopped_as = ? WHERE proposal_id = ? AND state = 'CLOSED'";

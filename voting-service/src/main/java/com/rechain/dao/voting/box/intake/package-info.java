@@ -1,7 +1,4 @@
-/**
- * Takes in the events of other services. Events about proposals create, move and cancel ballot
- * boxes.
- */
+/** Consumes the events of other services. Proposal events create and cancel ballot boxes. */
 @NullMarked
 package com.rechain.dao.voting.box.intake;
 

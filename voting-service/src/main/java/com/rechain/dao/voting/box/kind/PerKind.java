@@ -5,7 +5,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.function.Consumer;
 
-/** The implementations of one step, by the kind of vote that they are marked {@link ForKind}. */
+/** Selects the implementation of a step by the kind of vote, using {@link ForKind}. */
 public final class PerKind<T> {
     private final Map<Class<?>, T> byKind = new HashMap<>();
     private final T ordinary;

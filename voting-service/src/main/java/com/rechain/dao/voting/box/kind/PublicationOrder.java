@@ -3,8 +3,8 @@ package com.rechain.dao.voting.box.kind;
 import com.rechain.dao.platform.domain.proposalservice.ProposalPublished;
 
 /**
- * Keeps a vote's publication behind the log records that must precede it. Call it outside a
- * transaction.
+ * Ensures that a vote is published only after the log records that must precede it. Call it outside
+ * a transaction.
  */
 public interface PublicationOrder {
     /** Whether the vote was deleted before its event arrived, so that the event must be dropped. */

@@ -44,7 +44,7 @@ public interface VoteKind extends ArchiveParts {
         return scheduledEnd;
     }
 
-    /** Whether each ballot that is cast through the link in a mail is confirmed by another mail. */
+    /** Whether a confirmation mail is sent for each ballot cast through a mailed link. */
     default boolean confirmsLinkBallots() {
         return true;
     }

@@ -19,13 +19,10 @@ import java.util.UUID;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/**
- * The entries of a journal, and the attendance and proxies that follow from all of them. Immutable.
- */
+/** A meeting's journal entries, and the attendance and proxies derived from them. Immutable. */
 public final class DeskState {
     /**
-     * Members are spread over this many marks, so that an entry makes only a few phones read their
-     * state.
+     * Members are hashed into this many buckets, so a new entry makes only a few clients reload.
      */
     private static final int MARKS = 64;
 
@@ -55,7 +52,7 @@ public final class DeskState {
         entries.stream().filter(entry -> !isUndone(entry.number())).forEach(this::apply);
     }
 
-    /** The file leaves out the pending entries, so its lines have other numbers. */
+    /** The file omits pending entries, so references to undone entries are renumbered. */
     private static JournalFile fileOf(List<JournalEntry> entries) {
         List<JournalFile.Entry> lines = new ArrayList<>();
         Map<Integer, Integer> positions = new HashMap<>();
@@ -119,12 +116,12 @@ public final class DeskState {
         return entry.undoes() == null && !isUndone(entry.number());
     }
 
-    /** The journal of the archive. Records of the log give its size. */
+    /** The journal as it is archived. Log records refer to its size. */
     public JournalFile file() {
         return file;
     }
 
-    /** The lines that hold: those that are neither pending nor undone. */
+    /** The effective lines: all that are neither pending nor undone. */
     public Journal journal() {
         return journal;
     }
@@ -133,12 +130,12 @@ public final class DeskState {
         return present;
     }
 
-    /** From each giver of a proxy in force to its holder. */
+    /** Maps the giver of each proxy in force to the proxy holder. */
     public Map<UUID, UUID> holders() {
         return holders;
     }
 
-    /** The proxies that wait for a second officer, by their givers. */
+    /** The proxies that a second officer has yet to confirm, keyed by giver. */
     public Map<UUID, JournalEntry> waiting() {
         return Collections.unmodifiableMap(waiting);
     }
@@ -148,7 +145,7 @@ public final class DeskState {
         return Collections.unmodifiableCollection(corrections.values());
     }
 
-    /** The proxies that are in force or wait, in the order of entry. */
+    /** The proxies that are in force or await confirmation, in the order of entry. */
     public List<JournalEntry> proxies() {
         return Stream.concat(inForce.values().stream(), waiting.values().stream())
                 .sorted(Comparator.comparingInt(JournalEntry::number))
@@ -156,8 +153,8 @@ public final class DeskState {
     }
 
     /**
-     * For each mark, the last entry about one of its members, or about the giver or the holder of
-     * their proxies.
+     * For each bucket, the number of the last entry about one of its members or about the other
+     * party to a member's proxy. A client reloads when its number changes.
      */
     public List<Integer> marks() {
         int[] marks = new int[MARKS];
@@ -179,7 +176,7 @@ public final class DeskState {
         return new HashSet<>(Set.of(markOf(memberId)));
     }
 
-    /** A member's index in {@link #marks}. */
+    /** The member's bucket: an index into {@link #marks}. */
     public static int markOf(UUID memberId) {
         return Math.floorMod(memberId.hashCode(), MARKS);
     }

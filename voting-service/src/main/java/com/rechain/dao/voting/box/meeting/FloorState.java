@@ -15,8 +15,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A meeting with its journal.
- *
- * @param subjectId the item or amendment that the chair has called last
+ * @param subjectId the item or amendment that the chair called last
+ * @param desk the journal, with the current attendance and proxies
  */
 public record FloorState(Meeting meeting, @Nullable UUID subjectId, DeskState desk) {
     private static final Duration DOORS_OPEN = Duration.ofHours(1);
@@ -38,7 +38,9 @@ public record FloorState(Meeting meeting, @Nullable UUID subjectId, DeskState de
         return meeting.state() == MeetingState.FINISHED || meeting.state() == MeetingState.CANCELED;
     }
 
-    /** Whether members can check themselves in. A tap weeks ahead must not count for the quorum. */
+    /**
+     * Whether members can check themselves in now. Early check-ins must not count for the quorum.
+     */
     public boolean canJoin(Instant now) {
         MeetingDetails details = meeting.details();
         Instant postponedAt =
@@ -55,7 +57,7 @@ public record FloorState(Meeting meeting, @Nullable UUID subjectId, DeskState de
                 && (details.form() == MeetingForm.ONLINE || details.form() == MeetingForm.HYBRID);
     }
 
-    /** The refusal of an act that does not fit the meeting's state or form. */
+    /** The error for an action that the meeting's state or form does not allow. */
     public ProblemException refusal(String detail) {
         return new ProblemException(
                 VotingProblem.MEETING_STATE.with(detail).and("state", meeting.state()));

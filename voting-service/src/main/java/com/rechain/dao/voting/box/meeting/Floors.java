@@ -27,8 +27,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads meetings with their journals. A read takes one statement, and one more for each part that
- * has changed since the last.
+ * Reads and caches meetings with their journals. A database read takes one statement, plus one for
+ * each part (agenda, journal) that changed since the previous read.
  */
 @Startup
 @ApplicationScoped
@@ -37,7 +37,7 @@ public class Floors {
     private static final int BYTES_OF_AN_ENTRY = 300;
     private static final int BYTES_OF_AN_ITEM = 4_000;
 
-    /** The last read of each meeting. Its parts are reused after a change has emptied the cache. */
+    /** The last state read for each meeting. Unchanged parts are reused after an invalidation. */
     private final Cache<UUID, FloorState> lastRead =
             Caffeine.newBuilder()
                     .executor(Runnable::run)
@@ -90,13 +90,13 @@ public class Floors {
         return cache.known(meetingId);
     }
 
-    /** The meeting from the primary. proposal-service is asked only if there is no copy yet. */
+    /** Reads the meeting from the primary; fetches it from proposal-service if it is missing. */
     public Optional<FloorState> read(UUID meetingId) {
         return stored(meetingId)
                 .or(() -> copies.fetch(meetingId) ? stored(meetingId) : Optional.empty());
     }
 
-    /** The stored copy, without its journal. proposal-service is not asked. */
+    /** The stored copy, without its journal. Never calls proposal-service. */
     public Optional<Meeting> copy(UUID meetingId) {
         return primary.call(connection ->
                 MeetingRows.head(connection, meetingId).isEmpty()
@@ -104,15 +104,16 @@ public class Floors {
                         : Optional.of(copies.read(connection, meetingId)));
     }
 
-    /** A known meeting as proposal-service has it now, or its copy if that does not answer. */
+    /** Refetches a stored meeting; falls back to the stored copy if proposal-service is down. */
     public FloorState refresh(UUID meetingId) {
         copies.tryFetch(meetingId);
         return stored(meetingId).orElseThrow();
     }
 
     /**
-     * The meeting with this vote. Its steps up to the opening are then on their way into the log.
-     * It throws if proposal-service must be asked, and does not answer.
+     * Finds a version of the meeting that contains this vote, which guarantees that its steps up to
+     * the vote's opening are queued for the log. Throws if it needs proposal-service and that is
+     * down.
      */
     public Optional<Meeting> withVote(UUID meetingId, UUID voteId) {
         Predicate<Meeting> hasVote = meeting -> meeting.vote(voteId).isPresent();
@@ -126,13 +127,13 @@ public class Floors {
                                 : Optional.empty());
     }
 
-    /** Keeps a meeting that proposal-service has sent, unless the copy is newer. */
+    /** Stores a meeting from proposal-service, unless the stored copy is newer. */
     public FloorState store(Meeting meeting) {
         copies.store(meeting);
         return stored(meeting.id()).orElseThrow();
     }
 
-    /** Puts an item or an amendment before the meeting. */
+    /** Sets the item or amendment under discussion; null clears it. */
     public void show(UUID meetingId, @Nullable UUID subjectId) {
         primary.call(connection -> MeetingRows.show(connection, meetingId, subjectId));
         invalidations.now(List.of(tag(meetingId)));

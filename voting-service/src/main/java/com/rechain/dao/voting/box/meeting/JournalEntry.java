@@ -8,14 +8,14 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A stored entry of a meeting's journal.
- *
- * @param number counts the meeting's entries, from 1
- * @param isPending whether it stays out of the journal: it waits for a second officer, or takes
- *     back an entry that does
- * @param correction its own number if it is a correction, which would change an earlier vote and so
- *     waits; or the number of the correction that it confirms or discards
- * @param undoes the number of the entry that it takes back, or as a correction asks to take back
- * @param isPostponed whether a postponement has taken that entry back, and not an officer
+ * @param number the position among the meeting's entries, from 1
+ * @param isPending whether it is not effective: it awaits a second officer, or undoes an entry that
+ * does
+ * @param correction for a correction (an entry that would change an earlier vote, and so needs a
+ * second officer), its own number; otherwise the number of the correction that it confirms or
+ * discards
+ * @param undoes the number of the entry that it undoes or, as a correction, asks to undo
+ * @param isPostponed whether the undo was caused by a postponement rather than an officer
  * @param carriedFrom the earlier meeting in which a proxy was given
  */
 public record JournalEntry(
@@ -40,12 +40,12 @@ public record JournalEntry(
         return correction != null && correction == number;
     }
 
-    /** Whether it has taken an entry back. */
+    /** Whether this entry has undone another one. */
     public boolean isUndo() {
         return undoes != null && !isCorrection();
     }
 
-    /** The holder. Only a proxy has one. */
+    /** The proxy holder. Throws unless this entry is a proxy. */
     public UUID holderId() {
         return Objects.requireNonNull(line.holderId());
     }
@@ -59,7 +59,7 @@ public record JournalEntry(
         return line.kind() == JournalLine.Kind.IN || line.kind() == JournalLine.Kind.OUT;
     }
 
-    /** This entry's line as its undo repeats it. */
+    /** The line for an entry that undoes this one: a copy with a new time and author. */
     public JournalLine repeated(Instant at, UUID by, @Nullable UUID confirmedBy) {
         return new JournalLine(
                 line.kind(), line.memberId(), line.holderId(), at, line.heldAt(), by, confirmedBy);

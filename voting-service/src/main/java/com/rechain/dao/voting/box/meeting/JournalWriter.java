@@ -11,7 +11,7 @@ import java.sql.SQLException;
 import java.util.List;
 import java.util.stream.Gatherers;
 
-/** Appends entries to a journal, and announces the proxies that they begin or end. */
+/** Appends journal entries, and emits an event for each proxy that they start or end. */
 @ApplicationScoped
 public class JournalWriter {
     private final Outbox outbox;
@@ -20,7 +20,7 @@ public class JournalWriter {
         this.outbox = outbox;
     }
 
-    /** Returns the desk with the entries. The transaction must hold the meeting's lock. */
+    /** Returns the state with the new entries. The transaction must hold the meeting's lock. */
     public DeskState append(
             Connection connection, Meeting meeting, DeskState desk, List<JournalEntry> entries)
             throws SQLException {

@@ -24,8 +24,8 @@ import org.eclipse.microprofile.rest.client.inject.RestClient;
 import org.jboss.logging.Logger;
 
 /**
- * Fetches meetings from proposal-service and stores them. Each step is logged once, with the first
- * copy that has it.
+ * Fetches meetings from proposal-service and stores local copies. Each step of a meeting is logged
+ * once, when a copy first contains it.
  */
 @ApplicationScoped
 class MeetingCopies {
@@ -66,7 +66,7 @@ class MeetingCopies {
         return true;
     }
 
-    /** Like {@link #fetch}; returns false if proposal-service does not answer. */
+    /** Like {@link #fetch}, but returns whether proposal-service answered instead of throwing. */
     boolean tryFetch(UUID meetingId) {
         try {
             fetch(meetingId);
@@ -97,7 +97,7 @@ class MeetingCopies {
                 .isPresent();
     }
 
-    /** An older version changes nothing. */
+    /** Stores a meeting, unless the stored copy has the same or a newer version. */
     void store(Meeting meeting) {
         if (has(meeting.id(), meeting.version())) {
             return;

@@ -10,8 +10,8 @@ import java.util.Set;
 import java.util.UUID;
 
 /**
- * Fetches a meeting that has changed. If proposal-service does not answer, the next reader fetches
- * it, so that other events do not wait.
+ * Fetches a meeting that has changed. If proposal-service is down, it only records the new version
+ * so that other events are not blocked; the next read fetches the meeting.
  */
 @ApplicationScoped
 class MeetingEventHandler implements EventHandler {
@@ -35,7 +35,7 @@ class MeetingEventHandler implements EventHandler {
                 MeetingEvent.FINISHED);
     }
 
-    /** The version makes a repeated event harmless, and no transaction may wait for the call. */
+    /** Runs without a transaction because it calls a service. The version makes it idempotent. */
     @Override
     public boolean handleAlone(Event event) {
         handle(event);

@@ -36,7 +36,7 @@ WHERE flow.proposal_id = ? AND ballot.cast_by IS NOT NULL\
     @Override
     public VoteRecord describePublication(VoteRecord published) {
         if (part.rehearsal()) {
-            // No verifier knows this field, so no archive of this vote can pass for a real one.
+            // Verifiers reject this unknown field, so a rehearsal cannot pass for a real vote.
             published.with("rehearsal", true);
         }
         return MeetingRecords.published(published, part.meetingId(), part.heldAt());
@@ -63,7 +63,7 @@ WHERE flow.proposal_id = ? AND ballot.cast_by IS NOT NULL\
         return part.form() == MeetingForm.POSTAL ? scheduledEnd : Instant.MIN;
     }
 
-    /** The link of a meeting is confirmed by one mail for all its ballots. */
+    /** A meeting sends one confirmation mail for all ballots cast through its link. */
     @Override
     public boolean confirmsLinkBallots() {
         return false;

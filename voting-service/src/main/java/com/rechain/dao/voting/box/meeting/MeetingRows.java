@@ -47,7 +47,7 @@ final class MeetingRows {
                 .orElseThrow();
     }
 
-    /** Locks the row. A new one has the version 0, and the transaction must fill it. */
+    /** Locks the row. A new row has version 0, and the transaction must fill it in. */
     static Head lockOrCreate(Connection connection, UUID meetingId) throws SQLException {
         Sql.of(RESERVE).with(meetingId).update(connection);
         return lock(connection, meetingId);

@@ -34,10 +34,9 @@ public final class NoticeEntries {
     }
 
     /**
-     * The first entries of a copy: the proxies that hold in its origin, and that it would accept.
-     * Under a lower limit, a holder keeps those that were given first.
-     *
-     * @param members those of the givers and holders who are still in the register
+     * The initial entries of a copied meeting: the proxies in force in the original that are still
+     * valid. If the proxy limit is lower now, a holder keeps the earliest ones.
+     * @param members the givers and holders who are still in the register, by id
      */
     public static List<JournalEntry> carriedOver(
             Meeting copy, DeskState origin, Map<UUID, ElectorateApi.RegisterEntry> members) {
@@ -82,8 +81,8 @@ public final class NoticeEntries {
     }
 
     /**
-     * The entries that take back all arrivals and departures, also those that wait. A proxy that
-     * only such an arrival had ended goes with it, so that none comes back.
+     * The entries that undo all arrivals and departures after a postponement, including pending
+     * ones. Proxies that those arrivals had ended are undone too, so that they do not revive.
      */
     public static List<JournalEntry> postponed(DeskState desk, MeetingStep step) {
         Map<UUID, UUID> withoutArrivals =

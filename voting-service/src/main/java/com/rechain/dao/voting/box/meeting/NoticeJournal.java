@@ -20,8 +20,8 @@ import java.util.stream.Stream;
 import org.eclipse.microprofile.rest.client.inject.RestClient;
 
 /**
- * Lets the journal follow a meeting's notice. It writes in the transaction that stores the step, so
- * each step takes effect once, and before any vote that follows it.
+ * Updates the journal when a meeting is noticed or postponed. It writes in the transaction that
+ * stores the step, so each step takes effect once, and before any later vote.
  */
 @ApplicationScoped
 class NoticeJournal {
@@ -38,7 +38,7 @@ class NoticeJournal {
     }
 
     /**
-     * The proxies with which a meeting begins, unless it is stored already. This calls user-service
+     * The proxies that a new meeting inherits; empty if it is already stored. Calls user-service
      * and reads another shard, so it must not run in a transaction.
      */
     List<JournalEntry> carriedOver(Meeting meeting) {
@@ -64,6 +64,7 @@ class NoticeJournal {
     }
 
     /**
+     * Appends the inherited proxies of a new meeting, or undoes check-ins after a postponement.
      * @param stored the locked row as it was before this version of the meeting
      */
     void follow(
@@ -83,7 +84,7 @@ class NoticeJournal {
             DeskState desk = desk(connection, meeting.id());
             writer.append(
                     connection, meeting, desk, NoticeEntries.postponed(desk, postponement.get()));
-            // A called item would keep the doors of an online meeting open.
+            // Clear the current item, or members could still check in to an online meeting.
             MeetingRows.show(connection, meeting.id(), null);
         }
     }

@@ -11,7 +11,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.UUID;
 
-/** The event meeting.proxy-changed.v1, which leads to mails to the holder and the giver. */
+/** The event meeting.proxy-changed.v1, which triggers mails to the proxy holder and giver. */
 public record ProxyChanged(
         UUID meetingId,
         UUID spaceId,
@@ -22,7 +22,7 @@ public record ProxyChanged(
         Instant at) {
     public static final String TYPE = "meeting.proxy-changed.v1";
 
-    /** The events for the entries that {@code after} has added. Lines dated back have none. */
+    /** The events for the entries that {@code after} adds. Backdated entries cause none. */
     public static List<ProxyChanged> between(Meeting meeting, DeskState before, DeskState after) {
         if (meeting.isRehearsal() || meeting.state() != MeetingState.NOTICED) {
             return List.of();

@@ -30,8 +30,8 @@ public record StepRecords(Meeting meeting) {
     }
 
     /**
-     * The id under which the addenda of a meeting are logged. Under its own id, each would make the
-     * archives that members have saved look incomplete.
+     * The id under which a meeting's addenda are logged. Under the meeting's own id, each addendum
+     * would make previously downloaded archives look incomplete.
      */
     public static UUID addendaId(UUID meetingId) {
         return UUID.nameUUIDFromBytes((meetingId + " addenda").getBytes(StandardCharsets.UTF_8));
@@ -121,7 +121,7 @@ public record StepRecords(Meeting meeting) {
                 .orElseGet(() -> MeetingRecords.opened(meeting.id(), itemId, voteId));
     }
 
-    /** The vote that has led to a second round, also if that round is repeated. */
+    /** The first round of a second round, skipping canceled votes and repeated second rounds. */
     private static Optional<MeetingVote> firstRound(PlacedVote placed) {
         if (placed.vote().kind() != MeetingVote.VoteKind.SECOND_ROUND) {
             return Optional.empty();

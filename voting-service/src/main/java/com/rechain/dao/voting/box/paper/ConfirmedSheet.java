@@ -19,17 +19,17 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A sheet as the log has it. Counting reads only this, so no paper counts without being logged.
- *
- * @param cast its ballots
+ * A paper sheet as recorded in the public log. Counting reads only this, so paper ballots cannot
+ * count without being logged.
+ * @param cast the number and weight of the sheet's ballots
  */
 public record ConfirmedSheet(JsonNode fields, @Nullable Urn urn, Count cast) {
 
-    // All other ballots were cast before the end.
+    // Finds paper ballots by their time: all other ballots were cast before the vote ended.
     private static final String CAST =
             "SELECT COALESCE(SUM(weight), 0), COUNT(*) FROM ballot WHERE proposal_id = ? AND cast_at = ? AND weight > 0";
 
-    /** Reads nothing unless the rules allow paper. */
+    /** The confirmed sheet, if any. Runs no query unless the rules allow paper. */
     public static Optional<ConfirmedSheet> find(Connection connection, Box box)
             throws SQLException {
         Optional<String> logged =
@@ -58,7 +58,7 @@ public record ConfirmedSheet(JsonNode fields, @Nullable Urn urn, Count cast) {
         return find(connection, box).map(ConfirmedSheet::view).orElse(null);
     }
 
-    /** The voters who have a ballot from it. */
+    /** The voters whose ballot comes from this sheet. */
     public List<UUID> voters() {
         return ids("voters");
     }

@@ -7,7 +7,7 @@ import java.util.UUID;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.jspecify.annotations.Nullable;
 
-/** The part of a result that rests on the word of two officers. */
+/** The part of a result that two officers counted by hand and confirmed. */
 @JsonInclude(JsonInclude.Include.ALWAYS)
 public record PaperCount(
         PaperWay way,

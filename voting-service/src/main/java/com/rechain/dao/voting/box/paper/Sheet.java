@@ -11,11 +11,10 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A sheet without its rows.
- *
+ * The state of a sheet of paper ballots, without its rows.
  * @param version counts the edits
- * @param waivedBy the officer who has waived it, or has asked for that
- * @param enteredBy the officer who has last edited it or handed it over
+ * @param waivedBy the officer who decided, or proposed, to count without paper
+ * @param enteredBy the officer who last edited the sheet or handed it over
  * @param isCorrected whether a row was ever changed or removed
  */
 public record Sheet(
@@ -72,7 +71,9 @@ public record Sheet(
         return new Sheet(version, false, null, true, hands, totals, officer, isCorrected);
     }
 
-    /** Drops the totals, which could give choices away beside those of a repeated vote. */
+    /**
+     * A waived copy. Drops the totals: compared with a repeated vote, they could reveal choices.
+     */
     public Sheet waivedBy(UUID officer) {
         return new Sheet(
                 version,
@@ -86,8 +87,8 @@ public record Sheet(
     }
 
     /**
-     * When a vote without a confirmed sheet is canceled. A vote that is entered afterwards has
-     * ended before it was published.
+     * The deadline for confirming the sheet, after which the vote is canceled. It counts from
+     * publication if the vote was entered after it had ended.
      */
     public static Instant dueAt(Box box, BoxStatus status) {
         return Collections.max(List.of(status.endsAt(), box.publishedAt())).plus(LONGEST_WAIT);

@@ -13,7 +13,7 @@ import java.util.UUID;
  */
 public record SheetEdit(List<Sheet.Line> lines, List<Sheet.Correction> corrections) {
 
-    /** A row that stays the same keeps the officer who has typed it. */
+    /** Compares the stored and the wanted rows. An unchanged row keeps its author. */
     public static SheetEdit of(
             Sheet sheet, List<Sheet.Line> stored, List<Sheet.Line> wanted, UUID officer) {
         Map<UUID, Sheet.Line> replaced = new LinkedHashMap<>();

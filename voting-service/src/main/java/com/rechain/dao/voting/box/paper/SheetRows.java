@@ -74,10 +74,9 @@ public final class SheetRows {
     }
 
     /**
-     * Sets whether an open vote will be counted without paper. One officer cannot waive a sheet
-     * that has had rows.
-     *
-     * @param by null if paper follows
+     * Sets whether an open vote will be counted without paper. One officer alone cannot waive a
+     * sheet that has had rows.
+     * @param by the waiving officer; null to expect paper ballots after all
      */
     public static void waive(Connection connection, UUID proposalId, @Nullable UUID by)
             throws SQLException {
@@ -141,7 +140,7 @@ public final class SheetRows {
         }
     }
 
-    /** Selects the votes that still wait at their {@link Sheet#dueAt}. */
+    /** Selects the votes that still await their sheet after {@link Sheet#dueAt}. */
     public static Sql overdue(Instant now) {
         Instant since = now.minus(Sheet.LONGEST_WAIT);
         return Sql.of(OVERDUE).with(since, since);

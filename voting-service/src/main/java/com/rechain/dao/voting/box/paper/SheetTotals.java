@@ -6,10 +6,9 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The totals of a sheet, with those that another officer had typed before.
- *
- * @param urn null for a sheet with names
- * @param by the officer who has last changed them
+ * The totals of a sheet, and the previous totals if another officer had entered them.
+ * @param urn null for a sheet with a choice for each voter
+ * @param by the officer who last changed the totals
  */
 public record SheetTotals(
         @Nullable Urn urn, @Nullable UUID by, @Nullable Urn former, @Nullable UUID formerBy) {

@@ -7,14 +7,13 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The paper that a vote is counted without, as the public log gets it.
- *
- * @param removedRows the voters who had a row on the sheet, and are not on a confirmed one
- * @param waivedBy the officers who decided to count without paper, first the one who asked
+ * The paper ballots that were left out of a count, for the public log.
+ * @param removedRows the voters who had a row on the sheet but are not on a confirmed one
+ * @param waivedBy the officers who decided to count without paper, starting with the one who asked
  */
 public record UncountedPaper(Set<UUID> removedRows, List<UUID> waivedBy) {
 
-    /** For a sheet that never had a row. */
+    /** The record for a sheet that never had a row. */
     public static UncountedPaper ofUnused(@Nullable UUID waivedBy) {
         return new UncountedPaper(Set.of(), Stream.ofNullable(waivedBy).toList());
     }

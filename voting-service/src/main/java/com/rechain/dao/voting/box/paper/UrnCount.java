@@ -28,7 +28,7 @@ public record UrnCount(Box box, @Nullable Urn urn, Count inUrn) {
         return new UrnCount(box, null, Count.ZERO);
     }
 
-    /** Reads nothing unless the rules allow paper. */
+    /** The vote's urn, if any. Runs no query unless the rules allow paper. */
     public static UrnCount find(Connection connection, Box box) throws SQLException {
         return ConfirmedSheet.find(connection, box)
                 .filter(sheet -> sheet.urn() != null)
@@ -37,9 +37,9 @@ public record UrnCount(Box box, @Nullable Urn urn, Count inUrn) {
     }
 
     /**
-     * Whether a vote has encrypted ballots, but so few that no urn can give it a result. An
-     * optimistic vote can pass undecrypted, so it always needs its urn. Reads nothing for an open
-     * vote.
+     * Whether a vote has encrypted ballots but too few to decrypt, so that no urn can give it a
+     * result. Always false for an optimistic vote, which can pass undecrypted and so needs its urn.
+     * Runs no query for a non-secret vote.
      */
     public static boolean hasTooFewOnline(Connection connection, Box box) throws SQLException {
         long least = box.rules().provisions().leastBallots();
@@ -50,7 +50,7 @@ public record UrnCount(Box box, @Nullable Urn urn, Count inUrn) {
         return online > 0 && online < least;
     }
 
-    /** Whether the stored ballots can give the totals. */
+    /** Whether the urn's totals are consistent with the weight of its stored ballots. */
     public boolean fits() {
         return urn == null
                 || urn.faults(box.rules(), box.choices().size(), inUrn.weight()).isEmpty();
@@ -67,7 +67,7 @@ public record UrnCount(Box box, @Nullable Urn urn, Count inUrn) {
         return turnout.total().plus(inUrn.negated());
     }
 
-    /** The ruling of a secret vote; empty if its totals are to be decrypted. */
+    /** The ruling of a secret vote that needs no decryption; otherwise empty. */
     public Optional<Ruling> withoutDecrypting(Count encrypted, Eligibility eligible) {
         return urn == null
                 ? SealedDecision.of(box.rules(), box.choices().size(), encrypted, eligible)

@@ -1,7 +1,7 @@
 /**
  * Stores the <i>sheet</i> on which tellers enter paper ballots or a show of hands. A named sheet
- * has a choice for each voter. An <i>urn</i> has only who took part, and a total for each option.
- * {@code meeting.sheet} checks and confirms sheets.
+ * has a choice for each voter. An <i>urn</i> lists only the participants and a total for each
+ * option. {@code meeting.sheet} checks and confirms sheets.
  */
 @NullMarked
 package com.rechain.dao.voting.box.paper;

@@ -18,9 +18,9 @@ import org.eclipse.microprofile.faulttolerance.exceptions.TimeoutException;
 import org.eclipse.microprofile.rest.client.inject.RestClient;
 
 /**
- * Asks proposal-service for a proposal whose event has not arrived here yet. The number of
- * concurrent requests is small, so that a flood of invented ids does not reach proposal-service. If
- * a request is refused or fails, the proposal is unknown here until its event arrives.
+ * Fetches a proposal whose event has not arrived here yet. A bulkhead keeps floods of made-up ids
+ * away from proposal-service. If a call is rejected or fails, the proposal is unknown here until
+ * its event arrives.
  */
 @ApplicationScoped
 public class ProposalServiceClient {

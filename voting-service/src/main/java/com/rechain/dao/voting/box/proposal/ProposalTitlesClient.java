@@ -13,8 +13,8 @@ import org.eclipse.microprofile.faulttolerance.Timeout;
 import org.eclipse.microprofile.rest.client.inject.RestClient;
 
 /**
- * Asks proposal-service for titles and authors that this service has not stored. After a failure
- * there are none; the next list asks again.
+ * Fetches titles and authors that this service has not stored. A failed call returns an empty map;
+ * the next list request tries again.
  */
 @ApplicationScoped
 public class ProposalTitlesClient {

@@ -10,7 +10,7 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.UUID;
 
-/** Refuses callers without a role in a space. user-service is asked each time. */
+/** Checks a caller's role in a space. Calls user-service each time. */
 @ApplicationScoped
 public class SpaceRoles {
     private final UserServiceClient users;
@@ -20,9 +20,8 @@ public class SpaceRoles {
     }
 
     /**
-     * The refusal; empty if the user has the role, or a higher one.
-     *
-     * @param forbidden the detail for a member with a lower role
+     * The error to return; empty if the user has this role or a higher one.
+     * @param forbidden the error detail for a member with a lower role
      */
     public Optional<Problem> refuses(UUID spaceId, UUID userId, SpaceRole least, String forbidden) {
         return switch (users.membership(spaceId, userId)) {

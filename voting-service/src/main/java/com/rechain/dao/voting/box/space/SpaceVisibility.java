@@ -27,7 +27,7 @@ public class SpaceVisibility {
     private static final String PRIVATE = "PRIVATE";
     private static final String FIND = "SELECT visibility FROM space_visibility WHERE space_id = ?";
     private static final String SPACE = "space";
-    // The lifetime is short: after a lost invalidation, a private space is shown that long.
+    // Short, because a lost invalidation exposes a newly private space for this long.
     private static final Duration TTL = Duration.ofSeconds(5);
     private static final long MAX_BYTES = 4_000_000;
     private static final int WARMED = 200;

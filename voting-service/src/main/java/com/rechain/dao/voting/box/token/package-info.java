@@ -1,4 +1,4 @@
-/** The properties and settings of token votes. Their steps are in the subject {@code token}. */
+/** The properties and settings of token votes. Their steps are in {@code voting.token}. */
 @NullMarked
 package com.rechain.dao.voting.box.token;
 

@@ -136,9 +136,7 @@ public class BallotExportResource {
                 table -> downloads.checksum("ballots-" + proposalId, wanted, table));
     }
 
-    /**
-     * Names change, and auditors rely on the checksum of the CSV. So it has them only on request.
-     */
+    /** CSV has names only on request: names change, and auditors rely on the CSV's checksum. */
     private static boolean withNames(@Nullable Boolean wanted, TableFormat format) {
         return wanted == null ? format == TableFormat.XLSX : wanted;
     }

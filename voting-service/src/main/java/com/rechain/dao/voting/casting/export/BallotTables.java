@@ -38,8 +38,8 @@ import org.eclipse.microprofile.rest.client.inject.RestClient;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes all ballots of a vote as a table, sorted by the id of the voter. It reads them in pages
- * with a query each, so that a slow client does not keep a connection to the database.
+ * Writes all ballots of a vote as a table, sorted by voter id. Each page is a separate query, so
+ * that a slow client does not hold a database connection.
  */
 @ApplicationScoped
 public class BallotTables {
@@ -86,16 +86,15 @@ public class BallotTables {
             @Nullable String address) {}
 
     /**
-     * The ballots of {@code box} as they stand when their page is read.
-     *
-     * @param withNames whether the last column has the present names of the voters
+     * The ballots of {@code box}, each as it is when its page is read.
+     * @param withNames whether to add a last column with the voters' current names
      */
     TableContent of(Box box, boolean withNames) {
         return table -> write(box, withNames, table);
     }
 
     private void write(Box box, boolean withNames, TableWriter table) throws IOException {
-        // Only such votes have the column, so that the checksums of all others stay.
+        // Add this column only where it applies, so that other votes' checksums do not change.
         Map<UUID, Long> represented =
                 box.rules().countsRepresented()
                         ? reads.read(connection ->
@@ -182,7 +181,7 @@ public class BallotTables {
             BulkCalls.of(voters, some -> contacts.contacts(new IdsRequest(some)).contacts())
                     .forEach(contact -> names.put(contact.id(), contact.displayName()));
         } catch (WebApplicationException e) {
-            // The status of user-service must not become that of the export.
+            // Wrap it, or the HTTP status of user-service would become the export's status.
             throw new ProcessingException(e);
         }
         return names;

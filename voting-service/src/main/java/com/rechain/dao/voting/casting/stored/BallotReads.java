@@ -43,9 +43,9 @@ public class BallotReads {
             COLUMNS + "WHERE ballot.proposal_id = ? AND ballot.cast_by = ? AND ballot.voter_id IN ";
     private static final String REVISION =
             "SELECT revision FROM ballot WHERE proposal_id = ? AND voter_id = ?";
-    // Ballots are sorted by the time of their voter's first ballot, so that a replaced ballot
-    // does not move while clients read page after page. The first condition gives the optimisers a
-    // range of the index, the second the exact position within one instant.
+    // Ballots are sorted by the time of their voter's first ballot, so that a replaced ballot does
+    // not move while clients page through the list. The first condition gives the query optimiser
+    // an index range; the second finds the exact position within one instant.
     private static final String OF_PROPOSAL =
             COLUMNS
                     + """
@@ -53,7 +53,7 @@ public class BallotReads {
                         AND (ballot.cast_at < ? OR ballot.voter_id < ?)
                     ORDER BY ballot.cast_at DESC, ballot.voter_id DESC LIMIT ?\
                     """;
-    // No index has the weight: it would slow down every ballot, for a list that few people open.
+    // The weight is not indexed: that would slow down every ballot for a rarely used list.
     private static final String BY_WEIGHT =
             COLUMNS
                     + """
@@ -92,7 +92,7 @@ public class BallotReads {
                 .map(this::withReceipt);
     }
 
-    /** The ballots that count, and that a proxy holder has cast for any of these givers. */
+    /** The current ballots that this proxy holder has cast for any of these givers. */
     List<MyBallot> byHolder(Box box, UUID holderId, List<UUID> giverIds) {
         return reads
                 .read(connection ->

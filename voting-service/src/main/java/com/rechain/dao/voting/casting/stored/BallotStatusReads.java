@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
  */
 @ApplicationScoped
 public class BallotStatusReads {
-    // The first columns are those of BallotReads.
+    // The first columns match those of BallotReads, whose row mapper is reused.
     private static final String STATUS =
             """
             SELECT ballot.proposal_id, ballot.voter_id, ballot.revision, ballot.choice, ballot.weight, HEX(ballot.ballot_hash),
@@ -68,8 +68,8 @@ public class BallotStatusReads {
     private record Read(Row row, @Nullable VoterView view) {}
 
     /**
-     * A proxy holder in an open vote of a meeting needs one more statement, for the givers'
-     * ballots.
+     * The voter's status. A proxy holder in a non-secret meeting vote also gets the givers'
+     * ballots, which takes one more statement.
      */
     public BallotStatus find(Box box, UUID voterId) {
         BallotStatus own = own(box, voterId);
@@ -92,8 +92,7 @@ public class BallotStatusReads {
                     view,
                     read.map(found -> found.row().ballot()).map(ballots::withReceipt).orElse(null));
         }
-        // Only the primary knows a vote that has just opened, and an invitee must be admitted
-        // there.
+        // Fall back to the primary if the vote may have just opened, or to admit an invitee.
         boolean isFinal =
                 read.map(Read::row)
                         .filter(row ->

@@ -25,7 +25,7 @@ import org.eclipse.microprofile.openapi.annotations.responses.APIResponseSchema;
 import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 import org.jspecify.annotations.Nullable;
 
-/** Tells over HTTP whether the caller can vote on a proposal, and has voted. */
+/** The HTTP route that shows whether the caller can vote on a proposal, and has voted. */
 @Path("/api/v1/proposals/{id}/ballot/status")
 @Tag(name = "votes")
 @Authenticated

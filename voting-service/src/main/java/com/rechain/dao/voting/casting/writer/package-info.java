@@ -1,6 +1,6 @@
 /**
  * Stores ballots. A voter gets a receipt only after the ballot is committed. One commit for each
- * ballot would be too slow, so many ballots share a transaction: a <i>batch</i>. This is the way of
+ * ballot would be too slow, so many ballots share a transaction: a <i>batch</i>. Here is the path of
  * a ballot from the request to the receipt:
  *
  * <ol>
@@ -35,7 +35,7 @@
  * </ol>
  *
  * <p>If the transaction fails, {@link com.rechain.dao.voting.casting.writer.queue.BatchWriter}
- * tries again, and then splits the batch until the ballot that cannot be written is alone. If the
+ * retries, and then splits the batch until the failing ballot is isolated. If the
  * database is not available, all ballots in the queue get a 503. If the connection is lost during
  * the commit, the writer looks up whether the ballots were stored. If it cannot find out before the
  * deadline, the voter is asked to send the same ballot again, which counts only once.

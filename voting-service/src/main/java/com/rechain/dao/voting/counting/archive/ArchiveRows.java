@@ -33,7 +33,7 @@ final class ArchiveRows {
             SELECT record_hash, document FROM log_record
             WHERE proposal_id = ? AND record_hash > ? ORDER BY record_hash LIMIT ?\
             """;
-    // An invitee who has accepted has an entry too, but was frozen under the id of the invitee.
+    // Excludes admitted invitees: they have an entry, but were frozen under their invitee id.
     private static final String MEMBERS =
             """
             SELECT entry.voter_id, entry.own_weight, entry.received_weight, entry.sources_root, entry.address
@@ -196,7 +196,7 @@ final class ArchiveRows {
                         });
     }
 
-    /** The label of every ballot that was ever cast, also of those that were logged without one. */
+    /** The label of every ballot ever cast, including ballots that were logged without one. */
     static List<Line<Revision>> labels(Connection connection, UUID proposalId, Revision after)
             throws SQLException {
         return Sql.of(LABELS)
@@ -219,7 +219,9 @@ final class ArchiveRows {
                         });
     }
 
-    /** The receipts of replaced ballots. Only those of a secret vote show no choice. */
+    /**
+     * The receipts of replaced ballots. Publish them only for a secret vote: others show choices.
+     */
     static List<Line<Revision>> replaced(Connection connection, UUID proposalId, Revision after)
             throws SQLException {
         return Sql.of(REPLACED)

@@ -7,7 +7,7 @@ import java.util.Objects;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
-/** Puts the space into the name of an archive's file, since the files within have only its id. */
+/** Adds the space's name to an archive's file name, since the contents have only its id. */
 @ApplicationScoped
 public class ArchiveTitles {
     /** Leaves room for the title in the 55 characters of a download's name. */
@@ -19,7 +19,7 @@ public class ArchiveTitles {
         this.users = users;
     }
 
-    /** Only the title while user-service is away. */
+    /** The space's name and the title; only the title if user-service is down. */
     public @Nullable String of(UUID spaceId, @Nullable String title) {
         if (!(users.space(spaceId) instanceof SpaceLookup.Known space)) {
             return title;

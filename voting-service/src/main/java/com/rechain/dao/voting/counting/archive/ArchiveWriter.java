@@ -10,7 +10,7 @@ import com.rechain.dao.voting.secret.election.SecretElectionRows;
 import java.io.IOException;
 import java.util.List;
 
-/** Writes the archive of one vote. It checks nothing: that is the verifier's work. */
+/** Writes the archive of one vote. It validates nothing; the verifier does that. */
 public record ArchiveWriter(VoteArchives.Content content, ArchiveZip zip) {
 
     public void write() throws IOException {
@@ -52,7 +52,7 @@ public record ArchiveWriter(VoteArchives.Content content, ArchiveZip zip) {
                 .write(zip.begin(ArchiveFile.PUBLIC_DATA));
     }
 
-    /** A vote whose totals are still encrypted has no result to show. */
+    /** Writes the human-readable result page, unless the totals are still encrypted. */
     private void writePage(List<String> records) throws IOException {
         JsonNode vote = StrictJson.parse(content.vote()).orElseThrow();
         JsonNode result = StrictJson.parse(content.result()).orElseThrow();

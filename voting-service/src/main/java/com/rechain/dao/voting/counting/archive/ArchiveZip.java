@@ -37,8 +37,8 @@ import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
 
 /**
- * The ZIP of a vote or a meeting, with its proofs from the log. It reads with a query for each
- * page, so that a slow client does not keep a connection to the database.
+ * Writes the ZIP of a vote or a meeting, with its proofs from the log. Each page is a separate
+ * query, so that a slow client does not hold a database connection.
  */
 public final class ArchiveZip {
 
@@ -67,7 +67,7 @@ public final class ArchiveZip {
         out = new BufferedWriter(new OutputStreamWriter(zip, UTF_8));
     }
 
-    /** Begins the archive of a vote within this one. It must be finished before the next file. */
+    /** Begins a vote's archive nested in this one. Finish it before beginning the next file. */
     public ArchiveZip nested(UUID proposalId) throws IOException {
         begin(ArchiveFile.ofVote(proposalId));
         return new ArchiveZip(
@@ -83,9 +83,7 @@ public final class ArchiveZip {
                 });
     }
 
-    /**
-     * Writes the directory. After a failure the archive has none, so no program takes it for whole.
-     */
+    /** Writes the ZIP directory. A failed archive lacks it, so it cannot pass for complete. */
     public void finish() throws IOException {
         out.close();
     }
@@ -103,7 +101,7 @@ public final class ArchiveZip {
         each(beforeAll, pageSize, pages, line -> println(line.text()));
     }
 
-    /** Returns the records other than labels. */
+    /** Writes the files about the public log; returns the records other than ballot labels. */
     public List<String> writeLog() throws IOException {
         file(
                 ArchiveFile.KEYS,
@@ -145,7 +143,7 @@ public final class ArchiveZip {
         return logged;
     }
 
-    /** The first 64 bits of a hash, so that those of a million ballots take little memory. */
+    /** The first 64 bits of a hash, so that a million hashes take little memory. */
     private static long startOf(String hash) {
         return HexFormat.fromHexDigitsToLong(hash, 0, 16);
     }
@@ -172,7 +170,7 @@ public final class ArchiveZip {
         out.write(text);
     }
 
-    /** Returns the stream for the file's bytes. */
+    /** Begins a new file, and returns the stream for its bytes. */
     OutputStream begin(ArchiveFile file) throws IOException {
         begin(file.path());
         return zip;

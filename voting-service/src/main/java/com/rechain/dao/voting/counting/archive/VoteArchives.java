@@ -61,9 +61,8 @@ public class VoteArchives {
 
     /**
      * The checkpoint that an archive's proofs lead to.
-     *
      * @param since the size of a checkpoint that the caller has seen, or 0
-     * @param fresh an instant at which the database had all that the checkpoint covers
+     * @param fresh a time on the primary's clock; reads this fresh include all of the checkpoint
      */
     public record Anchor(SignedCheckpoint checkpoint, long since, long fresh) {}
 
@@ -98,9 +97,7 @@ public class VoteArchives {
         return new ArchiveZip(id, anchor, reads, log, output);
     }
 
-    /**
-     * Waits a moment for a checkpoint that covers one record of each of these votes or meetings.
-     */
+    /** Waits briefly for a checkpoint that covers the given record of each vote or meeting. */
     public Optional<Anchor> anchor(Map<UUID, VoteRecord.Kind> last, long since) {
         Optional<Anchor> anchor = anchorNow(last, since);
         for (int attempt = 1; attempt < ATTEMPTS && anchor.isEmpty(); attempt++) {
@@ -125,7 +122,7 @@ public class VoteArchives {
                                         .value())
                         .max()
                         .orElse(0);
-        // The cosigned checkpoint proves more, if it is late enough.
+        // Prefer the checkpoint cosigned by witnesses, if it is recent enough.
         return Optional.ofNullable(head.witnessed())
                 .filter(cosigned -> cosigned.size() >= Math.max(since, needed))
                 .or(head::newest)
@@ -133,7 +130,10 @@ public class VoteArchives {
                 .map(signed -> new Anchor(signed, since, time.latest()));
     }
 
-    /** The size from which on the log has a record; 0 for one from before the log. */
+    /**
+     * The smallest log size that includes a record; 0 if it predates the log, and the maximum if it
+     * has no position yet.
+     */
     private static long sizeWith(Connection connection, UUID proposalId, VoteRecord.Kind kind)
             throws SQLException {
         Optional<LogEntry> entry = LogRecordRows.find(connection, proposalId, kind);
@@ -144,7 +144,7 @@ public class VoteArchives {
                         .orElse(Long.MAX_VALUE);
     }
 
-    /** The wording is the one that people read, so that a change to it is found. */
+    /** Uses the text that proposal-service shows now, so that the verifier detects a change. */
     private String vote(Subject result) {
         return JsonNodeFactory.instance
                 .objectNode()
@@ -154,7 +154,7 @@ public class VoteArchives {
                 .toString();
     }
 
-    /** The oldest format whose verifiers come to the same result. */
+    /** The oldest archive format whose verifiers compute the same result. */
     private int format(Subject result) {
         int ofRules =
                 result.box().rules().chairEnds() ? ArchiveFile.MEETING_FORMAT : ArchiveFile.FORMAT;

@@ -32,11 +32,10 @@ import org.jboss.logging.Logger;
 
 /**
  * Closes votes in two steps, each in its own transaction; any number of instances may do this at
- * once. First the box is locked, so that no more ballots get in, and marked as TALLYING. Then all
- * ballots are counted again. If the recount agrees with the counters, the result is certified. If
- * not, the box is held, an alarm is raised, and nothing is published. A secret vote is not
- * certified here, but passed on to be decrypted. Between the two steps, a vote of a meeting may
- * wait for paper.
+ * once. First the box is locked against new ballots and marked as TALLYING. Then all ballots are
+ * recounted. If the recount matches the counters, the result is certified. If not, the box becomes
+ * HELD, an alarm is raised, and nothing is published. A secret vote is not certified here, but
+ * passed on to be decrypted. Between the two steps, a meeting's vote may wait for paper ballots.
  */
 @ApplicationScoped
 public class VoteCloser {
@@ -86,9 +85,9 @@ public class VoteCloser {
     }
 
     /**
-     * Closes one vote without the grace, if it has ended. The caller has waited for the ballots in
-     * time. A secret vote keeps the grace, because its ballots may still be checked. After a
-     * failure the scheduler tries again.
+     * Closes one ended vote without the grace period; the caller must have waited for ballots in
+     * flight. A secret vote keeps the grace period, because its proofs may still be being checked.
+     * After a failure the scheduler retries.
      */
     public void closeNow(UUID proposalId) {
         forEachVote(
@@ -143,7 +142,10 @@ public class VoteCloser {
         });
     }
 
-    /** Waits for the ballots that are being written; empty unless the box is open and has ended. */
+    /**
+     * Locks the box, waiting for ballots being written. Empty unless it is open, has ended, and no
+     * secret ballots are being checked.
+     */
     private Optional<BoxStatus> lock(Connection connection, UUID proposalId, Instant endedBy)
             throws SQLException {
         return SecretElectionRows.isChecking(connection, proposalId, clock.instant())
@@ -189,7 +191,7 @@ public class VoteCloser {
         boolean moved =
                 BoxRows.move(connection, box.proposalId(), BoxState.TALLYING, BoxState.DECRYPTING);
         if (box.rules().chairEnds()) {
-            // The election is due at the published end, which may be hours ahead.
+            // Reschedule the election, which is due at the published end, possibly hours from now.
             SecretElectionRows.wake(
                     connection, box.proposalId(), clock.instant().truncatedTo(ChronoUnit.MICROS));
         }

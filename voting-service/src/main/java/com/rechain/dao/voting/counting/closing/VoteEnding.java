@@ -15,9 +15,7 @@ public interface VoteEnding {
         return Duration.ZERO;
     }
 
-    /**
-     * Reads what must be read outside the vote's transaction, and returns the step to run in it.
-     */
+    /** Does the reads that cannot run in the vote's transaction; returns the step to run in it. */
     default LockedStep prepare(Box box) {
         return (connection, _) ->
                 BoxRows.move(connection, box.proposalId(), BoxState.OPEN, BoxState.TALLYING);

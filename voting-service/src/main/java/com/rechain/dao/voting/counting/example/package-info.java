@@ -1,7 +1,4 @@
-/**
- * Shows each voting system in the API's description, by a small vote that is counted when the
- * service is built.
- */
+/** Provides an OpenAPI example of each voting system: a small vote, counted at build time. */
 @NullMarked
 package com.rechain.dao.voting.counting.example;
 

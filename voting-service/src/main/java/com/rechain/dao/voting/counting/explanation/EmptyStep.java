@@ -11,7 +11,7 @@ record EmptyStep(int seats, EmptySeats.Cause reason) implements Step {
         return new EmptyStep(empty.seats(), empty.reason());
     }
 
-    /** Clients read it as a {@link ReasonStep}. */
+    /** Always empty. It gives this step the JSON shape of a {@link ReasonStep}. */
     @JsonProperty("options")
     List<Option> options() {
         return List.of();

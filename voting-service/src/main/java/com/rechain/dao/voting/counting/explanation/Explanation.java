@@ -13,9 +13,9 @@ public final class Explanation {
 
     /**
      * The steps in their order.
-     *
      * @param result a certified document
-     * @param grounds what follows from it and its rules, as {@code empty} does
+     * @param grounds the reasons why options did not win
+     * @param empty the seats that stay empty, with their causes
      */
     public static List<Step> of(JsonNode result, List<Ground> grounds, List<EmptySeats> empty) {
         List<Step> steps = new ArrayList<>();

@@ -15,7 +15,7 @@ import java.util.Set;
  * @param options the options that the sentence names
  */
 record ReasonStep(StepCode code, String text, List<Option> options) implements Step {
-    /** If one of these decides, the result of a draw does not matter. */
+    /** These reasons take precedence over a draw by lot, which is then not mentioned. */
     private static final Set<DecidedBy> BEFORE_A_DRAW =
             EnumSet.of(DecidedBy.SURVEY, DecidedBy.QUORUM, DecidedBy.OBJECTION, DecidedBy.VETO);
 
@@ -76,7 +76,7 @@ record ReasonStep(StepCode code, String text, List<Option> options) implements S
                             "Too few have voted, so the secret ballots are never decrypted."));
         }
         boolean hasQuorum = by == DecidedBy.QUORUM && result.at("/quorum/holds").asBoolean();
-        // With several winners, APPROVAL stands for any threshold, and the grounds say which.
+        // With several winners, APPROVAL can mean any threshold; the grounds name which one.
         boolean isOtherThreshold =
                 by == DecidedBy.APPROVAL
                         && !result.has("approval")

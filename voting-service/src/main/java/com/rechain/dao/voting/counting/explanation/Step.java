@@ -8,8 +8,8 @@ import com.rechain.dao.tally.outcome.Verdict;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One step from the ballots to the outcome. Its sentence is made only from its own fields. Fields
- * without a value are left out, but are null in rounds and offers, whose contract requires them.
+ * One step of the explanation of a result. Its sentence uses only its own fields. Null fields are
+ * omitted from the JSON, except in rounds and offers, whose contract requires them.
  */
 @JsonPropertyOrder({"code", "text"})
 @JsonInclude(JsonInclude.Include.NON_NULL)

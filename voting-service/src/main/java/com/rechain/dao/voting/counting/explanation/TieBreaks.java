@@ -6,7 +6,7 @@ import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
 import org.jspecify.annotations.Nullable;
 
-/** Finds what decided between options with equal weight. */
+/** Finds the rule that broke a tie between options with equal weight. */
 final class TieBreaks {
     private TieBreaks() {}
 
@@ -28,8 +28,8 @@ final class TieBreaks {
     }
 
     /**
-     * The tie-break in a round, counted from 0. Older results say EARLIER_ROUNDS even if the
-     * options were equal in all of them, and the order of the list decided.
+     * The tie-break in a round, counted from 0. Corrects older results, which say EARLIER_ROUNDS
+     * even where the options were tied in every round and the list order decided.
      */
     static @Nullable TieBreak inRound(JsonNode rounds, int round) {
         TieBreak named = in(rounds.path(round));

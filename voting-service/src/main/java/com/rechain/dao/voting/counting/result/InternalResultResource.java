@@ -25,7 +25,7 @@ import java.util.Optional;
 import java.util.UUID;
 import org.eclipse.microprofile.openapi.annotations.Operation;
 
-/** Tells notification-service the certified result of a vote, for the mails about it. */
+/** Serves the certified result of a vote to notification-service, for its mails. */
 @Path("/internal/v1/proposals/{id}/result")
 @InternalOnly
 @Produces(MediaType.APPLICATION_JSON)
@@ -37,7 +37,7 @@ public class InternalResultResource {
         this.reads = reads;
     }
 
-    /** A result, how its weights and its scores are read, and why options have not won. */
+    /** A result, with the scales of its weights and scores, and the reasons why options lost. */
     public record ScaledResult(
             @JsonUnwrapped ResultView view,
             WeightScale weights,

@@ -13,7 +13,7 @@ import java.time.Clock;
 import java.time.Instant;
 import java.util.Optional;
 
-/** Says why a vote has no certified result. */
+/** Builds the error that explains why a vote has no certified result. */
 @ApplicationScoped
 public class MissingResultProblems {
     private final PrimaryFirstReads reads;
@@ -28,7 +28,7 @@ public class MissingResultProblems {
         return why(box, status(box), clock.instant());
     }
 
-    /** Says why a secret vote has no file of ballots, and what there is in its place. */
+    /** The error for requesting the ballot file of a secret vote; it names the alternative. */
     Problem secret(Box box) {
         return secret(status(box));
     }

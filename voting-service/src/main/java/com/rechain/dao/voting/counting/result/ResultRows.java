@@ -19,8 +19,8 @@ public final class ResultRows {
             SELECT proposal_id, outcome, document, result_hash, certified_at FROM result
             WHERE proposal_id = ? ORDER BY round DESC LIMIT 1\
             """;
-    // After the end, only closers lock the electorate's row. So this lock keeps two instances from
-    // closing the same vote, and does not block late ballots.
+    // After a vote ends, only closing locks its electorate row. So this lock keeps two instances
+    // from closing the same vote, without blocking late ballots.
     private static final String CLAIM =
             "SELECT proposal_id FROM electorate WHERE proposal_id = ? FOR UPDATE SKIP LOCKED";
 

@@ -18,8 +18,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A certified result as a table with one row for each option. The columns about the whole vote have
- * the same value in every row, so that the tables of several votes can be put together.
+ * A certified result as a table with one row for each option. Columns about the whole vote repeat
+ * in every row, so that the tables of several votes can be concatenated.
  */
 record ResultTable(StoredResult result, Box box, @Nullable String title, WeightScale scale)
         implements TableContent {

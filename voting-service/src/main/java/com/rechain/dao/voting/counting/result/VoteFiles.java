@@ -25,14 +25,14 @@ import java.util.TreeMap;
 import java.util.UUID;
 
 /**
- * Writes a certified vote as a vote file ({@code docs/formats/vote-file.md}). It reads the ballots
- * in pages with a query each, so that a slow client does not keep a connection to the database.
+ * Writes a certified vote as a vote file ({@code docs/formats/vote-file.md}). Each page of ballots
+ * is a separate query, so that a slow client does not hold a database connection.
  */
 @ApplicationScoped
 class VoteFiles {
     static final int PAGE = 2_000;
 
-    // A delegate whose weight was all taken back has a ballot that does not count.
+    // Skips ballots without weight, such as a delegate's whose weight was all taken back.
     private static final String READ =
             """
             SELECT voter_id, choice, weight FROM ballot FORCE INDEX (PRIMARY)
@@ -48,9 +48,8 @@ class VoteFiles {
     private record Ballot(UUID voterId, String choice, BigInteger weight) {}
 
     /**
-     * Writes the file. It stays incomplete if the ballots do not add up to the result.
-     *
-     * @param fresh an instant at which the result was certified already
+     * Writes the file. Throws, leaving it incomplete, if the ballots do not add up to the result.
+     * @param fresh a time on the primary's clock at which the result was already certified
      */
     void write(Box box, StoredResult stored, long fresh, Writer out) throws IOException {
         JsonNode result = StrictJson.parse(stored.document()).orElseThrow();

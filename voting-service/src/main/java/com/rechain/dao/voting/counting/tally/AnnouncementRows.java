@@ -39,7 +39,7 @@ final class AnnouncementRows {
 
     private AnnouncementRows() {}
 
-    /** Locks the rows of these proposals in their order, and adds the missing ones. */
+    /** Locks the rows of these proposals in the given order, and inserts missing ones. */
     static void lock(Connection connection, List<UUID> proposalIds) throws SQLException {
         Sql.of(PREPARE)
                 .rows(proposalIds, id -> Sql.row(id, Instant.EPOCH, NOTHING))
@@ -48,8 +48,8 @@ final class AnnouncementRows {
     }
 
     /**
-     * Claims the announcement of a tally whose row is locked. It changes no row if these counters
-     * were announced already, or the last announcement is too recent.
+     * The statement that claims the announcement of a tally whose row is locked. It changes no row
+     * if these counters were already announced, or the last announcement is too recent.
      */
     static Sql claiming(
             UUID proposalId, Map<String, Count> counters, Instant now, Instant lastBefore) {

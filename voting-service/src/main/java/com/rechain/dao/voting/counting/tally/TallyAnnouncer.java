@@ -75,7 +75,7 @@ public class TallyAnnouncer {
     @RunOnVirtualThread
     void announceChanged() {
         List<UUID> due = changed.stream().sorted().toList();
-        // Removed first, so that a ballot that is stored during the read adds its vote again.
+        // Remove them first, so that a ballot stored during the read marks its vote again.
         due.forEach(changed::remove);
         for (List<UUID> ofShard :
                 due.stream()
@@ -145,7 +145,10 @@ public class TallyAnnouncer {
         return refused.isEmpty() ? refused : AnnouncementRows.unannounced(connection, refused);
     }
 
-    /** Claims all in one round trip. Returns the votes whose claim was refused. */
+    /**
+     * Claims the announcements in one round trip and inserts their events. Returns the votes whose
+     * claim failed.
+     */
     private List<UUID> claimAndInsert(Connection connection, List<Counted> tallies)
             throws SQLException {
         Instant now = clock.instant();
@@ -170,7 +173,7 @@ public class TallyAnnouncer {
                 refused.add(box.proposalId());
             }
         }
-        // Like the events of ballots, they wait for the relay's next batch.
+        // Like ballot events, these are sent with the outbox relay's next batch.
         OutboxRows.insert(connection, events);
         return refused;
     }

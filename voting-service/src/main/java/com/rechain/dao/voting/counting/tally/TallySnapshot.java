@@ -37,7 +37,7 @@ record TallySnapshot(
             return count.decide(tally, eligible);
         }
         int answers = (int) SecretLimits.answers(box.rules(), box.choices().size());
-        // A result that stays encrypted shows no totals, also none of its urn.
+        // If the ballots stay encrypted, show no totals, not even those of the urn.
         UrnCount shown =
                 totals == null && !count.encrypted(tally).isZero()
                         ? UrnCount.withoutUrn(box)
@@ -48,7 +48,7 @@ record TallySnapshot(
                 eligible);
     }
 
-    /** The snapshot; empty if the database of {@code connection} lacks the box. */
+    /** The snapshot; empty if this database, such as a lagging replica, lacks the box. */
     static Optional<TallySnapshot> find(Connection connection, Box box) throws SQLException {
         Optional<BoxStatus> row = BoxRows.status(connection, box.proposalId());
         return row.isEmpty() ? Optional.empty() : Optional.of(read(connection, box, row.get()));
@@ -56,8 +56,7 @@ record TallySnapshot(
 
     private static TallySnapshot read(Connection connection, Box box, BoxStatus row)
             throws SQLException {
-        // The ballots first: a represented voter who votes between the two reads must not count
-        // twice.
+        // Read ballots first, or a represented voter who votes between the reads would count twice.
         Tally tally = TallyRows.running(connection, box);
         return new TallySnapshot(
                 row,

@@ -95,7 +95,7 @@ public record TallyView(
                 leading(decision.scores(), snapshot.eligible().withdrawn()));
     }
 
-    /** The same tally without the time at which it was read. Equal as long as nothing changes. */
+    /** A copy without the read time, so that unchanged tallies compare equal. */
     public TallyView withoutTime() {
         return new TallyView(
                 proposalId,

@@ -1,7 +1,4 @@
-/**
- * The running tally: shows and announces how a vote stands, from counters that change with each
- * ballot.
- */
+/** Serves and announces running tallies, from counters that change with each ballot. */
 @NullMarked
 package com.rechain.dao.voting.counting.tally;
 

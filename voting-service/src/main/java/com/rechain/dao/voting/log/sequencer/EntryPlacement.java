@@ -16,16 +16,15 @@ final class EntryPlacement {
 
     /**
      * Commits the entries that have no position yet.
-     *
      * @param signed the number of entries that the last checkpoint covers
-     * @return the committed entries from that position on; empty if another sequencer was quicker
+     * @return the committed entries from that position on; empty if another sequencer won the race
      */
     static Optional<List<LogEntry>> place(
             Connection connection, long signed, List<LogEntry> entries) throws SQLException {
         if (!entries.isEmpty() && isAdded(connection, signed, entries)) {
             return Optional.of(entries);
         }
-        // Usually none: they are from a sequencer that stopped before it signed.
+        // Usually empty: these were placed by a sequencer that stopped before signing.
         List<LogEntry> unsigned =
                 new ArrayList<>(LogEntryRows.range(connection, signed, Long.MAX_VALUE));
         long next = signed + unsigned.size();

@@ -14,8 +14,9 @@ import org.jboss.logging.Logger;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps one origin from getting two roots for one size. When the database has lost entries, the log
- * goes on under a new origin, whose key is published beside the earlier ones.
+ * Manages the log's origin (its name in checkpoints), so that one origin never signs two roots for
+ * the same size. If the database has lost entries, the log continues under a new origin, whose key
+ * is published beside the earlier ones.
  */
 final class Origins {
     private static final Logger LOG = Logger.getLogger(Origins.class);
@@ -32,7 +33,7 @@ final class Origins {
      * @param onNewOrigin runs when the first checkpoint of an origin is published
      */
     Origins(String publicUrl, LogSigner signer, Runnable onNewOrigin) {
-        // The name of a key has no scheme, no space and no plus.
+        // A key name must not contain a URL scheme, spaces or plus signs.
         site = publicUrl.replaceAll("^\\w+://|/+$|[\\s+]", "");
         this.signer = signer;
         this.onNewOrigin = onNewOrigin;
@@ -45,8 +46,8 @@ final class Origins {
     }
 
     /**
-     * Whether the head can follow what this instance has seen. If not, as after a failover that
-     * lost commits, this ends its origin.
+     * Checks the head against the last checkpoint that this instance saw, and publishes the keys.
+     * If they conflict, as after a failover that lost commits, ends the origin and returns false.
      */
     boolean follows(Connection connection, LogHead head) throws SQLException {
         SignedCheckpoint signed = head.signed();
@@ -69,7 +70,7 @@ final class Origins {
         return true;
     }
 
-    /** The origin under which the head's tree is signed next. */
+    /** The origin for the next checkpoint. If there is none, creates one and publishes its keys. */
     String of(Connection connection, LogHead head) throws SQLException {
         SignedCheckpoint signed = head.signed();
         beginning = signed == null;

@@ -25,9 +25,9 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Moves queued entries into the log, and signs it. The lease only saves work: each statement is
- * committed by itself and refused if another sequencer was quicker, so a sequencer may stop
- * anywhere, and two may run at once. Not for use by several threads.
+ * Moves queued entries into the log, and signs it. The lease only avoids duplicate work: each
+ * statement commits separately and fails if another sequencer came first, so a sequencer may crash
+ * anywhere, and two may run at once. Not thread-safe.
  */
 public final class Sequencer {
     private static final int MAX_ROWS = 1_000;
@@ -50,7 +50,7 @@ public final class Sequencer {
         this.shards = shards;
     }
 
-    /** What a step has found. */
+    /** The state of the queue and the lease after a step. */
     enum Step {
         /** Nothing to do, or another sequencer leads. */
         IDLE,
@@ -60,7 +60,7 @@ public final class Sequencer {
         BEHIND
     }
 
-    /** When the oldest entry was queued that this sequencer has seen and not logged. */
+    /** The queue time of the oldest entry that this sequencer has seen but not logged. */
     Optional<Instant> oldestQueued() {
         return Optional.ofNullable(oldestQueued);
     }
@@ -94,7 +94,9 @@ public final class Sequencer {
                 : Step.LEADING;
     }
 
-    /** Returns false if another sequencer was quicker. The batch then stays in the queue. */
+    /**
+     * Appends and signs a batch; returns false, leaving it queued, if another sequencer came first.
+     */
     boolean log(Connection connection, LogHead head, List<Queued> batch) throws SQLException {
         MerkleTree tree = head.tree();
         String origin = origins.of(connection, head);
@@ -105,7 +107,7 @@ public final class Sequencer {
         if (!hasFormat && !entries.isEmpty()) {
             hasFormat = LogEntryRows.position(connection, LogEntry.FORMAT_2).isPresent();
             if (!hasFormat) {
-                // After the batch, which an earlier version may have queued.
+                // Append the format marker last: an older release may have queued this batch.
                 entries.add(LogEntry.FORMAT_2);
             }
         }
@@ -120,7 +122,7 @@ public final class Sequencer {
         }
         origins.published(checkpoint);
         hasSeenOwnKey = true;
-        // Last, so that the entries of a sequencer that stops before this are found again.
+        // Dequeue last, so that the entries are found again after a crash.
         for (List<Queued> ofShard :
                 batch.stream()
                         .collect(Collectors.groupingBy(row -> row.lane() % shards))
@@ -131,7 +133,10 @@ public final class Sequencer {
         return true;
     }
 
-    /** A rotated key signs at once, and only once: instances with the earlier key may still run. */
+    /**
+     * True for a new log, and once after a key rotation. Only once, because instances with the old
+     * key may still be running.
+     */
     private boolean needsSignature(@Nullable SignedCheckpoint signed) {
         if (signed == null) {
             return true;

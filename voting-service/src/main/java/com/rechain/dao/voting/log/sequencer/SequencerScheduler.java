@@ -28,8 +28,8 @@ import org.eclipse.microprofile.config.inject.ConfigProperty;
 import org.jboss.logging.Logger;
 
 /**
- * Runs the sequencer of this instance, when entries wait. While ballots are announced, that is more
- * often than Quarkus' scheduler can.
+ * Runs this instance's sequencer when entries are queued. It has its own timer, because while
+ * ballots arrive it must run more often than Quarkus' scheduler allows.
  */
 @ApplicationScoped
 public class SequencerScheduler {
@@ -39,7 +39,7 @@ public class SequencerScheduler {
     /** The kind of tag under which ballots are announced. */
     private static final String VOTE_TAG = "vote";
 
-    /** Without entries, a step only looks after the checkpoint and its key. */
+    /** How often an idle sequencer runs anyway, to check the checkpoint and its key. */
     private static final long IDLE_PAUSE_NANOS = Duration.ofSeconds(10).toNanos();
 
     private final DueWork work;

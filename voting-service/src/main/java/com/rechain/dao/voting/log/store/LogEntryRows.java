@@ -24,9 +24,9 @@ public final class LogEntryRows {
     private LogEntryRows() {}
 
     /**
-     * Stores entries from position {@code first} on, in one statement: all or none.
-     *
-     * @throws SQLException with a duplicate key if a position is taken, or an entry has one
+     * Stores entries from position {@code first} on, atomically.
+     * @throws SQLException with a duplicate key if a position is taken or an entry is already
+     * logged
      */
     public static void add(Connection connection, long first, List<LogEntry> entries)
             throws SQLException {

@@ -10,9 +10,9 @@ import java.sql.SQLException;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
-/** The SQL of the one row that has the log's state and the sequencer's lease. */
+/** The SQL of the single row that holds the log's state and the sequencer's lease. */
 public final class LogHeadRows {
-    // Leases go by the database's clock alone, and last two seconds.
+    // Leases use only the database's clock, and last two seconds.
     private static final String FIND =
             """
             SELECT size, subtrees, checkpoint, witnessed, leader, lease_until > UTC_TIMESTAMP(6)
@@ -40,7 +40,7 @@ public final class LogHeadRows {
         return Sql.of(FIND).first(connection, LogHeadRows::read).orElseThrow();
     }
 
-    /** Takes the lease; returns false if a sequencer has it. */
+    /** Takes the lease; returns false if an unexpired lease exists. */
     public static boolean lead(Connection connection, UUID sequencer) throws SQLException {
         return Sql.of(LEAD).with(sequencer).update(connection) == 1;
     }

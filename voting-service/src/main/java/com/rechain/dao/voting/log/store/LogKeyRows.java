@@ -24,12 +24,12 @@ public final class LogKeyRows {
             @Schema(description = "The number of entries when it was published") long fromSize,
             Instant since) {}
 
-    /** Publishes a key; one that is published does not change. */
+    /** Publishes a key, unless it is already published. */
     public static void add(Connection connection, NoteKey key, long size) throws SQLException {
         Sql.of(ADD).with(key.toString(), size).update(connection);
     }
 
-    /** The oldest first. */
+    /** All published keys, oldest first. */
     public static List<PublishedKey> all(Connection connection) throws SQLException {
         return Sql.of(ALL)
                 .list(

@@ -14,9 +14,9 @@ import java.util.UUID;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * Orders records of different votes and meetings. One database logs all records in the order of
- * their commits. Shards do that only each for itself, so there a record must wait until the earlier
- * one has its position.
+ * Orders log records across votes and meetings. A single database logs records in commit order.
+ * With shards that holds only within each shard, so a record must wait until the earlier one has
+ * its position.
  */
 @ApplicationScoped
 public class LogPlacement {
@@ -37,10 +37,9 @@ public class LogPlacement {
     }
 
     /**
-     * Returns whether all later records will follow the stored ones of these kinds. Waits for up to
-     * three seconds.
-     *
-     * @param wakeSequencer runs once before it waits
+     * Waits up to three seconds until the stored records of these kinds have positions in the log.
+     * Returns true if they do, or if there is only one shard.
+     * @param wakeSequencer runs once before waiting
      */
     public boolean awaitPlaces(UUID id, List<VoteRecord.Kind> kinds, Runnable wakeSequencer) {
         if (!isSharded) {

@@ -31,14 +31,14 @@ public final class LogQueueRows {
     /** The entries of one transaction. */
     public record Queued(int lane, UUID id, Instant queuedAt, List<LogEntry> entries) {}
 
-    /** Queues entries in the transaction of {@code connection}. They must be of one shard. */
+    /** Queues entries in the transaction of {@code connection}. All must be in one shard. */
     public static void add(Connection connection, List<LogEntry> entries) throws SQLException {
         adding(entries).update(connection);
     }
 
     /**
-     * Finds a row if an entry has waited for a second. The next step of its vote often comes
-     * sooner.
+     * A query that returns a row if an entry has been queued for a second. Newer entries are often
+     * picked up sooner, by the next step of their vote.
      */
     public static Sql any() {
         return Sql.of(ANY);
@@ -54,7 +54,7 @@ public final class LogQueueRows {
                 .with(ShardSlot.of(entries.getFirst().proposalId()), Ids.next(), bytes.array());
     }
 
-    /** The oldest rows. Of one proposal, a row comes after all that were committed before it. */
+    /** The oldest rows. The rows of one proposal are in commit order. */
     public static List<Queued> oldest(Connection connection, int limit) throws SQLException {
         return Sql.of(OLDEST)
                 .with(limit)

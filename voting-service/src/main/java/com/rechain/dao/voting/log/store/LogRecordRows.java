@@ -26,8 +26,8 @@ public final class LogRecordRows {
     private LogRecordRows() {}
 
     /**
-     * Stores a record and queues it for the log, in the transaction of the step that it tells.
-     * Returns its hash.
+     * Stores a record and queues it for the log; returns its hash. Call it in the transaction of
+     * the step that it records.
      */
     public static String append(Connection connection, VoteRecord record) throws SQLException {
         byte[] salt = new byte[16];
@@ -42,7 +42,7 @@ public final class LogRecordRows {
     }
 
     /**
-     * The entry of a vote's one record of a kind; empty if it has none, or one from before the log.
+     * The log entry of a vote's only record of a kind; empty if it has none or predates the log.
      */
     public static Optional<LogEntry> find(
             Connection connection, UUID proposalId, VoteRecord.Kind kind) throws SQLException {
@@ -53,13 +53,13 @@ public final class LogRecordRows {
                         row -> new LogEntry(proposalId, HexFormat.of().formatHex(row.getBytes(1))));
     }
 
-    /** A vote's one record of a kind, byte for byte. */
+    /** The exact text of a vote's only record of a kind. */
     public static Optional<String> document(
             Connection connection, UUID proposalId, VoteRecord.Kind kind) throws SQLException {
         return documents(connection, proposalId, kind).stream().findFirst();
     }
 
-    /** All its records of a kind, in no order. */
+    /** The texts of all of a vote's records of a kind, unordered. */
     public static List<String> documents(
             Connection connection, UUID proposalId, VoteRecord.Kind kind) throws SQLException {
         return Sql.of(DOCUMENT).with(proposalId, kind).list(connection, row -> row.getString(1));

@@ -19,7 +19,7 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Asks one witness for cosignatures. Not for use by several threads. */
+/** Requests cosignatures from one witness. Not thread-safe. */
 final class WitnessClient {
     private static final Duration TIMEOUT = Duration.ofSeconds(5);
     private static final int MAX_ANSWER = 16_384;
@@ -28,7 +28,7 @@ final class WitnessClient {
     private final NoteKey key;
     private final URI address;
 
-    /** The size that the witness has cosigned last, as far as this instance knows. */
+    /** The log size that the witness cosigned last, as far as this instance knows. */
     private long known;
 
     private WitnessClient(NoteKey key, URI address) {
@@ -36,7 +36,7 @@ final class WitnessClient {
         this.address = address;
     }
 
-    /** How a request has ended. */
+    /** The result of a request. */
     sealed interface Outcome {
         record Cosigned(SignedNote.Line signature) implements Outcome {}
 
@@ -47,7 +47,8 @@ final class WitnessClient {
     }
 
     /**
-     * @param setting a verifier key, a space and an address
+     * Parses the configuration of a witness.
+     * @param setting a verifier key, a space and a URL
      * @throws IllegalArgumentException if it has another form
      */
     static WitnessClient of(String setting) {

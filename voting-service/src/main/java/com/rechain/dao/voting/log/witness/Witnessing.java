@@ -23,8 +23,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Collects the cosignatures of the configured witnesses for the newest checkpoint. Votes and
- * checkpoints never wait for it. Each instance does this; a witness takes each checkpoint twice
- * without harm.
+ * checkpoints never wait for this. Every instance runs it; sending a checkpoint twice is harmless.
  */
 @Startup
 @ApplicationScoped

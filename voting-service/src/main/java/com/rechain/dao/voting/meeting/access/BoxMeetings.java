@@ -8,7 +8,7 @@ import jakarta.enterprise.context.ApplicationScoped;
 import java.util.Optional;
 import java.util.UUID;
 
-/** Tells the platform which votes a meeting's link may use. */
+/** Maps votes to their meetings, so that the platform can limit a meeting's link to its votes. */
 @ApplicationScoped
 class BoxMeetings implements MeetingVotes {
     private final Boxes boxes;

@@ -19,8 +19,9 @@ import java.util.UUID;
 import java.util.function.BiPredicate;
 
 /**
- * Finds a meeting for the current caller, or throws the refusal. An officer must still be a member,
- * and a link from a mail or a letter never holds an office.
+ * Finds a meeting and checks the current caller's role in it; throws a problem if it is missing. An
+ * officer must still be a member. A caller who uses a link from a mail or a letter never counts as
+ * an officer.
  */
 @ApplicationScoped
 public class FloorAccess {
@@ -41,7 +42,7 @@ public class FloorAccess {
         return caller.require().userId();
     }
 
-    /** The meeting, for all who see its space. */
+    /** The meeting, if the caller may see its space. */
     public FloorState reader(UUID meetingId) {
         return floors.find(meetingId)
                 .filter(floor -> maySee(floor, caller.userId()))
@@ -58,7 +59,7 @@ public class FloorAccess {
         return floor;
     }
 
-    /** The meeting, for reads of officers, owners and admins. */
+    /** The meeting, if the caller is an officer, owner or admin. Use it for reads. */
     public FloorState officerOrAdmin(UUID meetingId) {
         FloorState floor = member(meetingId);
         boolean isKnown =
@@ -71,7 +72,7 @@ public class FloorAccess {
         return inOffice(meetingId, MeetingOfficers::includes, "an officer");
     }
 
-    /** The meeting, for its chair and its secretary. */
+    /** The meeting, if the caller is its chair or its secretary. */
     public FloorState leader(UUID meetingId) {
         return inOffice(meetingId, MeetingOfficers::leads, "the chair or the secretary");
     }
@@ -90,7 +91,7 @@ public class FloorAccess {
                 "an admin or the chair");
     }
 
-    /** Whether a person sees the meeting. Only members see a rehearsal. Needs no request. */
+    /** Whether a person may see the meeting; a rehearsal is for members. Works outside requests. */
     public boolean maySee(FloorState floor, Optional<UUID> userId) {
         Meeting meeting = floor.meeting();
         if (meeting.isRehearsal() && meeting.state() == MeetingState.CANCELED) {
@@ -101,8 +102,7 @@ public class FloorAccess {
     }
 
     /**
-     * Asks proposal-service, so that a change of officers or of the agenda does not wait for its
-     * event.
+     * Refetches the meeting, so that changes to officers or the agenda apply before their event.
      */
     private FloorState inOffice(
             UUID meetingId, BiPredicate<MeetingOfficers, UUID> holds, String office) {
@@ -118,7 +118,7 @@ public class FloorAccess {
         return switch (members.find(floor.meeting().spaceId(), userId)) {
             case Membership.Member(SpaceRole role) -> Optional.of(role);
             case Membership.NotMember _ -> Optional.empty();
-            // Without user-service, an open vote goes on for those who are in.
+            // If user-service is down, checked-in people and officers still count as members.
             case Membership.Unknown _
                     when floor.desk().present().contains(userId)
                             || floor.meeting().officers().includes(userId) ->

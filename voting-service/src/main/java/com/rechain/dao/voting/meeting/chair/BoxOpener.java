@@ -45,14 +45,16 @@ class BoxOpener {
     }
 
     /**
-     * @param meeting as it is stored, with this vote
+     * Opens a vote.
+     * @param meeting the stored meeting, which must already contain this vote
      */
     void open(Meeting meeting, ProposalPublished published) {
         Box box = BoxCreation.check(published).orElseThrow();
         order.beforePublishing(meeting, box.proposalId());
         primary.transact(connection -> BoxCreation.store(connection, box, published));
         BoxPublished stored = new BoxPublished(box, published.weightDecimals());
-        // The event may have come first, or the start may be a moment ahead of this clock.
+        // Retry: the event's handler may hold the lease, or the start may be just ahead of this
+        // clock.
         for (int tried = 0; tried < TRIES && !tryFreeze(stored); tried++) {
             LockSupport.parkNanos(PAUSE.toNanos());
         }

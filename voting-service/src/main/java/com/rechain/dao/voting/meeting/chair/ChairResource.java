@@ -55,7 +55,7 @@ public class ChairResource {
             @Schema(description = "An item or an amendment; null for none", nullable = true)
                     @Nullable UUID subjectId) {}
 
-    /** Why a vote is canceled. */
+    /** The reason for canceling a vote. */
     @Schema(requiredProperties = "reason")
     public record CancelVoteRequest(
             @Schema(

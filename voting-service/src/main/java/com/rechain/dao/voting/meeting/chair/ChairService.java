@@ -25,7 +25,7 @@ import java.util.UUID;
 import org.eclipse.microprofile.rest.client.inject.RestClient;
 import org.jspecify.annotations.Nullable;
 
-/** Leads a meeting from item to item. It does not move on while a vote is open. */
+/** Carries out the chair's actions in a meeting. It refuses to move on while a vote is open. */
 @ApplicationScoped
 class ChairService {
     private final MeetingsApi meetings;
@@ -79,8 +79,9 @@ class ChairService {
     }
 
     /**
-     * Publishes the vote, makes its box and freezes its electorate. A repeated request goes on with
-     * the same vote. proposal-service refuses it if a vote has opened since {@code floor} was read.
+     * Publishes the vote, creates its box and freezes its electorate. A repeated request continues
+     * with the same vote. proposal-service refuses if another vote has opened since {@code floor}
+     * was read.
      */
     void open(FloorState floor, UUID by, OpenVoteRequest request) {
         long startedAt = System.nanoTime();
@@ -92,7 +93,7 @@ class ChairService {
             requireLive(floor);
         }
         requireNoOtherVote(floor, opening.subjectId());
-        // Those whom the vote inherits may have left the space since.
+        // Check only new exclusions: inherited ones may have left the space.
         registers.require(
                 floor,
                 "excluded",
@@ -108,10 +109,7 @@ class ChairService {
         metrics.opened(startedAt);
     }
 
-    /**
-     * Gives all votes of a postal meeting a later end. A repeated request moves those that a
-     * failure has left behind.
-     */
+    /** Extends all votes of a postal meeting. A repeated request extends any that failed. */
     void extend(FloorState floor, UUID by, Instant endsAt) {
         FloorProgress progress = reads.progress(floor);
         List<PlacedVote> open = progress.openVotes();
@@ -137,7 +135,7 @@ class ChairService {
         floors.store(meetings.resume(floor.id(), new MeetingsApi.Act(by)));
     }
 
-    /** Those of the item's last vote. proposal-service may not have heard of them yet. */
+    /** The candidates who withdrew in the item's last vote; proposal-service may not know yet. */
     private List<String> withdrawn(FloorState floor, UUID subjectId) {
         return floor.meeting().item(subjectId).stream()
                 .flatMap(item -> item.votes().reversed().stream().limit(1))

@@ -19,14 +19,14 @@ import java.util.concurrent.TimeUnit;
 import org.jboss.logging.Logger;
 
 /**
- * Counts a vote that the chair has closed as soon as its last ballot has had its response. If this
- * instance stops, the scheduler counts it a little later.
+ * Counts a vote that the chair has closed, as soon as the deadline of its last ballot has passed.
+ * If this instance stops, the scheduler counts it a little later.
  */
 @ApplicationScoped
 class CountTimer {
     private static final Logger LOG = Logger.getLogger(CountTimer.class);
 
-    /** Covers the difference between the clocks of instances. */
+    /** Allows for clock skew between instances. */
     private static final Duration MARGIN = Duration.ofMillis(100);
 
     private final ScheduledExecutorService timer =
@@ -68,7 +68,7 @@ class CountTimer {
                 TimeUnit.MILLISECONDS);
     }
 
-    /** Does nothing if the end has moved again: that move has its own timer. */
+    /** Counts the vote, unless its end has moved again: that move has its own timer. */
     void count(Box box, Instant end) {
         try {
             if (boxes.status(box.proposalId())

@@ -40,7 +40,7 @@ public record OpenVoteRequest(
                 withdrawn);
     }
 
-    /** The exclusions of the item, which hold for its amendments too. */
+    /** The members excluded from the item, who are excluded from its amendments too. */
     List<UUID> inherited(Meeting seen) {
         return seen.itemOf(subjectId).map(MeetingItem::nextExcluded).orElse(List.of());
     }

@@ -73,7 +73,7 @@ class PostalRepeatCheck {
         for (Box vote : votes) {
             boolean isRepeat = !vote.equals(votes.getFirst());
             BoxState state = BoxRows.status(connection, vote.proposalId()).orElseThrow().state();
-            // A repeated request goes on with the repeat that still waits for its sheet.
+            // Skip a repeat that is still running, so that a retried request continues with it.
             if (!isRepeat || !RUNNING.contains(state)) {
                 order.opened(itemId, vote.proposalId(), Question.MOTION, isRepeat);
             }

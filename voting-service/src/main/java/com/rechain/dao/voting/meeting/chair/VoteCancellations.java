@@ -20,8 +20,8 @@ import java.util.List;
 import java.util.UUID;
 
 /**
- * Cancels the votes of a meeting. The box decides first, so a vote has either a result or a
- * cancellation. proposal-service learns of it as it does of a result.
+ * Cancels the votes of a meeting. The box is changed first, so a vote never has both a result and a
+ * cancellation. The cancellation is reported to proposal-service like a result.
  */
 @ApplicationScoped
 class VoteCancellations {
@@ -36,7 +36,7 @@ class VoteCancellations {
         this.outcomes = outcomes;
     }
 
-    /** Repeating it changes nothing, and completes what a failure has left undone. */
+    /** Cancels a vote. Idempotent: a retry completes a cancellation that failed halfway. */
     void cancel(FloorState floor, UUID proposalId, UUID by, String reason) {
         if (floor.meeting().vote(proposalId).isEmpty()) {
             throw new ProblemException(

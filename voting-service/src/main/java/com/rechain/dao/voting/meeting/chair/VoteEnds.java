@@ -29,15 +29,15 @@ import java.util.UUID;
 import java.util.function.BinaryOperator;
 
 /**
- * Moves the end of a vote that the chair ends. It locks the box as closing does, so a vote that has
- * ended never reopens.
+ * Moves the end of a vote at the chair's request. It takes the same lock as closing, so a vote that
+ * has ended never reopens.
  */
 @ApplicationScoped
 class VoteEnds {
-    /** Ballots on their way still count, and a wrong tap can be undone. */
+    /** The minimum notice, so that ballots in flight count and a mistaken close can be undone. */
     private static final int WARNING_SECONDS = 5;
 
-    /** The proofs of a hall's secret ballots take longer to check. */
+    /** Longer for secret votes, because checking the proofs of many ballots takes time. */
     private static final int SECRET_WARNING_SECONDS = 20;
 
     private static final Duration KEPT_OPEN = Duration.ofHours(2);
@@ -65,10 +65,10 @@ class VoteEnds {
         this.clock = clock;
     }
 
-    /** The end of a vote after the chair's act. */
+    /** The end of a vote after the chair has moved it. */
     record VoteEnd(UUID proposalId, Instant endsAt, Instant serverTime) {}
 
-    /** Sets a near end, unless the vote has a nearer one. */
+    /** Ends the vote in a few seconds, unless it already ends sooner. */
     VoteEnd close(Box box, UUID by, int seconds, boolean paperFollows) {
         if (paperFollows && !box.rules().allowsPaper()) {
             throw FieldProblems.of("paper", "paper", "The rules of this vote allow no paper.");
@@ -120,7 +120,8 @@ class VoteEnds {
     }
 
     /**
-     * @param newEnd from the current end and the time to the new end
+     * Moves the end under the box's lock.
+     * @param newEnd computes the new end from the current end and the current time
      */
     private VoteEnd move(Box box, UUID by, boolean paperFollows, BinaryOperator<Instant> newEnd) {
         UUID proposalId = box.proposalId();

@@ -1,6 +1,6 @@
 /**
- * The chair's acts: calling an item, opening a vote, moving its end, and ending the meeting. None
- * waits for an event or a scheduler.
+ * The chair's actions: calling an item, opening a vote, moving its end, and ending the meeting.
+ * Each takes effect at once, without waiting for an event or a scheduler.
  */
 @NullMarked
 package com.rechain.dao.voting.meeting.chair;

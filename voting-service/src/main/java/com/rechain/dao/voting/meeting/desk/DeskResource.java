@@ -46,7 +46,7 @@ public class DeskResource {
         this.views = views;
     }
 
-    /** The waiting proxies and corrections that an officer has checked. */
+    /** The pending proxies and corrections that an officer confirms or discards. */
     public record ProxyConfirmationRequest(
             @NotNull @Size(min = 1, max = 1000) List<@NotNull @Min(1) Integer> numbers,
             @Schema(description = "Drops them instead. Their own author can do that too")

@@ -20,10 +20,10 @@ import java.util.UUID;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Shows a journal to the desk, and to one member. */
+/** Builds the views of a journal for the check-in desk and for a single member. */
 @ApplicationScoped
 class DeskViews {
-    /** Keeps the answer small in a large hall. Older acts are in the journal's view. */
+    /** Limits the response size in large meetings. Older actions are in the journal view. */
     private static final int RECENT = 200;
 
     private final Registers registers;
@@ -60,8 +60,8 @@ class DeskViews {
     }
 
     /**
-     * Has the partners' names, because the member may not see the list of members. Former members
-     * are left out.
+     * A member's own view. It includes the names of their proxy partners, because the member list
+     * may be hidden from them. Former members are left out.
      */
     MyFloorView mine(FloorState floor, UUID memberId) {
         DeskState desk = floor.desk();

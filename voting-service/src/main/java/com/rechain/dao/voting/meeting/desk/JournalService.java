@@ -41,8 +41,8 @@ class JournalService {
     private static final int LOCKS = 16;
 
     /**
-     * Writers of one meeting wait here, so that a crowd at the door does not take the connections
-     * of ballots.
+     * Writers queue on these locks, so that a rush of check-ins cannot use up the database
+     * connections that ballots need.
      */
     private final List<ReentrantLock> turns =
             Stream.generate(() -> new ReentrantLock(true)).limit(LOCKS).toList();
@@ -94,7 +94,7 @@ class JournalService {
                 floor,
                 by,
                 heldAt == null ? null : heldAt.truncatedTo(ChronoUnit.MICROS),
-                // The boxes may be in other shards than the journal.
+                // Read before the transaction: the boxes may be in other shards.
                 heldAt == null && undoes == null
                         ? Map.of()
                         : VotePeriod.ends(reads.progress(floor)),
@@ -155,10 +155,7 @@ class JournalService {
                 change -> numbers.stream().distinct().forEach(change::discard));
     }
 
-    /**
-     * A latecomer who was an invitee at the opening counts in the open vote only with an entry in
-     * its electorate.
-     */
+    /** Checks membership, and admits a former invitee to the open vote so that they count in it. */
     private void admit(FloorState floor, UUID memberId) {
         registers.require(floor, "memberId", List.of(memberId));
         floor.meeting().votes().reversed().stream()

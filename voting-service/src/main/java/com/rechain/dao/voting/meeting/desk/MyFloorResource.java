@@ -43,7 +43,7 @@ public class MyFloorResource {
         this.views = views;
     }
 
-    /** The member who is to vote for the caller. */
+    /** The member who will hold the caller's proxy. */
     public record ProxyRequest(@NotNull UUID holderId) {}
 
     @GET

@@ -8,7 +8,7 @@ import jakarta.enterprise.context.ApplicationScoped;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 
-/** Counts what happens at meetings. Every series exists from the start. */
+/** The metrics of meetings. All series are registered at startup. */
 @Startup
 @ApplicationScoped
 public class FloorMetrics {

@@ -42,7 +42,7 @@ public record FloorProgress(FloorState floor, Map<UUID, BoxStatus> statuses, Ins
         return floor.isPostal() || open.isEmpty() ? floor.subjectId() : open.getLast().subjectId();
     }
 
-    /** The last vote on the subject, once it has a box, unless the text has changed since. */
+    /** The last vote on the current subject that has a box, unless the text has changed since. */
     public Optional<PlacedVote> current() {
         UUID subjectId = subjectId();
         return votes().reversed().stream()
@@ -52,7 +52,7 @@ public record FloorProgress(FloorState floor, Map<UUID, BoxStatus> statuses, Ins
                 .filter(vote -> !isOnAnOlderText(vote));
     }
 
-    /** An item can be amended or corrected after a vote that counts for nothing. */
+    /** Whether the text was amended or corrected after this vote, which decided nothing. */
     private static boolean isOnAnOlderText(PlacedVote placed) {
         MeetingVote vote = placed.vote();
         MeetingAmendment amendment = placed.amendment();
@@ -77,7 +77,8 @@ public record FloorProgress(FloorState floor, Map<UUID, BoxStatus> statuses, Ins
     }
 
     /**
-     * @param current its count is known before the meeting has its result
+     * The states of all votes.
+     * @param current the current vote, whose ballot count is newer than the meeting's copy
      */
     List<FloorVoteState> states(@Nullable FloorVote current) {
         return votes().stream()
@@ -94,7 +95,7 @@ public record FloorProgress(FloorState floor, Map<UUID, BoxStatus> statuses, Ins
                 .toList();
     }
 
-    /** The next instant at which a phase changes without a write. */
+    /** The earliest future end of a vote, when its phase changes without a write. */
     public Optional<Instant> nextEnd() {
         return statuses.values().stream()
                 .map(BoxStatus::endsAt)
@@ -102,7 +103,7 @@ public record FloorProgress(FloorState floor, Map<UUID, BoxStatus> statuses, Ins
                 .min(Comparator.naturalOrder());
     }
 
-    /** Whether more than ballots and the journal has changed. */
+    /** Whether anything other than ballots and the journal has changed. */
     public boolean hasMovedSince(FloorProgress earlier) {
         return floor.meeting().version() != earlier.floor.meeting().version()
                 || !Objects.equals(subjectId(), earlier.subjectId())

@@ -31,7 +31,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 
-/** Reads the state of a meeting from the primary, because a hall cannot wait for a replica. */
+/** Reads the state of a meeting from the primary: a live meeting cannot tolerate replica lag. */
 @ApplicationScoped
 public class FloorReads {
     private static final Duration NEAR_END = Duration.ofMinutes(5);
@@ -68,7 +68,7 @@ public class FloorReads {
         return view(progress(meetingId));
     }
 
-    /** Adds the counts. */
+    /** The full view: the progress, plus turnout and attendance. */
     public FloorView view(FloorProgress progress) {
         FloorState floor = progress.floor();
         Meeting meeting = floor.meeting();
@@ -94,7 +94,7 @@ public class FloorReads {
                 floor.desk().waiting().size() + floor.desk().corrections().size());
     }
 
-    /** The voters who are in, and have no ballot in the current vote. */
+    /** The voters who are checked in and have no ballot in the current vote. */
     List<UUID> missing(UUID meetingId) {
         FloorProgress progress = progress(meetingId);
         Set<UUID> present = progress.floor().desk().present();
@@ -142,7 +142,9 @@ public class FloorReads {
                 LeftOut.of(vote.excluded(), desk.present(), desk.holders()));
     }
 
-    /** The attendance in a result. Lines that are entered afterwards do not change it. */
+    /**
+     * The attendance logged with a closed vote's result. Later journal entries do not change it.
+     */
     private Optional<Present> logged(BoxStatus status) {
         return status.state() == BoxState.CLOSED
                 ? primary.call(connection ->

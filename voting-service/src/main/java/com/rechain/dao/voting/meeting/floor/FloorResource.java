@@ -27,7 +27,7 @@ public class FloorResource {
     private final FloorAccess access;
     private final FloorReads reads;
 
-    /** All phones poll if the hall's network blocks streams. Together they get one connection. */
+    /** Coalesces polls, so that all clients share one connection if the venue blocks streams. */
     private final LoadingCache<UUID, SharedRead<FloorView>> polls;
 
     FloorResource(FloorAccess access, FloorReads reads) {
@@ -40,7 +40,7 @@ public class FloorResource {
                         .build(id -> new SharedRead<>(() -> reads.view(id)));
     }
 
-    /** The voters who are in and have not voted. */
+    /** The voters who are checked in and have not voted. */
     public record MissingVoters(List<UUID> memberIds) {}
 
     @GET

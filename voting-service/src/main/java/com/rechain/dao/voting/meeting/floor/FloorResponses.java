@@ -4,7 +4,7 @@ import com.rechain.dao.platform.http.Caching;
 import jakarta.ws.rs.core.HttpHeaders;
 import jakarta.ws.rs.core.Response;
 
-/** Builds the responses of the floor, which no cache may keep. */
+/** Builds uncacheable responses about the floor, the live state of a meeting. */
 public final class FloorResponses {
     private FloorResponses() {}
 

@@ -35,7 +35,7 @@ public record FloorView(
         @Schema(description = "The entries at the desk that wait for a second officer")
                 int waiting) {
 
-    /** The same state, sent at another time. */
+    /** A copy with another server time. */
     public FloorView at(Instant time) {
         return new FloorView(
                 meetingId,

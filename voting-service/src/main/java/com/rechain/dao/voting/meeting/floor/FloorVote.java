@@ -6,7 +6,7 @@ import java.util.UUID;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.jspecify.annotations.Nullable;
 
-/** The vote that is before the meeting. */
+/** The current vote of a meeting. */
 public record FloorVote(
         UUID proposalId,
         UUID itemId,

@@ -4,7 +4,7 @@ import java.util.UUID;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.jspecify.annotations.Nullable;
 
-/** How far one of a meeting's votes has come. */
+/** The phase and outcome of one of a meeting's votes. */
 public record FloorVoteState(
         UUID proposalId,
         UUID itemId,

@@ -6,7 +6,7 @@ import java.util.Set;
 import java.util.UUID;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
 
-/** The members who are present or represented now, and whom a vote's exclusions keep out of it. */
+/** Counts the present or represented members whom a vote's exclusions keep from voting. */
 public record LeftOut(
         @Schema(description = "They are excluded themselves") long excluded,
         @Schema(description = "Their proxy holder is excluded") long represented) {

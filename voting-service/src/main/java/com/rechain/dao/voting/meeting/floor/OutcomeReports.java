@@ -17,8 +17,8 @@ import java.util.UUID;
 import org.eclipse.microprofile.rest.client.inject.RestClient;
 
 /**
- * Tells proposal-service of a meeting's results ahead of their events. It then adopts amendments
- * and offers second rounds.
+ * Reports a meeting's results to proposal-service without waiting for their events, so that it can
+ * adopt amendments and offer second rounds at once.
  */
 @ApplicationScoped
 public class OutcomeReports {
@@ -32,7 +32,9 @@ public class OutcomeReports {
         this.primary = primary;
     }
 
-    /** Reports the results and cancellations that the meeting lacks, and returns it with them. */
+    /**
+     * Reports the results and cancellations that the meeting lacks; returns the updated meeting.
+     */
     public FloorState report(FloorState floor) {
         FloorState latest = floor;
         for (MeetingVote vote : floor.meeting().votes()) {
@@ -51,7 +53,7 @@ public class OutcomeReports {
                                 .map(canceled -> meetings.canceled(meetingId, canceled)));
     }
 
-    /** Only a cancellation that has begun in this service has a reason in the log. */
+    /** The cancellation to report. Only one made in this service has a reason in the log. */
     private Optional<MeetingsApi.Canceled> cancellation(UUID proposalId) {
         return primary.call(connection ->
                         LogRecordRows.document(connection, proposalId, VoteRecord.Kind.CANCELED))

@@ -4,8 +4,8 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs one read at a time. All callers that have waited share the next one, so each sees every
- * change from before its call.
+ * Coalesces reads: one runs at a time, and all callers that waited share the next one. So each
+ * caller sees every change from before its call.
  */
 final class SharedRead<T> {
     private final Supplier<T> read;

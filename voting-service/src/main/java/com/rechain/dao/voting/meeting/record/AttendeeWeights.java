@@ -16,8 +16,8 @@ import java.util.UUID;
 import java.util.stream.Gatherers;
 
 /**
- * The own weights of people, each from the last vote of a meeting that has frozen it. Later changes
- * of the register do not change minutes.
+ * The attendees' own weights, each from the meeting's last vote that froze it. Later changes to the
+ * member register therefore do not change the minutes.
  */
 record AttendeeWeights(WeightScale scale, List<MeetingRecord.Attendee> attendees) {
 
@@ -25,7 +25,7 @@ record AttendeeWeights(WeightScale scale, List<MeetingRecord.Attendee> attendees
     private static final String WEIGHTS =
             "SELECT voter_id, own_weight FROM electorate_entry WHERE proposal_id = ? AND voter_id IN ";
 
-    /** Votes by heads are used only if the meeting has no others. */
+    /** Reads the weights. Uses one-member-one-vote votes only if the meeting has no others. */
     static AttendeeWeights read(Connection connection, List<Box> votes, Set<UUID> people)
             throws SQLException {
         List<Box> weighted = votes.stream().filter(box -> !box.rules().oneMemberOneVote()).toList();

@@ -22,8 +22,8 @@ import java.util.UUID;
 import org.eclipse.microprofile.openapi.annotations.Operation;
 
 /**
- * Tells notification-service each ballot that was cast in a member's name, for the mail at the end
- * of a meeting.
+ * Serves the ballots cast in members' names to notification-service, for the mail at the end of a
+ * meeting.
  */
 @Path("/internal/v1/meetings/{id}/ballots")
 @InternalOnly
@@ -41,7 +41,7 @@ public class InternalNamedBallotResource {
         this.primary = primary;
     }
 
-    /** It changes nothing. */
+    /** Read-only; it uses POST to receive the list of members. */
     @POST
     @Operation(hidden = true)
     public Response ballots(

@@ -126,7 +126,7 @@ class MeetingArchives {
         return titles;
     }
 
-    /** A canceled vote has only its part of the log. */
+    /** Writes a vote's nested archive. For a canceled vote (null), that is only its log. */
     private static void write(VoteArchives.@Nullable Content decided, ArchiveZip zip)
             throws IOException {
         if (decided == null) {

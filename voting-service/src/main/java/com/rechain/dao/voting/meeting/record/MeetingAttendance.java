@@ -7,10 +7,7 @@ import jakarta.enterprise.context.ApplicationScoped;
 import java.io.IOException;
 import java.util.UUID;
 
-/**
- * A person's arrivals and departures at meetings, and the proxies that the person has given or
- * held.
- */
+/** Exports a person's check-ins, check-outs and proxies for their personal data download. */
 @ApplicationScoped
 class MeetingAttendance implements PersonalData {
     @Override

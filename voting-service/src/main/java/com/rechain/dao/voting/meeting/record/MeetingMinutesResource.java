@@ -36,7 +36,7 @@ import org.eclipse.microprofile.openapi.annotations.responses.APIResponseSchema;
 import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 import org.jspecify.annotations.Nullable;
 
-/** The HTTP route from which a member words the minutes of a meeting, also with only its link. */
+/** Serves the facts for a meeting's minutes to members, including those with only its link. */
 @Path("/api/v1/meetings/{id}/floor/minutes")
 @Tag(name = "meetings")
 @Authenticated
@@ -67,7 +67,7 @@ public class MeetingMinutesResource {
         this.json = json;
     }
 
-    /** The facts of the minutes that the meeting, its journal and its results do not have. */
+    /** The facts for the minutes that are not in the meeting, its journal or its results. */
     @Schema(name = "MeetingMinutesFacts")
     @JsonInclude(JsonInclude.Include.ALWAYS)
     record FactsView(

@@ -73,7 +73,7 @@ public record MeetingRecord(
                                     "The officers who decided to count without paper, first the one who asked")
                     List<UUID> waivedBy) {}
 
-    /** The voters who attended a vote. Holders without a vote of their own are not among them. */
+    /** The voters who attended a vote, excluding proxy holders without a vote of their own. */
     public record VoteAttendance(
             long voters,
             @Schema(ref = "WholeNumber") String weight,

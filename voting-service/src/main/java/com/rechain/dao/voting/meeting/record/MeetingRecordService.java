@@ -78,7 +78,7 @@ class MeetingRecordService {
         });
     }
 
-    /** The start of the meeting that this one is the second of. */
+    /** The start of the first meeting, if this is a second meeting; otherwise null. */
     @Nullable Instant firstMeetingAt(Meeting meeting) {
         return Optional.ofNullable(meeting.origin())
                 .filter(origin -> origin.kind() == MeetingOrigin.CopyKind.SECOND_MEETING)
@@ -87,7 +87,7 @@ class MeetingRecordService {
                 .orElse(null);
     }
 
-    /** Also adds those who attended the vote to {@code people}. */
+    /** Builds a vote's record, and adds its attendees to {@code people}. */
     private static MeetingRecord.MeetingVoteRecord vote(
             Connection connection, Box box, Set<UUID> people) throws SQLException {
         UUID proposalId = box.proposalId();

@@ -53,14 +53,15 @@ class MinutesLifecycle {
     }
 
     /**
-     * @throws ProblemException with the refusal of proposal-service
+     * Reports outstanding results and finishes the minutes.
+     * @throws ProblemException if proposal-service refuses
      */
     FloorState finish(FloorState floor, UUID officer) {
         outcomes.report(floor);
         return floors.store(meetings.finish(floor.id(), new MeetingsApi.Act(officer)));
     }
 
-    /** The log gets the minutes first, and the addendum with the meeting's next copy. */
+    /** Adds an addendum. Logs the minutes first; storing the new copy then logs the addendum. */
     FloorState add(FloorState floor, UUID officer, String text) {
         seal(floor.meeting());
         return floors.store(meetings.add(floor.id(), new MeetingsApi.Addendum(officer, text)));
@@ -89,8 +90,8 @@ class MinutesLifecycle {
     }
 
     /**
-     * The record of finished minutes. It is logged at its first use, so a failure between the two
-     * services needs no repair.
+     * The log record of finished minutes; empty if unfinished. Appends it on first use, so that a
+     * failure between the two services needs no repair.
      */
     Optional<MeetingRecord.MinutesSeal> seal(Meeting meeting) {
         if (meeting.state() != MeetingState.FINISHED) {

@@ -39,7 +39,8 @@ final class NamedBallotRows {
     }
 
     /**
-     * @param choice in words; only of a row on a sheet, which its voter has never seen
+     * A ballot cast in a member's name.
+     * @param choice in words; set only for a paper ballot, whose entry the voter has never seen
      */
     record NamedBallot(
             UUID proposalId,

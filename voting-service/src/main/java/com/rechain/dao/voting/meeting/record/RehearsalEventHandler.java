@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
 @ApplicationScoped
 class RehearsalEventHandler implements EventHandler {
 
-    /** The tables with rows of a vote. Those that schedulers search come first. */
+    /** The tables that hold a vote's rows. Tables that schedulers poll are deleted from first. */
     static final List<String> VOTE_TABLES =
             List.of(
                     "tally_counter",
@@ -53,7 +53,7 @@ class RehearsalEventHandler implements EventHandler {
 
     static final List<String> MEETING_TABLES = List.of("meeting_journal", "meeting");
 
-    /** One vote can fill most of a partition. An order keeps the planner from scanning it. */
+    /** One vote can fill most of a partition; ORDER BY keeps the planner from a full scan. */
     private static final Set<String> ORDERED_BY_VOTER =
             Set.of("ballot", "ballot_revision", "ballot_reweighting", "electorate_entry");
 
@@ -80,7 +80,7 @@ class RehearsalEventHandler implements EventHandler {
         return Set.of("rehearsal.deleted.v1");
     }
 
-    /** The rows lie on several shards, so each statement commits by itself. */
+    /** Runs without a transaction, because the rows are in several shards. */
     @Override
     public boolean handleAlone(Event event) {
         handle(event);
@@ -96,7 +96,7 @@ class RehearsalEventHandler implements EventHandler {
         floors.copy(meetingId).filter(Meeting::isRehearsal).ifPresent(this::delete);
     }
 
-    /** The copy names every vote that has a box. It goes last, so that a retry finds the rest. */
+    /** Deletes the meeting's copy last: it lists the votes, so a retry can find the rest. */
     private void delete(Meeting rehearsal) {
         for (MeetingVote vote : rehearsal.votes()) {
             UUID voteId = vote.proposalId();

@@ -1,6 +1,6 @@
 /**
- * The close of a meeting: logs its minutes, and serves the facts for them, for the closing mail and
- * for the archive.
+ * Finishes a meeting: logs its minutes, and serves its archive and the facts for the minutes and
+ * the closing mail.
  */
 @NullMarked
 package com.rechain.dao.voting.meeting.record;

@@ -8,7 +8,7 @@ import java.math.BigInteger;
 import java.util.Optional;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
 
-/** The smallest attendance that reaches a meeting's quorum, if all who are there vote. */
+/** The smallest attendance that reaches a meeting's quorum, if everyone present votes. */
 public record QuorumNeed(
         @Schema(description = "The field of the attendance that must reach it")
                 QuorumMeasure measure,

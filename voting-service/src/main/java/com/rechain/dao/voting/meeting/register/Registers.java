@@ -24,8 +24,8 @@ import org.jboss.logging.Logger;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps the registers of the spaces whose meetings are read. They are refreshed in the background,
- * so that a stream does not wait for user-service.
+ * Caches the member registers of spaces with meetings. They are refreshed in the background, so
+ * that a stream does not wait for user-service.
  */
 @ApplicationScoped
 public class Registers {
@@ -33,7 +33,7 @@ public class Registers {
     private static final int MAX_PEOPLE = 200_000;
     private static final int IDS_AT_ONCE = 1_000;
 
-    /** Stands for a register that could not be read, until its next refresh. */
+    /** A placeholder for a register that could not be read, until its next refresh. */
     private static final Register UNKNOWN = new Register(Map.of(), WeightScale.PLAIN);
 
     private final ElectorateApi users;
@@ -60,7 +60,7 @@ public class Registers {
         return register.equals(UNKNOWN) ? null : register.attendance(floor);
     }
 
-    /** The members among these people. A member who has just joined is found too. */
+    /** Filters the ids to members. Asks user-service on a cache miss, so new members are found. */
     public Map<UUID, ElectorateApi.RegisterEntry> members(UUID spaceId, Collection<UUID> ids) {
         Register register = cache.getIfPresent(spaceId);
         Map<UUID, ElectorateApi.RegisterEntry> found = new HashMap<>();
@@ -85,9 +85,8 @@ public class Registers {
     }
 
     /**
-     * Like {@link #members}.
-     *
-     * @throws ProblemException {@code malformed-request} about {@code field} if one is no member
+     * Like {@link #members}, but all ids must be members.
+     * @throws ProblemException {@code malformed-request} about {@code field} if one is not
      */
     public Map<UUID, ElectorateApi.RegisterEntry> require(
             FloorState floor, String field, Collection<UUID> ids) {

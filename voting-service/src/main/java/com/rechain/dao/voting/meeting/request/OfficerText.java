@@ -11,7 +11,7 @@ public final class OfficerText {
 
     private OfficerText() {}
 
-    /** The text as it is stored. */
+    /** Validates the text, and returns it cleaned for storage. */
     public static String required(String field, @Nullable String given) {
         String text = given == null ? "" : WrittenText.clean(given);
         if (WrittenText.showsNothing(text)) {

@@ -9,11 +9,11 @@ import java.util.UUID;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.jspecify.annotations.Nullable;
 
-/** The choices in a member's letter. Votes that it does not name stay as they are. */
+/** The choices in a member's letter. Votes that it omits are left unchanged. */
 public record PaperLetterRequest(
         @NotNull @Size(max = 200) List<@NotNull @Valid LetterChoiceRequest> choices) {
 
-    /** Without a choice, the member's row is removed. */
+    /** The choice for one vote. A null choice removes the member's row. */
     public record LetterChoiceRequest(
             @NotNull UUID proposalId,
             @Schema(ref = "Choice") @Nullable JsonNode choice,
@@ -22,6 +22,6 @@ public record PaperLetterRequest(
                                     "The row as it was read. If it has changed since, the letter is refused")
                     @Nullable SeenChoice replaces) {}
 
-    /** Without a choice, the member had no row. */
+    /** The row as the officer last read it. A null choice means that there was none. */
     public record SeenChoice(@Schema(ref = "Choice") @Nullable JsonNode choice) {}
 }

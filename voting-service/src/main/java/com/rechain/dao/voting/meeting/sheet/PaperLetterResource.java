@@ -27,7 +27,7 @@ import org.eclipse.microprofile.openapi.annotations.Operation;
 import org.eclipse.microprofile.openapi.annotations.responses.APIResponseSchema;
 import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 
-/** The HTTP routes by which officers type the letters of a postal meeting. */
+/** The HTTP routes by which officers enter the ballot letters of a postal meeting. */
 @Path("/api/v1/meetings/{id}/floor/letters/{memberId}")
 @Tag(name = "meetings")
 @Authenticated

@@ -43,7 +43,7 @@ class PaperLetters {
         this.sheets = sheets;
     }
 
-    /** A row to store, and the one that the officer has read, if the request names it. */
+    /** A row to store, and the row that the officer last saw (null if the request omits it). */
     private record Change(Sheet.Line line, Sheet.@Nullable Line read) {
         boolean overwrites(@Nullable String stored) {
             return read != null
@@ -59,8 +59,8 @@ class PaperLetters {
     }
 
     /**
-     * Checks all choices before it stores one. Each vote is in its own shard, so it takes its own
-     * transaction; repeating the letter completes it.
+     * Validates all choices before storing any. The votes may be in different shards, so each gets
+     * its own transaction; sending the letter again completes a partial save.
      */
     Optional<Problem> save(
             Meeting meeting, UUID memberId, UUID officer, PaperLetterRequest letter) {
@@ -107,7 +107,7 @@ class PaperLetters {
         return SheetRefusals.of(errors).or(() -> storeAll(changed, officer));
     }
 
-    /** A row that stays the same is no edit, so it voids no hand-over. */
+    /** Whether the row changes; adds an error if it may not. An unchanged row keeps a hand-over. */
     private boolean isChange(Box box, Change change, String field, List<FieldError> errors) {
         Sheet.Line line = change.line();
         Optional<PaperLetter.LetterChoice> stored = choice(box, line.voterId());
@@ -153,7 +153,7 @@ class PaperLetters {
             return Optional.of(SheetCheck.tooManyRows("choices"));
         }
         SheetEdit edit = SheetEdit.of(sheet, stored, wanted, officer);
-        // Another officer may have entered the same since the check.
+        // Another officer may have entered the same row since the check.
         if (edit.corrects() || wanted.size() > stored.size()) {
             SheetRows.replace(connection, proposalId, line.voterId(), edit);
             SheetRows.put(
@@ -169,7 +169,7 @@ class PaperLetters {
                 .toList();
     }
 
-    /** Empty if the member is not in the vote's electorate. */
+    /** The member's row in one vote; empty if the member is not in its electorate. */
     private Optional<PaperLetter.LetterChoice> choice(Box box, UUID memberId) {
         SqlFunction<Connection, Optional<PaperLetter.LetterChoice>> find =
                 connection -> choice(connection, box, memberId);

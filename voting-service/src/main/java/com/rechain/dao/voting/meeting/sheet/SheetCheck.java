@@ -22,11 +22,11 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The rules of a sheet. Pure: it does not read the database.
- *
+ * Validates a sheet of paper ballots. Pure: it does not read the database.
  * @param own the own weights of the electorate
  * @param voted the voters with a ballot of their own
- * @param admitted the voters whose paper can count: those in the hall, or all in a postal vote
+ * @param admitted the voters whose paper ballot can count: those checked in, or all in a postal
+ * vote
  */
 record SheetCheck(
         Box box,
@@ -36,8 +36,8 @@ record SheetCheck(
         Set<UUID> admitted) {
 
     /**
-     * The final weight of each row that counts. An own ballot wins, and a row takes its voter's
-     * weight back from a holder.
+     * The final weight of each row that counts. A voter's own ballot overrides their row, and a row
+     * takes its voter's weight back from a proxy holder.
      */
     Map<UUID, BigInteger> weights(List<Sheet.Line> lines) {
         Set<UUID> all = new HashSet<>(voted);
@@ -52,7 +52,7 @@ record SheetCheck(
         return weights.values().stream().reduce(BigInteger.ZERO, BigInteger::add);
     }
 
-    /** Makes a choice canonical. A fault goes into {@code errors}, under {@code place}. */
+    /** Builds a row with a canonical choice. Adds a fault to {@code errors} under {@code place}. */
     static Sheet.Line line(
             Box box,
             UUID voterId,

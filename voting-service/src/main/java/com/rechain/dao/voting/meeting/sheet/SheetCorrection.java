@@ -20,7 +20,7 @@ public record SheetCorrection(
         UUID changedBy,
         @Schema(description = "Whether the voter has no row now") boolean removed) {
 
-    /** Leaves out rows that are restored, and choices that their own author has changed. */
+    /** The corrections to show. Omits rows that were restored, or changed by their own author. */
     static List<SheetCorrection> allOf(SheetFacts facts) {
         Map<UUID, Sheet.Line> rows =
                 facts.lines().stream().collect(Collectors.toMap(Sheet.Line::voterId, line -> line));

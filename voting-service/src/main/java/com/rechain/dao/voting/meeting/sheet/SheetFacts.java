@@ -23,9 +23,8 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A stored sheet, with all that it is checked against.
- *
- * @param confirmedBy null until it is confirmed
+ * A stored sheet, with the data that it is checked against.
+ * @param confirmedBy null until the sheet is confirmed
  */
 record SheetFacts(
         BoxStatus status,
@@ -36,9 +35,7 @@ record SheetFacts(
         boolean tooFewOnline,
         SheetCheck check) {
 
-    /**
-     * The version is read before the rows, so it never names newer rows than those that are shown.
-     */
+    /** Reads the version before the rows, so that it is never newer than the rows shown. */
     static SheetFacts read(Connection connection, Box box, BoxStatus status, Journal journal)
             throws SQLException {
         Sheet sheet = SheetRows.find(connection, box.proposalId());
@@ -68,24 +65,24 @@ record SheetFacts(
                         isPostal ? roll.own().keySet() : VoteRoll.there(box, status, journal)));
     }
 
-    /** Why it cannot be handed over or confirmed as it is. */
+    /** The error if the sheet cannot be handed over or confirmed as it is. */
     Optional<Problem> unlessComplete() {
         return SheetRefusals.unlessAwaited(status)
                 .or(() -> SheetRefusals.unlessDecryptable(tooFewOnline))
                 .or(() -> SheetRefusals.of(check.ofComplete(lines, sheet.urn())));
     }
 
-    /** Whether it has had rows, and has none now. To hand it over asks to count without paper. */
+    /** Whether all its rows were removed. Handing it over then asks to count without paper. */
     boolean isEmptied() {
         return lines.isEmpty() && sheet.isCorrected();
     }
 
-    /** The voters on it who have cast a ballot themselves. */
+    /** The voters on the sheet whose own ballot counts instead. */
     List<UUID> setAside() {
         return lines.stream().map(Sheet.Line::voterId).filter(check.voted()::contains).toList();
     }
 
-    /** The voters who have ever had a row, except for these. */
+    /** The voters who have ever had a row, except for {@code kept}. */
     Set<UUID> rowsOtherThan(Collection<UUID> kept) {
         Set<UUID> voters = new HashSet<>();
         lines.forEach(line -> voters.add(line.voterId()));

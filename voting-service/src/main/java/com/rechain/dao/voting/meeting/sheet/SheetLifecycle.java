@@ -45,11 +45,10 @@ import java.util.concurrent.CompletableFuture;
 import org.jboss.logging.Logger;
 
 /**
- * Hands sheets over, and confirms or waives them. Each step locks the box, can be repeated, and
- * returns its refusal if there is one.
- *
- * <p>One officer can waive only a sheet that never had a row. Any other is emptied, handed over and
- * confirmed.
+ * Hands sheets over, and confirms or waives them. Each step locks the box, is idempotent, and
+ * returns an error if it is refused.
+ * <p>One officer alone can waive only a sheet that never had a row. Any other sheet must be
+ * emptied, handed over and confirmed.
  */
 @ApplicationScoped
 class SheetLifecycle {
@@ -169,7 +168,7 @@ class SheetLifecycle {
             try {
                 outcomes.report(floor);
             } catch (RuntimeException e) {
-                // The event of the result does the same later.
+                // Not fatal: the result's event reports it later.
                 RetryLog.failedTo("report the result of " + box.proposalId(), LOG, e);
             }
         }
@@ -205,7 +204,7 @@ class SheetLifecycle {
 
     private UncountedPaper storeBallots(Connection connection, SheetFacts facts, UUID confirmedBy)
             throws SQLException {
-        // The instance that has closed the box may have a clock that is ahead.
+        // Never before the end: the clock of the instance that closed the box may be ahead.
         Instant at =
                 Collections.max(
                         List.of(
@@ -244,7 +243,7 @@ class SheetLifecycle {
                 facts.sheet().hands() ? PaperCount.PaperWay.HANDS : PaperCount.PaperWay.PAPER);
     }
 
-    /** Lists remember that a voter has no ballot until that voter writes. */
+    /** Wakes the outbox relay, and records a write per voter so that their cached lists refresh. */
     private void announce(Set<UUID> voters) {
         outbox.inserted();
         long committed = time.latest();

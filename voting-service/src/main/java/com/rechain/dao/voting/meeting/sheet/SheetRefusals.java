@@ -9,12 +9,12 @@ import com.rechain.dao.voting.box.paper.Sheet;
 import java.util.List;
 import java.util.Optional;
 
-/** The reasons for which a change of a sheet is refused. */
+/** Checks changes to a sheet. Each {@code unless} method returns an error, or empty if allowed. */
 final class SheetRefusals {
 
     private SheetRefusals() {}
 
-    /** Whether the vote takes no more ballots, also none on paper. */
+    /** Whether the vote accepts no more ballots, not even on paper. */
     static boolean isFinal(BoxStatus status) {
         return switch (status.state()) {
             case WAITING, OPEN, AWAITING_PAPER -> false;
@@ -43,7 +43,10 @@ final class SheetRefusals {
                                 "Members can still vote themselves. Wait until the vote has closed."));
     }
 
-    /** The totals of an urn are public, so those of a repeat would give the online ballots away. */
+    /**
+     * Urn totals are public, so comparing them with a repeated vote would reveal the online
+     * ballots.
+     */
     static Optional<Problem> unlessDecryptable(boolean tooFewOnline) {
         return when(
                 tooFewOnline,
@@ -51,7 +54,7 @@ final class SheetRefusals {
                 "Too few secret ballots were cast online for a result. Keep the urn shut, count without paper, and vote again on paper.");
     }
 
-    /** Why one officer cannot waive a sheet. */
+    /** The error if one officer alone may not waive the sheet. */
     static Optional<Problem> unlessUnused(boolean hasRowsToCount, boolean hasHadRows) {
         return when(
                         hasRowsToCount,

@@ -22,6 +22,6 @@ public record SheetRequest(
     public record SheetRowRequest(
             @NotNull UUID voterId, @Schema(ref = "Choice") @Nullable JsonNode choice) {}
 
-    /** Names the sheet that an officer has checked. */
+    /** The version of the sheet that an officer has checked. */
     public record SheetVersion(@NotNull Integer version) {}
 }

@@ -156,7 +156,7 @@ public class SheetResource {
                 (box, floor) -> steps.waive(box, floor, access.userId()));
     }
 
-    /** Answers with the refusal of a step, or with the sheet after it. */
+    /** Runs a step, and responds with its error or with the updated sheet. */
     private Response after(
             FloorState floor,
             UUID proposalId,

@@ -51,8 +51,8 @@ class SheetService {
     }
 
     /**
-     * Gives invitees who have joined their entries, so that they can get a row. Without
-     * user-service, the other rows can still be entered.
+     * Admits invitees who have joined, so that they can get a row. A failure is only logged, so
+     * that other rows can be entered while user-service is down.
      */
     void admitInvitees(Box box) {
         try {
@@ -62,7 +62,10 @@ class SheetService {
         }
     }
 
-    /** Checks without the lock, which would hold up ballots. A confirmation checks again. */
+    /**
+     * Saves an edit. Validates before taking the lock, which blocks ballots; confirming validates
+     * again.
+     */
     Optional<Problem> save(Box box, Journal journal, UUID officer, SheetRequest request) {
         SheetFacts facts = read(box, journal);
         List<FieldError> errors = new ArrayList<>();

@@ -55,7 +55,7 @@ public record SheetView(
 
     private static final int ENOUGH_FOR_SECRECY = 5;
 
-    /** How far a sheet has come. */
+    /** The state of a sheet. */
     public enum SheetState {
         DRAFT,
         HANDED_OVER,

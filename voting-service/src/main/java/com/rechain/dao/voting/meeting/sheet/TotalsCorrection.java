@@ -9,7 +9,10 @@ import org.jspecify.annotations.Nullable;
 /** The totals of a sheet as they were before another officer changed them. */
 public record TotalsCorrection(UrnTotals urn, UUID enteredBy, UUID changedBy) {
 
-    /** Two totals of one urn can give a choice away, so only the confirming officer needs both. */
+    /**
+     * The earlier totals, or null. Comparing two totals can reveal a choice, so they are shown only
+     * until the sheet is confirmed.
+     */
     static @Nullable TotalsCorrection of(SheetFacts facts) {
         SheetTotals totals = facts.sheet().totals();
         UrnTotals former = UrnTotals.of(totals.former());

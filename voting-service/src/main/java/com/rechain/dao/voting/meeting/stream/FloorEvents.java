@@ -28,9 +28,8 @@ class FloorEvents {
     }
 
     /**
-     * A read of a meeting with its counts.
-     *
-     * @param id equal as long as only the time changes
+     * A snapshot of a meeting with its counts.
+     * @param id a hash of the content, ignoring the server time
      */
     record Reading(FloorProgress progress, FloorView view, String id, long number) {}
 
@@ -47,7 +46,7 @@ class FloorEvents {
                 numbers.incrementAndGet());
     }
 
-    /** The event has the time of this call, because phones set their countdown by it. */
+    /** Stamps the event with the current time, which clients use for their countdown. */
     StreamEvent encode(Reading reading) {
         return StreamEvent.of(
                 reading.id(),

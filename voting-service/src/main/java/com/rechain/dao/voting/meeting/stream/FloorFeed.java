@@ -16,8 +16,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A meeting that is watched on this instance. One thread calls {@link #follow}; any thread may call
- * the other methods.
+ * Sends the events of one meeting to its viewers on this instance. One thread calls {@link
+ * #follow}; any thread may call the other methods.
  */
 final class FloorFeed {
     private static final Duration BETWEEN_LOOKS = Duration.ofMillis(50);
@@ -41,14 +41,14 @@ final class FloorFeed {
         return viewers;
     }
 
-    /** Wakes the feed if the tag is that of its meeting, or of one of its votes. Never blocks. */
+    /** Wakes the feed if the tag belongs to its meeting or one of its votes. Never blocks. */
     void changed(String tag) {
         if (tags.contains(tag)) {
             announced.release();
         }
     }
 
-    /** The last read. The first is made once for all callers that ask at the same time. */
+    /** The latest snapshot. Concurrent first callers share one read. */
     FloorEvents.Reading newest() {
         FloorEvents.Reading known = newest;
         return known == null ? first() : known;
@@ -59,7 +59,7 @@ final class FloorFeed {
         return known == null ? send(look()) : known;
     }
 
-    /** Sends a new viewer the event that it has missed since its first, if there is one. */
+    /** Sends a new viewer the latest event, if it is newer than the viewer's first. */
     void catchUp(StreamSubscriber viewer, FloorEvents.Reading first) {
         FloorEvents.Reading known = newest;
         if (known != null && known.number() != first.number()) {
@@ -69,8 +69,7 @@ final class FloorFeed {
 
     /**
      * Waits at most half a second for a change, and sends it if it is due.
-     *
-     * @param hearsAll whether every change is announced to this instance; if not, it polls
+     * @param hearsAll whether this instance receives every change notification; if not, it polls
      */
     void follow(boolean hearsAll) throws InterruptedException {
         FloorProgress shown = newest().progress();

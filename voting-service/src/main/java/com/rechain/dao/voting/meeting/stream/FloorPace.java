@@ -3,11 +3,11 @@ package com.rechain.dao.voting.meeting.stream;
 import java.time.Duration;
 
 /**
- * Decides when a watched meeting is read. A move of the meeting is sent at once; counts are at
- * least a pause apart. Times are by {@link System#nanoTime}.
+ * Throttles the events of a watched meeting. A change of its state is sent at once; updates of
+ * counts are at least one pause apart. Times come from {@link System#nanoTime}.
  */
 final class FloorPace {
-    /** The time between two looks while announcements may be missed. */
+    /** The polling interval while change notifications may be missed. */
     static final Duration POLL = Duration.ofMillis(500);
 
     private final long pause;
@@ -23,8 +23,7 @@ final class FloorPace {
     }
 
     /**
-     * Whether to read the counts and send an event now.
-     *
+     * Whether to read the counts and send an event now. If so, restarts the pause.
      * @param mayHaveChanged whether a change was announced, or may have been missed
      */
     boolean counts(long now, boolean hasMoved, boolean mayHaveChanged) {
@@ -38,8 +37,8 @@ final class FloorPace {
     }
 
     /**
-     * Holds back the steps of an opening for one pause, because sending them to all phones would
-     * delay the ballot.
+     * Suppresses events for one pause while a vote is opening, because sending each step to all
+     * clients would delay the ballot form.
      */
     void opening(long now, boolean isUnderWay) {
         if (isUnderWay && !isOpening) {

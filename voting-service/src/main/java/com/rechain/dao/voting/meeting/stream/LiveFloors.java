@@ -27,8 +27,8 @@ import java.util.function.Consumer;
 import org.jboss.logging.Logger;
 
 /**
- * Runs the feeds of the watched meetings. Each has two virtual threads: one sends events, and one
- * checks the viewers beside it, so that an event never waits for user-service.
+ * Runs the feeds of watched meetings. Each has two virtual threads: one sends events, and the other
+ * rechecks the viewers' access, so that an event never waits for user-service.
  */
 @ApplicationScoped
 class LiveFloors {
@@ -94,7 +94,8 @@ class LiveFloors {
     }
 
     /**
-     * @param use runs while the feed cannot be dropped
+     * Gets or starts the feed of a meeting.
+     * @param use runs atomically, so the feed cannot be removed meanwhile
      */
     private FloorFeed feed(UUID meetingId, Consumer<FloorFeed> use) {
         FloorFeed fresh =
@@ -122,7 +123,7 @@ class LiveFloors {
     }
 
     private void guard(UUID meetingId, FloorFeed feed) throws InterruptedException {
-        // Keeps the schedulers at their full pace.
+        // Keeps the schedulers from slowing down to their idle rate.
         activity.note();
         Thread.sleep(config.refresh());
         if (feeds.computeIfPresent(
@@ -139,7 +140,7 @@ class LiveFloors {
         }
     }
 
-    /** A viewer stays while user-service cannot tell, until the token expires. */
+    /** If user-service is down, a viewer stays until their access token expires. */
     private boolean mayStay(FloorState floor, StreamSubscriber viewer) {
         try {
             return access.maySee(

@@ -81,7 +81,9 @@ class AttendanceAuthorization implements BallotAuthorization {
                                 .orElseGet(() -> casting.store(cast)));
     }
 
-    /** Checking in does not help in a vote that is over, so its state is the answer then. */
+    /**
+     * Refuses an absent voter. If the vote is over, reports that, since checking in cannot help.
+     */
     private Optional<SubmitOutcome> refusal(SubmittedBallot cast) {
         if (!isAbsent(cast)) {
             return Optional.empty();

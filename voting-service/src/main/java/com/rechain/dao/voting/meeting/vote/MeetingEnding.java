@@ -33,7 +33,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.UUID;
 
-/** Ends the votes of meetings: lets them wait for their sheet, and logs who has attended. */
+/** Ends the votes of meetings: waits for their paper sheet, and logs the attendance. */
 @ApplicationScoped
 @ForKind(MeetingKind.class)
 public class MeetingEnding implements VoteEnding {
@@ -88,9 +88,8 @@ public class MeetingEnding implements VoteEnding {
     }
 
     /**
-     * Logs the attendance, and passes the box on to be counted. The transaction must hold its lock.
-     *
-     * @param journal the one against which its sheet was checked
+     * Logs the attendance, and moves the box to TALLYING. The transaction must hold its lock.
+     * @param journal the journal against which the sheet was checked
      */
     public boolean makeFinal(
             Connection connection,
@@ -121,7 +120,7 @@ public class MeetingEnding implements VoteEnding {
     /** Cancels a vote that still waits for its sheet. Needs a transaction. */
     private boolean cancelIfAwaitingPaper(Connection connection, UUID proposalId)
             throws SQLException {
-        // Canceling locks the electorate before the box.
+        // Lock the electorate before the box, in the same order as canceling.
         if (!ResultRows.claim(connection, proposalId)
                 || BoxRows.lock(connection, proposalId).orElseThrow().state()
                         != BoxState.AWAITING_PAPER) {

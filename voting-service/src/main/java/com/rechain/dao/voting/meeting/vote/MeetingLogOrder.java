@@ -68,7 +68,8 @@ public class MeetingLogOrder implements PublicationOrder {
     }
 
     /**
-     * @param meeting as it is stored
+     * Waits until the records that must precede a vote are in the log.
+     * @param meeting the stored copy of the meeting
      */
     public void beforePublishing(Meeting meeting, UUID voteId) {
         MeetingItem item = meeting.itemOf(voteId).orElseThrow();
@@ -89,7 +90,8 @@ public class MeetingLogOrder implements PublicationOrder {
     }
 
     /**
-     * A result is logged before the meeting learns of it, but a cancellation only with its event.
+     * Waits until the votes' ends are logged. A result is logged before the meeting has it, but a
+     * cancellation's event may still be on its way, so those boxes are canceled here.
      */
     private void endAll(List<MeetingVote> votes) {
         votes.stream()
@@ -108,7 +110,7 @@ public class MeetingLogOrder implements PublicationOrder {
         if (state == BoxState.CANCELED || state == BoxState.CLOSED) {
             return;
         }
-        // An older proposal-service names the account only in its event.
+        // An older proposal-service sends the canceling account only in its event.
         UUID by = Optional.ofNullable(vote.canceledBy()).orElseThrow(MeetingLogOrder::notLoggedYet);
         if (primary.transact(connection -> BoxCancellation.cancel(connection, proposalId, by))) {
             invalidations.now(List.of(VoteChanges.tag(proposalId)));

@@ -53,8 +53,7 @@ final class MeetingTerms implements MemberTerms {
     }
 
     /**
-     * Standing delegations may be split or by topic, so the desk of a live meeting could not count
-     * them.
+     * Only in postal meetings: a live meeting's desk cannot count split or per-topic delegations.
      */
     @Override
     public boolean takesStandingDelegations() {
@@ -91,7 +90,7 @@ final class MeetingTerms implements MemberTerms {
                                                         Delegation.WHOLE))));
     }
 
-    /** Only user-service can tell a proxy holder who has left from a member without weight. */
+    /** Asks user-service to distinguish holders who have left from members without weight. */
     @Override
     public Set<UUID> voidProxies(Set<UUID> withWeight, ElectorateApi users) {
         Map<UUID, UUID> proxies = new HashMap<>(file.journal().proxiesAt(box.startsAt()));

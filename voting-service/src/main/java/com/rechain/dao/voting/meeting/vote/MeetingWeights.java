@@ -19,9 +19,7 @@ import java.time.Instant;
 import java.util.Objects;
 import org.eclipse.microprofile.rest.client.inject.RestClient;
 
-/**
- * The weights of a meeting's vote: those of the members, with the meeting's proxies and exclusions.
- */
+/** Supplies the weights of a meeting's vote: the members', with proxies and exclusions. */
 @ApplicationScoped
 @ForKind(MeetingKind.class)
 class MeetingWeights implements WeightSource {

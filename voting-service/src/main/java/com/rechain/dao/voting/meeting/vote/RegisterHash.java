@@ -18,9 +18,9 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Hashes the register of a meeting at one vote: all members and invitees with weight, before
- * exclusions and before heads are counted. A member who has accepted an invitation since the notice
- * keeps that invitation's id here, so accepting changes nothing.
+ * Hashes the member register at one vote of a meeting: all members and invitees with weight, before
+ * exclusions and one-member-one-vote are applied. A member who accepted an invitation after the
+ * notice is listed under the invitation's id, so accepting does not change the hash.
  */
 final class RegisterHash {
     private final UUID meetingId;
@@ -28,13 +28,11 @@ final class RegisterHash {
     private final UnaryOperator<String> keyedHash;
     private final List<String> lines = new ArrayList<>();
 
-    /**
-     * @param accepted since the notice
-     */
+    /** @param accepted the invitations accepted since the meeting's notice */
     RegisterHash(UUID meetingId, List<Acceptance> accepted, UnaryOperator<String> keyedHash) {
         this.meetingId = meetingId;
         this.keyedHash = keyedHash;
-        // An acceptance also claims the person's earlier invitations, and ids grow with time.
+        // Use the newest (largest) id: an acceptance also claims the person's earlier invitations.
         invitations =
                 accepted.stream()
                         .collect(

@@ -9,7 +9,7 @@ import jakarta.enterprise.context.ApplicationScoped;
 import java.util.List;
 import java.util.UUID;
 
-/** Finds the open votes in which a holder's delegate has a visible ballot. */
+/** Finds the open votes in which a token holder's delegate has a visible ballot. */
 @ApplicationScoped
 class DelegateBallotReads {
 
@@ -28,7 +28,7 @@ class DelegateBallotReads {
         this.reads = reads;
     }
 
-    /** Sends a statement only if one of the votes is a visible vote of token holders. */
+    /** Filters these votes. Runs no query unless one is a token vote with visible ballots. */
     List<UUID> among(List<OpenVote> votes, UUID holderId) {
         Object[] ids =
                 votes.stream()

@@ -44,7 +44,7 @@ public class IneligibleVotes {
         return among(open.all(userId, joined, spaceIds, MAX_VOTES), joined);
     }
 
-    /** The first of these votes that a member of {@code joined} cannot vote on. */
+    /** Filters the votes to the first few in {@code joined} on which the person cannot vote. */
     static List<IneligibleVote> among(List<OpenVote> votes, List<JoinedSpace> joined) {
         Map<UUID, Instant> joinedAt = new HashMap<>();
         joined.forEach(space -> joinedAt.put(space.spaceId(), space.joinedAt()));
@@ -57,7 +57,7 @@ public class IneligibleVotes {
 
     private static IneligibleVote view(OpenVote open, Instant joinedAt) {
         PendingVote vote = open.vote();
-        // Holders vote without joining, so joining late is never their reason.
+        // Token holders vote without joining, so joining late is never their reason.
         Reason withoutEntry =
                 !open.isOfHolders() && joinedAt.isAfter(vote.startsAt())
                         ? Reason.JOINED_LATER

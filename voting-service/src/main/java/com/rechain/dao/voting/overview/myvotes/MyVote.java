@@ -8,7 +8,7 @@ import java.util.UUID;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.jspecify.annotations.Nullable;
 
-/** A vote on which the caller has voted, with the ballot as it stands. */
+/** A vote on which the caller has voted, with the current ballot. */
 @JsonInclude(JsonInclude.Include.ALWAYS)
 public record MyVote(
         UUID proposalId,

@@ -78,7 +78,7 @@ public class MyVotes {
         return page(rows, limit);
     }
 
-    /** The page of ballots that were read in their order, with one more if there is one. */
+    /** Builds a page from sorted rows. An extra row beyond the limit means that more follow. */
     Page<MyVote> page(List<Cast> rows, int limit) {
         Page<Cast> page =
                 Page.of(rows, limit, last -> Cursor.encode(last.firstCastAt(), last.proposalId()));
@@ -92,7 +92,7 @@ public class MyVotes {
         return page.map(cast -> view(cast, missing.get(cast.proposalId()), now));
     }
 
-    /** The ballots in open votes, and the first of the others, as the start page shows them. */
+    /** Keeps all ballots in open votes and the first five others, for the start page. */
     List<Cast> withFewDecided(List<Cast> ballots) {
         Instant now = clock.instant();
         List<Cast> kept = new ArrayList<>();
@@ -105,7 +105,7 @@ public class MyVotes {
         return kept;
     }
 
-    /** The start page shows a meeting in place of such votes. */
+    /** The start page shows the meeting instead of such a vote. */
     boolean isOpenInAMeeting(MyVote vote) {
         return vote.state().equals(Phase.ACTIVE.name()) && vote.meeting() != null;
     }

@@ -16,11 +16,11 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The SQL that finds the open votes of some spaces in which a person has no ballot. People are
- * shown a meeting in place of its votes.
+ * The SQL that finds the open votes of some spaces in which a person has no ballot. Votes of
+ * meetings are left out, because the meeting is shown instead.
  */
 final class OpenVoteRows {
-    // Without its hint, MariaDB reads all ballots of the person for each open vote.
+    // Without the index hint, MariaDB reads all of the person's ballots for each open vote.
     private static final String OPEN =
             """
             SELECT box.proposal_id, box.space_id, box.title, box.starts_at, box.ends_at,
@@ -62,8 +62,8 @@ final class OpenVoteRows {
 
     /**
      * An open vote.
-     *
-     * @param vote with the weight 0 if the person has no entry
+     * @param vote its weight is 0 if the person is not in the electorate
+     * @param isOfHolders whether it is a vote of token holders
      */
     record OpenVote(
             PendingVote vote,
@@ -71,7 +71,7 @@ final class OpenVoteRows {
             boolean hasInvitees,
             boolean canVote,
             boolean isOfHolders) {
-        /** Whether a member of these spaces may be one of its invitees, and not be admitted yet. */
+        /** Whether a person with these memberships may be an invitee who is not admitted yet. */
         boolean mayAdmit(List<JoinedSpace> spaces) {
             return !hasEntry
                     && hasInvitees
@@ -83,7 +83,7 @@ final class OpenVoteRows {
         }
     }
 
-    /** The votes in which the person can vote or may be an invitee, by their end. */
+    /** The votes in which the person can vote or may be an invitee, sorted by their end. */
     static List<OpenVote> pending(
             Connection connection,
             UUID voterId,
@@ -98,7 +98,7 @@ final class OpenVoteRows {
                         .list(connection, OpenVoteRows::vote);
     }
 
-    /** The votes in which the person cannot vote, then the others, each by their end. */
+    /** The votes in which the person cannot vote, then the others, each sorted by their end. */
     static List<OpenVote> all(
             Connection connection,
             UUID voterId,

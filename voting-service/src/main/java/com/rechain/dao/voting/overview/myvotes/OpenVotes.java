@@ -25,8 +25,8 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads a person's open votes without a ballot, and admits the person to those of an accepted
- * invitation.
+ * Reads the open votes in which a person has no ballot. As a side effect, admits the person to
+ * votes that count an invitation which they have accepted.
  */
 @Startup
 @ApplicationScoped
@@ -51,7 +51,7 @@ class OpenVotes {
         this.invitees = invitees;
         this.reads = reads;
         this.clock = clock;
-        // This cache only adds spaces that the person has left, so it changes with the memberships.
+        // Needed only for spaces that the person has left, so membership changes invalidate it.
         votedIn =
                 caches.create(
                         CacheSpec.<UUID, List<UUID>>named("voter-spaces")
@@ -105,9 +105,9 @@ class OpenVotes {
                 OverviewRows::open);
     }
 
-    /** The ids of these spaces, and of all in which the person has had a vote. */
+    /** The ids of the joined spaces, and of all spaces in which the person has been a voter. */
     private Set<UUID> withFormer(UUID voterId, List<JoinedSpace> joined) {
-        // A wallet gets votes without a change of memberships, which the cache would miss.
+        // Bypass the cache for a wallet: it gains votes without any change of membership.
         boolean isWallet = voterId.version() == WALLET_ID_VERSION;
         Set<UUID> spaceIds =
                 new HashSet<>(

@@ -20,16 +20,15 @@ import java.util.List;
 import java.util.UUID;
 
 /**
- * The one statement of a start page. It finds the open votes by their spaces and a person's newest
- * ballots by the person, and sorts no open votes.
- *
- * @param open the votes without a ballot, by their end; not all of them if {@link #isCut}
- * @param cast the newest ballots, with one more than a page has
+ * Reads a person's open votes and newest ballots for the start page, in one statement. The open
+ * votes are sorted here rather than in SQL.
+ * @param open the votes without a ballot, by their end; incomplete if {@link #isCut}
+ * @param cast the newest ballots, one more than the page size
  */
 record OverviewRows(List<OpenVote> open, List<Cast> cast) {
     static final int MAX_OPEN = 200;
 
-    // The columns 1 to 11 are those of OpenVoteRows.
+    // Columns 1 to 11 match those of OpenVoteRows, whose row mapper is reused.
     private static final String OPEN =
             """
             (SELECT box.proposal_id, box.space_id, box.title, box.starts_at, box.ends_at,

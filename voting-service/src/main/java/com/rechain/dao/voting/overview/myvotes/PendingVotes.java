@@ -14,7 +14,7 @@ import java.util.Map;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
-/** Lists the open votes that await a person's ballot, the one that ends first at the beginning. */
+/** Lists the open votes that await a person's ballot, earliest end first. */
 @ApplicationScoped
 public class PendingVotes {
     private final OpenVotes open;
@@ -42,7 +42,7 @@ public class PendingVotes {
         return page(voterId, joined, open.pending(voterId, joined, cursor, limit + 1), limit);
     }
 
-    /** The page of votes that were read in their order, with at least one more if there is one. */
+    /** Builds a page from sorted votes. Any beyond the limit mean that more follow. */
     Page<PendingVote> page(
             UUID voterId, List<JoinedSpace> joined, List<OpenVote> votes, int limit) {
         Page<OpenVote> page =

@@ -14,7 +14,7 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Stream;
 
-/** Puts the lists of a person's votes together, usually from one statement. */
+/** Assembles the lists of a person's votes, usually from one statement. */
 @ApplicationScoped
 class VoteOverviews {
 
@@ -49,7 +49,7 @@ class VoteOverviews {
         OverviewRows rows = open.overview(userId, joined);
         List<OpenVote> all = rows.open();
         List<OpenVote> votable = all.stream().filter(OpenVote::canVote).toList();
-        // Of very many open votes, the database picks those that end first, for each list.
+        // If there are too many open votes, query each list separately for those that end first.
         boolean isCrowded = rows.isCut();
         Page<PendingVote> waiting =
                 pending.page(

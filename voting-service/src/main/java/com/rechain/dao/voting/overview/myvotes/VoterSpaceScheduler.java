@@ -8,7 +8,7 @@ import jakarta.enterprise.context.ApplicationScoped;
 import java.util.List;
 import java.util.function.BooleanSupplier;
 
-/** Adds the voters of votes that have opened to their spaces. Runs on every instance. */
+/** Records the voters of newly opened votes in {@link VoterSpaces}. Runs on every instance. */
 @ApplicationScoped
 public class VoterSpaceScheduler {
     private final VoterSpaces spaces;

@@ -13,8 +13,8 @@ import java.util.UUID;
 import org.jboss.logging.Logger;
 
 /**
- * Stores in which spaces a person has had a vote. Every electorate is added once its vote is open,
- * also one that an older release has frozen. Several instances may add the same one.
+ * Records the spaces in which each person has been a voter. Every electorate is added once its vote
+ * is open, including those frozen by an older release. Adding one twice is harmless.
  */
 @ApplicationScoped
 public class VoterSpaces {
@@ -40,7 +40,7 @@ public class VoterSpaces {
 
     private record Vote(UUID proposalId, UUID spaceId) {}
 
-    /** Finds a row if {@link #addNew} has work. */
+    /** A query that returns a row if {@link #addNew} has work. */
     static Sql anyNew() {
         return Sql.of(ANY_NEW);
     }
@@ -64,7 +64,7 @@ public class VoterSpaces {
         }
     }
 
-    /** The spaces in which the person has had a vote. */
+    /** The spaces in which the person has been a voter. */
     static List<UUID> of(Connection connection, UUID voterId) throws SQLException {
         return Sql.of(FIND).with(voterId).ids(connection);
     }

@@ -1,10 +1,8 @@
 /**
- * A person's votes in all spaces: those that await a ballot, have one, or are not open to the
- * person.
- *
- * <p>Only few of all open votes concern a person. {@link
- * com.rechain.dao.voting.overview.myvotes.VoterSpaces} therefore stores in which spaces a person
- * has had a vote, and the lists look only there.
+ * Lists a person's votes in all spaces: pending, already voted on, or not eligible.
+ * <p>Few of all open votes concern any one person. {@link
+ * com.rechain.dao.voting.overview.myvotes.VoterSpaces} therefore records the spaces in which a
+ * person has been a voter, and the lists search only those.
  */
 @NullMarked
 package com.rechain.dao.voting.overview.myvotes;

@@ -26,13 +26,11 @@ import java.util.List;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The votes of a person, oldest first, each with its receipt and the ballots that it has replaced.
- */
+/** Exports a person's ballots, oldest first, each with its receipt and earlier revisions. */
 @ApplicationScoped
 class CastBallots implements PersonalData {
-    // Sorted as the index is, so that page 1,000 is as fast as page 1. The first columns are those
-    // of a box.
+    // Sorted in index order, so late pages are as fast as the first. The first columns are those
+    // that BoxRows.read expects.
     private static final String VOTES =
             """
             SELECT box.proposal_id, box.space_id, box.choices, box.rules, box.rules_hash, box.starts_at,
@@ -62,7 +60,7 @@ class CastBallots implements PersonalData {
         this.clock = clock;
     }
 
-    /** A vote with the ballot that counts, and the weight that it has now. */
+    /** A vote, with the person's current ballot and its current weight. */
     private record Vote(
             Box box,
             BoxStatus status,

@@ -12,7 +12,7 @@ import java.io.IOException;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
-/** The rows that tellers have entered in a person's name, also those that never became a ballot. */
+/** Exports the paper rows entered in a person's name, including those that never became ballots. */
 @ApplicationScoped
 class SheetEntries implements PersonalData {
 

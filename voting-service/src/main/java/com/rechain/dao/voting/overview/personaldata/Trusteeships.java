@@ -11,7 +11,7 @@ import java.io.IOException;
 import java.time.Instant;
 import java.util.UUID;
 
-/** The groups of trustees that a person is or was one of. */
+/** Exports the trustee groups that a person belongs or belonged to. */
 @ApplicationScoped
 class Trusteeships implements PersonalData {
     private static final String OF_PERSON =

@@ -1,4 +1,4 @@
-/** Hands out what this service stores about a person. */
+/** Exports the personal data that this service stores. */
 @NullMarked
 package com.rechain.dao.voting.overview.personaldata;
 

@@ -53,7 +53,7 @@ class VoterBallotReads {
     private static final Position NEWEST =
             new Position(Instant.parse("9999-12-31T23:59:59Z"), Ids.AFTER_ALL);
 
-    /** The size of further reads, once hidden ballots have kept the first from filling the page. */
+    /** The batch size of further reads, when hidden ballots have left the page short. */
     private static final int REFILL = 200;
 
     private final ReplicaReads reads;
@@ -84,7 +84,7 @@ class VoterBallotReads {
         }
     }
 
-    /** One page. The caller has checked that its reader may see the space. */
+    /** One page of ballots. The caller must have checked that the reader may see the space. */
     Page<VoterBallot> of(UUID voterId, UUID spaceId, int limit, @Nullable String cursor) {
         Cursor after = cursor == null ? null : Cursor.decode(cursor, 2);
         Position from = after == null ? NEWEST : new Position(after.instant(0), after.uuid(1));
@@ -106,7 +106,10 @@ class VoterBallotReads {
         return page.map(cast -> view(cast, found));
     }
 
-    /** Empty unless the voter was a listed holder or delegate in one of the last votes. */
+    /**
+     * Participation in the last 20 closed votes; empty unless the voter was in the electorate of
+     * one as a token holder or delegate.
+     */
     Optional<Participation> participation(UUID voterId, UUID spaceId) {
         record Vote(boolean isListed, boolean hasBallot) {}
         Sql select = Sql.of(LAST_VOTES).with(voterId, voterId, spaceId);
@@ -119,7 +122,9 @@ class VoterBallotReads {
         return eligible == 0 ? Optional.empty() : Optional.of(new Participation(voted, eligible));
     }
 
-    /** Reads on past hidden ballots: a short page or its cursor would tell that they exist. */
+    /**
+     * Keeps reading until the page is full: a short page would reveal that hidden ballots exist.
+     */
     private static List<Cast> visible(
             Connection connection, UUID voterId, UUID spaceId, Position from, int count)
             throws SQLException {

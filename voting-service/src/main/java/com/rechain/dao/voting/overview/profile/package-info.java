@@ -1,6 +1,6 @@
 /**
- * Lists the ballots of one voter in one space, for the profile of a delegate. It shows only choices
- * that the lists of ballots of those votes show too.
+ * Lists the ballots of one voter in one space, for a delegate's profile. It shows only choices that
+ * are also visible in each vote's list of ballots.
  */
 @NullMarked
 package com.rechain.dao.voting.overview.profile;

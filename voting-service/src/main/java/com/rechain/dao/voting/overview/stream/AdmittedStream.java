@@ -9,8 +9,8 @@ import io.vertx.ext.web.RoutingContext;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
- * An admitted stream, as the entity of a response. The headers are sent when it begins. It releases
- * its slot when the response ends for any reason, also if it never begins.
+ * The response entity of a stream that is within the limits. The headers are sent when it begins.
+ * It releases its slot when the response ends for any reason, even if it never began.
  */
 public final class AdmittedStream {
     private final StreamTopic topic;
@@ -23,7 +23,7 @@ public final class AdmittedStream {
 
     /**
      * @param first the newest event of the topic
-     * @param place gives back the slot of the stream
+     * @param place releases the stream's slot in {@link StreamLimits}
      */
     AdmittedStream(
             StreamTopic topic,
@@ -40,7 +40,7 @@ public final class AdmittedStream {
         this.place = place;
     }
 
-    /** Ends the stream with the response of {@code request}. */
+    /** Arranges for the stream to end when the response to {@code request} ends. */
     void endWith(RoutingContext request) {
         RequestEnd.always(request, this::end);
     }

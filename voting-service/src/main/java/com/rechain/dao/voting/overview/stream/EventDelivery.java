@@ -17,10 +17,10 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 
 /**
- * Passes events on to the viewers of a vote who may see it now, by the rules of {@code /tally}. In
- * a private space each of them is checked: their token may have expired, their session may have
- * ended, and they may have left the space. Their stream ends then, and the next request tells them
- * why.
+ * Delivers events to the viewers who may still see a vote, by the rules of {@code /tally}. In a
+ * private space each viewer is checked: their access token may have expired, their session may have
+ * ended, or they may have left the space. If so, their stream ends, and their next request gets the
+ * error.
  */
 @ApplicationScoped
 public class EventDelivery {
@@ -42,9 +42,8 @@ public class EventDelivery {
     }
 
     /**
-     * Returns when the event is on its way to all viewers.
-     *
-     * @throws RuntimeException if some could not be checked; the event can be delivered again
+     * Delivers an event, and returns once it is queued for all viewers.
+     * @throws RuntimeException if some viewers could not be checked; delivering again is safe
      */
     void deliver(VoteFeed feed, StreamEvent event) {
         UUID proposalId = feed.box().proposalId();
@@ -69,7 +68,7 @@ public class EventDelivery {
 
     private void checkAll(UUID proposalId, List<StreamSubscriber> viewers, StreamEvent event) {
         List<? extends Future<?>> checked;
-        // Closing the threads waits for all checks.
+        // Closing the executor waits for all checks.
         try (ExecutorService checks =
                 Executors.newFixedThreadPool(CHECKS, Thread.ofVirtual().factory())) {
             checked =

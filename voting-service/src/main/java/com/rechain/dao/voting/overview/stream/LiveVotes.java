@@ -39,7 +39,7 @@ public class LiveVotes {
     /** Each reader uses one database connection at a time. */
     private static final int READERS = 2;
 
-    /** At a shutdown all clients get another time to come back, between these two. */
+    /** The range of the random reconnect delay that clients get at shutdown. */
     private static final long SOONEST_MILLIS = 500;
 
     private static final long LATEST_MILLIS = 5_000;
@@ -102,7 +102,7 @@ public class LiveVotes {
         return feeds.computeIfAbsent(key(box), _ -> feed(box)).newest(events::read);
     }
 
-    /** Gives a stream its events and heartbeats, until {@link #leave} or the shutdown. */
+    /** Subscribes a stream to events and heartbeats, until {@link #leave} or the shutdown. */
     void join(StreamTopic topic, StreamSubscriber viewer) {
         streams.add(viewer);
         topic.join(viewer);
@@ -150,7 +150,8 @@ public class LiveVotes {
 
     private void look() {
         if (!feeds.isEmpty()) {
-            // Viewers wait for the end of their vote.
+            // Keep the schedulers at full rate, because viewers are waiting for their vote to
+            // close.
             activity.note();
         }
         long now = System.nanoTime();

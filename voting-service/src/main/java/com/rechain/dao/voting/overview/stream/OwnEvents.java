@@ -14,7 +14,7 @@ import io.vertx.core.buffer.Buffer;
 import jakarta.enterprise.context.ApplicationScoped;
 import org.jspecify.annotations.Nullable;
 
-/** Begins a stream with what its viewer needs to vote, which saves the page further requests. */
+/** Starts a stream with the viewer's own voting status, which saves the page further requests. */
 @ApplicationScoped
 class OwnEvents {
     private static final int MAX_PENDING = 100;
@@ -32,7 +32,7 @@ class OwnEvents {
         this.json = json;
     }
 
-    /** The tally {@code first}, with the event {@code mine} in front of it. */
+    /** Prepends the event named {@code mine} to the tally event {@code first}. */
     StreamEvent before(StreamEvent first, Box box, Caller viewer, boolean withPending) {
         Own own =
                 new Own(

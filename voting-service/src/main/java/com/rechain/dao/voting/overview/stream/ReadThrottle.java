@@ -3,9 +3,9 @@ package com.rechain.dao.voting.overview.stream;
 import java.time.Duration;
 
 /**
- * Decides when the tally of a watched vote is read. A change is read at once, but two reads are at
- * least a pause apart, so that all changes in between share one. Without changes it is read again
- * after a longer time. Commits are in microseconds on the primary's clock. Thread-safe.
+ * Throttles the reads of a watched vote's tally. A change is read at once, but reads are at least a
+ * pause apart, so that all changes in between share one. Without changes, the tally is refreshed at
+ * a longer interval. Commit times are microseconds on the primary's clock. Thread-safe.
  */
 final class ReadThrottle {
     private final long pause;
@@ -36,7 +36,10 @@ final class ReadThrottle {
         }
     }
 
-    /** Whether to read now, by {@link System#nanoTime}. If so, {@link #ended} must follow. */
+    /**
+     * Starts a read if one is due at this {@link System#nanoTime}. If it returns true, call {@link
+     * #ended} or {@link #failed} afterwards.
+     */
     synchronized boolean begins(long now) {
         long least = oldest == 0 ? refresh : pause;
         if (reading || (began && now - beganAt < least)) {
@@ -62,7 +65,7 @@ final class ReadThrottle {
         return shown;
     }
 
-    /** Notes that a read has failed. The next one comes after the same time as otherwise. */
+    /** Records that a read has failed. The next one follows at the usual interval. */
     synchronized void failed() {
         reading = false;
     }

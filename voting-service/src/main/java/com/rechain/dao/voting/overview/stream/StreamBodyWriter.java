@@ -12,8 +12,8 @@ import org.jboss.resteasy.reactive.server.spi.ServerMessageBodyWriter;
 import org.jboss.resteasy.reactive.server.spi.ServerRequestContext;
 
 /**
- * Begins a stream in place of writing a body. The response stays open after the request has been
- * handled, so an open stream needs no thread. Only the server's own writer interface allows this.
+ * Begins a stream instead of writing a body. The response stays open after the request has been
+ * handled, so an open stream needs no thread. Only RESTEasy's own writer interface allows this.
  */
 @Provider
 @Produces(MediaType.SERVER_SENT_EVENTS)

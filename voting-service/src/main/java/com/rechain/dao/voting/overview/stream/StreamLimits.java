@@ -7,7 +7,7 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 
-/** Limits how many streams are open, in all and for each caller. Thread-safe. */
+/** Limits the number of open streams, in total and per caller. Thread-safe. */
 final class StreamLimits {
     private final StreamConfig config;
     private final AtomicInteger open = new AtomicInteger();
@@ -22,13 +22,10 @@ final class StreamLimits {
         /** The account of a caller with a valid access token. */
         record Account(String id) implements Holder {}
 
-        /** The address or IPv6 network of a caller without one. */
+        /** The IP address or IPv6 network of an anonymous caller. */
         record Network(String address) implements Holder {}
 
-        /**
-         * @param address the network address of the caller; any text that is not one counts as one
-         *     address
-         */
+        /** @param address the caller's IP address; all invalid addresses share one limit */
         static Holder of(Optional<Caller> caller, String address) {
             return caller.<Holder>map(known -> new Account(known.userId().toString()))
                     .orElseGet(() -> new Network(Networks.of(address)));
@@ -39,9 +36,9 @@ final class StreamLimits {
     enum Admission {
         /** The stream counts until {@link #close}. */
         ADMITTED,
-        /** This instance has as many streams as it may have. */
+        /** This instance has reached its limit of streams. */
         INSTANCE_FULL,
-        /** The caller has as many streams as they may have. */
+        /** The caller has reached their limit of streams. */
         CALLER_FULL
     }
 

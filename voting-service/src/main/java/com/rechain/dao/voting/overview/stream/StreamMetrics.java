@@ -28,7 +28,7 @@ public class StreamMetrics {
         this.clock = clock;
         events = registry.counter("dao.streams.events");
         delay = registry.timer("dao.streams.delay");
-        // The counters exist from the start: an alert on their increase would miss the first
+        // Register the counters at zero, or an alert on their increase would miss the first
         // refusal.
         for (Admission reason : List.of(Admission.INSTANCE_FULL, Admission.CALLER_FULL)) {
             String label = reason.name().toLowerCase(Locale.ROOT);
@@ -45,7 +45,7 @@ public class StreamMetrics {
         events.increment();
     }
 
-    /** Records that all viewers of a vote now get a commit, made at {@code commit} microseconds. */
+    /** Records the delay from a commit, in microseconds, to its delivery to all viewers. */
     void shown(long commit) {
         long micros = Micros.of(clock.instant()) - commit;
         delay.record(Math.max(0, micros), TimeUnit.MICROSECONDS);

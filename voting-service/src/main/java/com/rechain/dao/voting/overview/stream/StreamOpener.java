@@ -135,7 +135,7 @@ public class StreamOpener {
                 .retryAfter(Duration.ofSeconds(seconds));
     }
 
-    /** The address that the gateway saw; without a gateway that of the peer. */
+    /** The client's IP address as the gateway saw it, or else the peer's. */
     private static String address(HttpServerRequest request) {
         String forwarded = request.getHeader(FORWARDED_FOR);
         if (forwarded != null) {

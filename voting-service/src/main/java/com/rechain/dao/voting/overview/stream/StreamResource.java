@@ -112,7 +112,7 @@ public class StreamResource {
         }
         String shown = lastEvent == null ? "" : lastEvent;
         StreamEvent newest = votes.newest(box.get());
-        // The holder of a link may not learn of other votes.
+        // A caller with only a ballot link must not learn about other votes.
         Optional<Caller> voter = watcher.filter(one -> withStatus && !one.hasBallotLink());
         if (voter.isPresent()) {
             newest = own.before(newest, box.get(), voter.get(), withPending);

@@ -32,9 +32,7 @@ public class TallyEvents {
     private final Clock clock;
     private final AtomicLong events = new AtomicLong();
 
-    /**
-     * The last event of each running vote. It holds until a ballot is announced, or the vote ends.
-     */
+    /** Caches the last event of each running vote until a ballot is announced or the vote ends. */
     private final Cache<UUID, Running> running =
             Caffeine.newBuilder()
                     .executor(Runnable::run)
@@ -63,7 +61,7 @@ public class TallyEvents {
     StreamEvent read(Box box, long required) {
         long completeSince = announcements.lease().completeSince();
         if (completeSince == Long.MAX_VALUE) {
-            // Only an instance that hears of every change can tell whether older data will do.
+            // Change notifications may be missed, so cached or replica data cannot be trusted.
             return event(tallies.read(box, required));
         }
         long changedAt = Math.max(completeSince, changes.changedAt(box.proposalId()));
@@ -77,10 +75,7 @@ public class TallyEvents {
         return keep(tallies.readFromReplica(box, Math.max(required, changedAt)));
     }
 
-    /**
-     * Reads the running votes with new ballots together, so that {@link #read} finds them in
-     * memory.
-     */
+    /** Reads all changed running votes in one batch, so that {@link #read} finds them cached. */
     void prefetch(List<UUID> proposalIds) {
         long completeSince = announcements.lease().completeSince();
         List<UUID> changed = proposalIds.stream().filter(this::hasChanged).toList();

@@ -52,15 +52,12 @@ final class VoteFeed {
         viewers.remove(viewer);
     }
 
-    /** Whether this feed can be forgotten, by {@link System#nanoTime}. */
+    /** Whether this feed has no viewers and can be removed at this {@link System#nanoTime}. */
     boolean isAbandoned(long now) {
         return viewers.isEmpty() && pace.isResting(now);
     }
 
-    /**
-     * The newest event. If there is none yet, it is read now, once for all callers that ask at the
-     * same time.
-     */
+    /** The newest event. If there is none yet, concurrent callers share one read. */
     StreamEvent newest(Source source) {
         StreamEvent known = newest;
         return known == null ? first(source) : known;
@@ -77,8 +74,8 @@ final class VoteFeed {
     }
 
     /**
-     * Reads the tally, after {@link ReadThrottle#begins} has allowed it. Returns the first
-     * announced commit that the newest event shows and no event before; 0 if there is none.
+     * Reads the tally, after {@link ReadThrottle#begins} has allowed it. Returns the earliest
+     * announced commit that this read is the first to include; 0 if there is none.
      */
     synchronized long read(Source source) {
         try {

@@ -7,7 +7,7 @@
  *       com.rechain.dao.voting.overview.stream.connection.StreamSubscriber}.
  *   <li>{@link com.rechain.dao.voting.overview.stream.LiveVotes} has a {@link
  *       com.rechain.dao.voting.overview.stream.VoteFeed} for each vote that is watched on this
- *       instance. It hears of changes from {@link com.rechain.dao.voting.box.VoteChanges}, and
+ *       instance. It is notified of changes by {@link com.rechain.dao.voting.box.VoteChanges}, and
  *       reads the tally once for all viewers, at most once a second ({@link
  *       com.rechain.dao.voting.overview.stream.ReadThrottle}).
  *   <li>{@link com.rechain.dao.voting.overview.stream.EventDelivery} passes the event on to all

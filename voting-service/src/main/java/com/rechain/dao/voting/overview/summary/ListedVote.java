@@ -17,7 +17,7 @@ record ListedVote(Box box, BoxStatus status, Eligible eligible) {
     private static final Set<QuorumBase> OF_WEIGHT =
             Set.of(QuorumBase.CAST, QuorumBase.FOR_ABSTAIN, QuorumBase.FOR, QuorumBase.AGAINST);
 
-    /** The source of a vote's standing. */
+    /** Where a vote's current figures come from. */
     enum Source {
         NONE,
         /** The counters, which are read for all votes of the list at once. */
@@ -36,8 +36,8 @@ record ListedVote(Box box, BoxStatus status, Eligible eligible) {
     }
 
     /**
-     * Until when its summary changes only by a ballot, a result or a cancellation, which are
-     * announced.
+     * The time until which the summary changes only through announced events: a ballot, a result or
+     * a cancellation.
      */
     Instant steadyUntil(Instant now) {
         return switch (status.state()) {

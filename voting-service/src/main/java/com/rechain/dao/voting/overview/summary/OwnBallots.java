@@ -15,12 +15,12 @@ import java.util.UUID;
 import java.util.function.Predicate;
 
 /**
- * Tells in which votes a caller has a ballot. Only the caller's own writes change that, so what was
- * read is kept until the next one.
+ * Finds the votes in which a caller has a ballot. Only the caller's own writes change that, so the
+ * answers are cached until their next write.
  */
 @ApplicationScoped
 class OwnBallots {
-    /** Each answer about one vote takes about 20 bytes, and a caller as much as ten answers. */
+    /** The cache's limit. One answer takes about 20 bytes, and each caller counts as ten more. */
     private static final int MAX_ANSWERS = 500_000;
 
     private static final int MAX_OF_A_CALLER = 500;
@@ -44,7 +44,7 @@ class OwnBallots {
         this.reads = reads;
     }
 
-    /** Tells for each of these votes whether the caller has a ballot. */
+    /** Returns a test of whether the caller has a ballot, valid for these votes. */
     Predicate<UUID> among(UUID callerId, List<UUID> ids) {
         long required = freshness.required();
         Known held = known.getIfPresent(callerId);

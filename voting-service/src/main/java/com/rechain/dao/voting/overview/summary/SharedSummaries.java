@@ -38,8 +38,8 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps the summaries of votes, as all readers share them. One that has changed is read again from
- * the replica, at most once a second, with at most three statements for a whole list.
+ * Caches the vote summaries that all readers share. A changed one is reread from the replica, at
+ * most once a second, with at most three statements for a whole list.
  */
 @Startup
 @ApplicationScoped
@@ -62,8 +62,7 @@ public class SharedSummaries {
 
     /**
      * A summary for a reader without a ballot.
-     *
-     * @param asOf the instant up to which it has all ballots, in microseconds
+     * @param asOf the time up to which it includes all ballots, in microseconds
      */
     record Summarized(Box box, VoteSummary summary, long asOf, Instant steadyUntil) {}
 
@@ -112,8 +111,8 @@ public class SharedSummaries {
     }
 
     /**
-     * Reads the tallies of running votes together, and renews their summaries. Leaves out those
-     * that need more than their counters.
+     * Reads the tallies of running votes in one batch, and refreshes their cached summaries. Omits
+     * votes whose tally needs more than their counters.
      */
     public List<TallyReading> readTallies(List<UUID> ids, long required) {
         Instant now = clock.instant();
@@ -137,7 +136,7 @@ public class SharedSummaries {
         return readings;
     }
 
-    /** Until when a summary changes only with an announcement; long ago if it lacks one already. */
+    /** The time until which only an announced change outdates a summary; the epoch if one has. */
     Instant steadyUntil(Summarized held) {
         return changes.changedAt(held.box().proposalId()) < held.asOf()
                 ? held.steadyUntil()

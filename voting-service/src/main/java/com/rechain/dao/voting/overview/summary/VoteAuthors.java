@@ -10,8 +10,8 @@ import java.util.Optional;
 import java.util.UUID;
 
 /**
- * Finds the authors of published proposals. An author never changes, so nothing invalidates this
- * cache. It is not a {@code TieredCache}, which would ask proposal-service once for each miss.
+ * Caches the authors of published proposals. An author never changes, so nothing invalidates this
+ * cache. It is not a {@code TieredCache}, which would make one call per miss.
  */
 @ApplicationScoped
 public class VoteAuthors {
@@ -25,7 +25,7 @@ public class VoteAuthors {
         this.proposals = proposals;
     }
 
-    /** Authors by proposal. While proposal-service is down, only those in the cache. */
+    /** Authors by proposal. While proposal-service is down, only cached ones are returned. */
     Map<UUID, UUID> find(List<UUID> proposalIds) {
         return authors.getAll(proposalIds, missing -> proposals.authors(List.copyOf(missing)));
     }

@@ -25,14 +25,13 @@ public class VoteSummaries {
 
     /**
      * The summaries, and the spaces of their votes.
-     *
-     * @param steadyUntil until when they change only with an announcement
+     * @param steadyUntil the time until which only an announced change can outdate them
      */
     record Found(List<VoteSummary> items, List<UUID> spaceIds, Instant steadyUntil) {}
 
     /**
-     * The summaries of those votes that the user may see, if it is known in which the user has a
-     * ballot.
+     * The summaries of the votes that the user may see, for a caller that already knows in which of
+     * them the user has {@code voted}.
      */
     public List<VoteSummary> of(List<UUID> ids, UUID userId, Set<UUID> voted) {
         return items(visible(ids, Optional.of(userId)), voted::contains);
@@ -41,8 +40,7 @@ public class VoteSummaries {
     /**
      * The summaries in the order of {@code ids}, without the votes that are unknown or that the
      * user may not see.
-     *
-     * @param withBallots whether they say in which votes the user has a ballot
+     * @param withBallots whether to mark the votes in which the user has a ballot
      */
     Found find(List<UUID> ids, Optional<UUID> userId, boolean withBallots) {
         List<SharedSummaries.Summarized> votes = visible(ids, userId);

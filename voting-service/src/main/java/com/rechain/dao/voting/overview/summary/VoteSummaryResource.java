@@ -106,7 +106,7 @@ public class VoteSummaryResource {
         if (found.spaceIds().stream().anyMatch(visibility::isPrivate)) {
             return responses.uncached(answer, known).build();
         }
-        // An empty answer has no tags by which it could be purged.
+        // An empty response has no cache tags, so a shared cache could not purge it.
         if (userId.isPresent() || found.items().isEmpty()) {
             return responses.personal(answer, known).build();
         }

@@ -27,7 +27,7 @@ import java.util.UUID;
 import org.eclipse.microprofile.openapi.annotations.Operation;
 import org.jspecify.annotations.Nullable;
 
-/** Tells notification-service whom to remind of a vote. */
+/** Lists the people whom notification-service should remind of a vote. */
 @Path("/internal/v1/proposals/{id}/missing-voters")
 @InternalOnly
 @Produces(MediaType.APPLICATION_JSON)
@@ -46,7 +46,7 @@ public class InternalMissingVoterResource {
     /** The people who are about to get a mail. */
     public record VotersRequest(@NotNull @Size(min = 1, max = 1000) List<@NotNull UUID> ids) {}
 
-    /** Filters the ids to eligible voters without a ballot. It changes nothing. */
+    /** Filters the ids to eligible voters without a ballot. Read-only, despite the POST. */
     @POST
     @Operation(hidden = true)
     public RecipientPage among(
@@ -69,7 +69,7 @@ public class InternalMissingVoterResource {
         if (!found.voters().isEmpty()) {
             return Response.ok(found).build();
         }
-        // Read again if it is frozen, which may have happened just now.
+        // The electorate may have been frozen just after the first read; if so, read again.
         Optional<Electorate> electorate = electorates.find(proposalId);
         if (electorate.isEmpty()) {
             return CacheableResponses.noProposal();

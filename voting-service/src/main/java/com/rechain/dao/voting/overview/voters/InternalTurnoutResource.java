@@ -23,7 +23,7 @@ import java.util.UUID;
 import org.eclipse.microprofile.openapi.annotations.Operation;
 
 /**
- * Tells notification-service how many have voted. It has no scores, so it also answers while the
+ * Serves a vote's turnout to notification-service. It has no scores, so it also works while the
  * rules hide the tally.
  */
 @Path("/internal/v1/proposals/{id}/turnout")
@@ -41,7 +41,7 @@ public class InternalTurnoutResource {
         this.reads = reads;
     }
 
-    /** The people and the weight that could vote, and those that have. */
+    /** The number and weight of the eligible voters, and of the ballots cast. */
     record TurnoutView(long voters, String totalWeight, long ballots, String castWeight) {}
 
     @GET

@@ -19,7 +19,7 @@ import java.util.UUID;
 import org.eclipse.microprofile.openapi.annotations.Operation;
 import org.jspecify.annotations.Nullable;
 
-/** Tells notification-service whom to tell of a result: all who are in the electorate. */
+/** Lists a vote's whole electorate, which notification-service notifies of the result. */
 @Path("/internal/v1/proposals/{id}/voters")
 @InternalOnly
 @Produces(MediaType.APPLICATION_JSON)

@@ -10,19 +10,18 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * People who are to be told about a vote: the accounts and the invitees of one range of ids.
- *
+ * A page of people to notify about a vote: the accounts and invitees in one range of ids.
  * @param next the value of {@code after} for the next page; null on the last page
  */
 @JsonInclude(JsonInclude.Include.ALWAYS)
 public record RecipientPage(
         List<UUID> voters, List<UnclaimedInvitee> invitees, @Nullable UUID next) {
-    /** The first {@code limit} of both lists together. Each was read with {@code limit + 1}. */
+    /** Merges both lists and keeps the first {@code limit}. Read each with {@code limit + 1}. */
     static RecipientPage of(List<UUID> voters, List<UnclaimedInvitee> invitees, int limit) {
         if (voters.size() + invitees.size() <= limit) {
             return new RecipientPage(voters, invitees, null);
         }
-        // As text, ids have the order of the database.
+        // Ids sort as text in the same order as in the database.
         List<UUID> first =
                 Stream.concat(voters.stream(), invitees.stream().map(UnclaimedInvitee::id))
                         .sorted(Comparator.comparing(UUID::toString))

@@ -23,7 +23,9 @@ import java.util.UUID;
 import org.eclipse.microprofile.rest.client.inject.RestClient;
 import org.jspecify.annotations.Nullable;
 
-/** Lists who may vote: accounts, and invitees who have not joined. Only admins get their names. */
+/**
+ * Lists who may vote: accounts, and invitees who have not joined. Only admins see invitees' names.
+ */
 @ApplicationScoped
 class VoterList {
     private final PrimaryFirstReads reads;

@@ -10,7 +10,7 @@ public sealed interface CheckOutcome {
 
     record Invalid(Fault broken) implements CheckOutcome {}
 
-    /** The ballot was not checked, because too many wait. */
+    /** The ballot was not checked, because too many are queued. */
     record Busy() implements CheckOutcome {}
 
     /** The writer would refuse the ballot, so its proofs were not checked. */

@@ -5,9 +5,9 @@ import java.time.Duration;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
- * Lets open ballots go first. If one was stored, a checker pauses after its check for three times
- * as long as that took. So few open ballots cost the checkers little, and many leave them a quarter
- * of their time.
+ * Gives non-secret ("open") ballots priority over proof checks. If one was stored, a checker thread
+ * pauses for three times the duration of its last check. So a few such ballots cost the checkers
+ * little, and many still leave them a quarter of their time.
  */
 final class CheckerPace {
     private static final int PAUSE_PER_WORK = 3;
@@ -25,13 +25,13 @@ final class CheckerPace {
     }
 
     void noteOpenBallot() {
-        // Every open ballot comes by here, and reading is cheaper than writing.
+        // Runs for every non-secret ballot, so avoid the write where a read will do.
         if (!sawOpenBallot.get()) {
             sawOpenBallot.set(true);
         }
     }
 
-    /** A ballot that has its slot in the backlog must be checked before its box is locked. */
+    /** Suspends the pauses in a vote's last minute, so that queued ballots are checked in time. */
     void noteSecretBallot(Duration untilEnd) {
         if (untilEnd.compareTo(LAST_MINUTE) <= 0) {
             hurryUntil = clock.read() + HURRY.toNanos();

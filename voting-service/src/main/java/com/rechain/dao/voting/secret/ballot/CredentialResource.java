@@ -26,7 +26,7 @@ import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.eclipse.microprofile.openapi.annotations.responses.APIResponseSchema;
 import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 
-/** Hands a voter what encrypting a ballot needs. */
+/** Serves the data that a voter needs to encrypt a ballot. */
 @Path("/api/v1/proposals/{id}/ballot/credential")
 @Tag(name = "votes")
 @Authenticated
@@ -43,7 +43,7 @@ public class CredentialResource {
         this.caller = caller;
     }
 
-    /** The election, and the caller's secret in it. */
+    /** The election, and the caller's private credential for it. */
     public record BallotCredential(
             @Schema(description = "The election of Belenios 3.3.0, byte for byte") String election,
             @Schema(description = "Signs my ballot") String credential,

@@ -21,7 +21,7 @@ import java.util.function.Function;
 /** Finds the election of a vote, and a voter's credential in it. */
 @ApplicationScoped
 class Credentials {
-    /** An election never changes, and its table of multiples takes time to make. */
+    /** Cached, because an election never changes and its precomputed table is slow to build. */
     private final Cache<UUID, Election> elections = Caffeine.newBuilder().maximumSize(200).build();
 
     private final Cache<UUID, Setup> setups = Caffeine.newBuilder().maximumSize(200).build();
@@ -50,14 +50,13 @@ class Credentials {
     }
 
     /**
-     * The texts by which a voter's device checks the key of an election.
-     *
-     * @param record the vote's record SECRET_SETUP
-     * @param published its record PUBLISHED
+     * The texts with which a voter's device verifies the key of an election.
+     * @param record the vote's log record SECRET_SETUP
+     * @param published its log record PUBLISHED
      */
     record Setup(String trustees, String record, String published) {}
 
-    /** The vote must have opened. */
+    /** The setup of an election. Throws unless the vote has opened. */
     Setup setup(UUID proposalId) {
         Setup known = setups.getIfPresent(proposalId);
         if (known != null) {
@@ -90,13 +89,13 @@ class Credentials {
         return of.apply(userId).or(() -> frozenId(box, userId).flatMap(of));
     }
 
-    /** The id under which the electorate has a person; empty if it does not. */
+    /** The person's id in the frozen electorate, which may be an invitee id; empty if not in it. */
     Optional<UUID> frozenId(Box box, UUID userId) {
         return voters.find(box, userId, true)
                 .map(found -> Objects.requireNonNullElse(found.view().inviteeId(), userId));
     }
 
-    /** The server's keys; empty if the vote has none: not yet, or no longer. */
+    /** The server's keys; empty before the vote opens and after the keys are deleted. */
     Optional<ElectionKeys> keys(UUID proposalId) {
         return reads.read(connection -> SecretElectionRows.sealedKeys(connection, proposalId))
                 .map(sealed -> seal.open(proposalId, sealed));

@@ -8,8 +8,8 @@ import java.time.Duration;
 import java.util.UUID;
 
 /**
- * Voters who have sent a false proof within ten minutes share five checks a second. So they cannot
- * keep the checkers busy, or take the slots of other voters.
+ * Rate-limits voters who sent an invalid proof in the last ten minutes: together they get five
+ * checks a second. So they cannot keep the checkers busy, or take other voters' slots.
  */
 final class FalseProofLimit {
     private static final int BURST = 20;

@@ -15,14 +15,12 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 import org.jboss.logging.Logger;
 
-/**
- * Keeps a box from being closed while this instance checks ballots that it has received in time.
- */
+/** Keeps a box from closing while this instance checks ballots that arrived before the end. */
 @ApplicationScoped
 class LastBallots {
     private static final Logger LOG = Logger.getLogger(LastBallots.class);
 
-    /** Holding a box begins this long before the end, so that one late round does no harm. */
+    /** The hold begins this long before the end, so that one late scheduler run does no harm. */
     private static final Duration AHEAD = Duration.ofSeconds(2);
 
     private static final Duration HOLD = Duration.ofSeconds(4);
@@ -64,7 +62,7 @@ class LastBallots {
             concurrentExecution = Scheduled.ConcurrentExecution.SKIP)
     void hold() {
         waiting.forEach((proposalId, ballots) -> {
-            // A quiet instance would skip rounds.
+            // Keep the scheduler at full rate; an idle instance would skip runs.
             activity.note();
             Instant now = clock.instant();
             if (now.plus(AHEAD).isAfter(ballots.endsAt())) {
@@ -73,7 +71,7 @@ class LastBallots {
         });
     }
 
-    /** A failure, as of one shard, must not let the other boxes close. */
+    /** Only logs a failure, so that one broken shard does not let the other boxes close. */
     private void hold(UUID proposalId, Instant until) {
         try {
             primary.call(

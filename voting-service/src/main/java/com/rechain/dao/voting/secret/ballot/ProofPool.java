@@ -19,12 +19,12 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
 
 /**
- * The threads that check proofs. They are few, their backlog is short, and each voter has one slot
- * in it: so a flood of ballots or of false proofs leaves the other processors to open votes.
+ * The thread pool that checks proofs. It has few threads, a short backlog and one slot per voter,
+ * so a flood of ballots or invalid proofs leaves the other processors to non-secret votes.
  */
 @ApplicationScoped
 class ProofPool {
-    /** The number of answers that may wait in the last minute of a vote. They take about 50 MB. */
+    /** The backlog in a vote's last minute, in encrypted answers. It takes about 50 MB. */
     private static final int LAST_MINUTE_BACKLOG = 60_000;
 
     private final ExecutorService threads;
@@ -48,8 +48,7 @@ class ProofPool {
     }
 
     /**
-     * Takes a slot, if there is one. It must be given back by {@link #leave}. Never blocks.
-     *
+     * Reserves a slot; returns false if none is free. Release it with {@link #leave}. Never blocks.
      * @param isLastChance whether the vote ends too soon to send the ballot again
      */
     boolean enter(UUID voterId, int answers, boolean isLastChance) {
@@ -74,7 +73,7 @@ class ProofPool {
         pace.noteOpenBallot();
     }
 
-    /** Waits for the result, but not for the pause after it. */
+    /** Runs a check on the pool and waits for its result, but not for the pause after it. */
     <T> T run(Duration untilEnd, Supplier<T> check) {
         pace.noteSecretBallot(untilEnd);
         return CompletableFuture.supplyAsync(

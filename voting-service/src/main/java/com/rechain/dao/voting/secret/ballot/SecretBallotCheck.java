@@ -30,7 +30,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.stream.Stream;
 
-/** Checks an encrypted ballot: first what is cheap, then its proofs. */
+/** Checks an encrypted ballot: the cheap checks first, then its proofs. */
 @Startup
 @ApplicationScoped
 public class SecretBallotCheck {
@@ -62,16 +62,14 @@ public class SecretBallotCheck {
         Stream.of(CheckOutcome.class.getPermittedSubclasses()).forEach(this::counter);
     }
 
-    /** Makes the checkers leave the processors to open ballots for a moment. */
+    /** Makes the checkers yield the processors to non-secret ballots for a moment. */
     public void noteOpenBallot() {
         pool.noteOpenBallot();
     }
 
     private record Sent(BallotKey voter, String choice) {}
 
-    /**
-     * A ballot that is sent again while it waits gets the outcome of its first check. Never blocks.
-     */
+    /** Checks a ballot. A duplicate that arrives meanwhile shares the first check. Never blocks. */
     public CompletionStage<CheckOutcome> check(SubmittedBallot cast, String text) {
         Sent sent = new Sent(cast.key(), cast.choice());
         CompletableFuture<CheckOutcome> outcome =
@@ -102,7 +100,7 @@ public class SecretBallotCheck {
                                 cast.box().proposalId(),
                                 cast.voterId(),
                                 cast.choice()))) {
-            // The writer answers a retry with its receipt, also after the close.
+            // A retry: the writer returns its receipt, even after the close.
             case CURRENT -> new CheckOutcome.Valid();
             case REPLACED ->
                     invalid(

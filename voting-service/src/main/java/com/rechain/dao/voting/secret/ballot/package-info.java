@@ -1,4 +1,4 @@
-/** Hands voters their credentials, and checks encrypted ballots before the writer gets them. */
+/** Issues credentials to voters, and checks encrypted ballots before the writer gets them. */
 @NullMarked
 package com.rechain.dao.voting.secret.ballot;
 

@@ -4,7 +4,7 @@ import com.rechain.dao.voting.box.Box;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.util.List;
 
-/** Tells other features who held the key of a vote. */
+/** Lists the trustees who held the key of a vote, for other packages. */
 @ApplicationScoped
 public class KeyHolders {
     private final SecretVotes votes;
@@ -13,7 +13,7 @@ public class KeyHolders {
         this.votes = votes;
     }
 
-    /** The trustees; none for an open vote, and if the server alone held the key. */
+    /** The trustees; empty for a non-secret vote, or if only the server held the key. */
     public List<SecretVoteView.KeyHolder> of(Box box) {
         return votes.find(box).map(found -> found.view().trustees()).orElse(List.of());
     }

@@ -8,10 +8,7 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.function.Function;
 
-/**
- * Certifies the result of a secret vote like that of any other. The subject {@code counting}
- * implements this.
- */
+/** Certifies the result of a secret vote like any other. Implemented in {@code counting}. */
 public interface ResultCertifier {
     /**
      * Needs a transaction. Returns false if the vote was canceled or closed since {@code row} was

@@ -26,8 +26,8 @@ import java.util.function.BooleanSupplier;
 import org.jboss.logging.Logger;
 
 /**
- * Takes secret votes from their close to their result, or to their cancellation. Each step can be
- * repeated, and an instance claims a vote only to save the others the work.
+ * Advances secret votes from their close to their result or cancellation. Each step is idempotent;
+ * an instance claims a vote only to avoid duplicate work.
  */
 @ApplicationScoped
 public class SecretCloser {
@@ -89,7 +89,7 @@ public class SecretCloser {
         }
     }
 
-    /** Returns when to look again. */
+    /** Runs the vote's next step; returns when it is due again. */
     private Instant tryToAdvance(UUID proposalId, Instant now) {
         Instant later = now.plus(PAUSE);
         try {
@@ -127,14 +127,13 @@ public class SecretCloser {
             cancel(box, BoxCancellation.Failure.RESTORED);
             return;
         }
-        // With enough parts, only a fault of ours can keep the result back, and that is no reason
-        // to cancel.
+        // Cancel only for missing trustees. A failure on our side throws, and is retried instead.
         if (!totals.decrypt(box, status, stored) && now.isAfter(stored.openBy(status.endsAt()))) {
             cancel(box, BoxCancellation.Failure.NOT_OPENED);
         }
     }
 
-    /** A vote that has got its result meanwhile keeps it. */
+    /** Cancels the vote, unless it has got a result meanwhile. */
     private void cancel(Box box, BoxCancellation.Failure reason) {
         primary.transact(connection -> {
             invalidations.afterCommit(List.of(VoteChanges.tag(box.proposalId())));

@@ -33,7 +33,7 @@ import org.eclipse.microprofile.openapi.annotations.responses.APIResponse;
 import org.eclipse.microprofile.openapi.annotations.responses.APIResponseSchema;
 import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 
-/** The HTTP routes by which people follow a secret vote, and trustees open its result. */
+/** The HTTP routes by which people follow a secret vote, and trustees decrypt its result. */
 @Path("/api/v1/proposals/{id}/secret")
 @Tag(name = "votes")
 @Produces(MediaType.APPLICATION_JSON)

@@ -30,7 +30,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 
-/** Shows how far secret votes are, and takes the partial decryptions of their trustees. */
+/** Reads the progress of secret votes, and accepts their trustees' partial decryptions. */
 @ApplicationScoped
 class SecretVotes {
     private final PrimaryFirstReads reads;
@@ -66,8 +66,7 @@ class SecretVotes {
     }
 
     /**
-     * Takes a trustee's partial decryption. Returns no problem if it is stored, or no longer
-     * needed.
+     * Checks and stores a trustee's partial decryption. Empty if it is stored or no longer needed.
      */
     Optional<Problem> open(Found vote, TrusteeGroup.Trustee trustee, String decryption) {
         String tally = vote.stored.tally();

@@ -35,8 +35,8 @@ import java.util.UUID;
 
 /**
  * Adds up the ballots of a closed secret vote, and decrypts the totals once enough trustees have
- * done their part. The server does its own last. With too few ballots, it decides without
- * decrypting.
+ * sent partial decryptions. The server adds its own last. With too few ballots, the vote is decided
+ * without decrypting.
  */
 @ApplicationScoped
 class TotalsDecryption {
@@ -52,7 +52,7 @@ class TotalsDecryption {
         this.outbox = outbox;
     }
 
-    /** Returns false while trustees are missing. */
+    /** Decrypts and certifies the result; returns false if too few trustees have responded. */
     boolean decrypt(Box box, BoxStatus status, SecretElection stored) {
         UUID proposalId = box.proposalId();
         UrnCount count = primary.call(connection -> UrnCount.find(connection, box));
@@ -80,7 +80,7 @@ class TotalsDecryption {
         }
         Election election = Election.parse(stored.election());
         EncryptedTally tally = EncryptedTally.parse(election, added, encrypted);
-        // Without keys, another instance has just finished.
+        // If the keys are gone, another instance has just finished.
         primary.call(connection -> SecretElectionRows.sealedKeys(connection, proposalId))
                 .ifPresent(sealed -> {
                     String own =

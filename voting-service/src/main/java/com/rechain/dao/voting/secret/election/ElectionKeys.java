@@ -15,7 +15,8 @@ public record ElectionKeys(BigInteger serverKey, BigInteger ofCredentials) {
     }
 
     /**
-     * @param voterId as the electorate has frozen it
+     * Derives a voter's credential.
+     * @param voterId the id in the frozen electorate
      */
     public Credential credential(UUID voterId) {
         return Credential.of(Digests.hmacSha256(ofCredentials.toByteArray(), Ids.toBytes(voterId)));

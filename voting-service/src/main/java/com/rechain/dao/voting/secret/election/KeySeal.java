@@ -19,7 +19,7 @@ import javax.crypto.Cipher;
 import javax.crypto.spec.GCMParameterSpec;
 import javax.crypto.spec.SecretKeySpec;
 
-/** Encrypts the keys of elections under a setting, so that no database or backup has them. */
+/** Encrypts election keys with a configured secret, so that no database or backup exposes them. */
 @ApplicationScoped
 public class KeySeal {
     private static final SecureRandom RANDOM = new SecureRandom();
@@ -51,7 +51,8 @@ public class KeySeal {
     }
 
     /**
-     * @throws IllegalStateException if no configured secret has sealed them
+     * Decrypts stored keys.
+     * @throws IllegalStateException if none of the configured secrets fits
      */
     public ElectionKeys open(UUID proposalId, byte[] stored) {
         byte[] nonce = Arrays.copyOf(stored, NONCE);

@@ -24,20 +24,19 @@ import java.util.stream.Stream;
 
 /** Writes the public data of a closed secret vote, {@code election.bel}, from its rows. */
 public record PublicDataFile(Box box, SecretElection stored, Reads reads) {
-    /** A checked ballot is compact, and names its credential within these first characters. */
+    /** A validated ballot is compact JSON, with its credential within this many characters. */
     private static final int HEAD = 256;
 
     private static final Pattern CREDENTIAL = Pattern.compile("\"credential\":\"([0-9a-f]{64})\"");
 
-    /** Runs each query by itself, so that no connection is kept. */
+    /** Runs each query separately, so that no connection is held in between. */
     public interface Reads {
         <T> T read(SqlFunction<Connection, T> query);
     }
 
     /**
      * The encrypted totals.
-     *
-     * @param hash covers them and all ballots
+     * @param hash covers the totals and all ballots
      */
     public record Added(String tally, String hash) {}
 
@@ -57,7 +56,7 @@ public record PublicDataFile(Box box, SecretElection stored, Reads reads) {
         return new Added(text, writer.close(text, tally.cast()));
     }
 
-    /** The ballots must be added up. Decryptions are written only with the result. */
+    /** Writes the file, once the ballots are added up. Decryptions appear only with the result. */
     public void write(OutputStream out) {
         Election election = Election.parse(stored.election());
         List<Count> counts = new ArrayList<>();
@@ -74,7 +73,7 @@ public record PublicDataFile(Box box, SecretElection stored, Reads reads) {
         }
     }
 
-    /** Weights are final only now, so the credentials are those of the ballots that count. */
+    /** Starts the file with the counted ballots' credentials and their final weights. */
     private PublicDataWriter begin(OutputStream out, Election election, List<Count> counts) {
         SortedMap<String, BigInteger> weights = new TreeMap<>();
         ballots(HEAD)

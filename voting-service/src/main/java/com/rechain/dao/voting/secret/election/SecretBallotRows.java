@@ -27,17 +27,17 @@ public final class SecretBallotRows {
 
     private SecretBallotRows() {}
 
-    /** Whether a voter has sent a ballot before. */
+    /** Whether a voter has sent this same ballot before. */
     public enum Seen {
         NEVER,
         CURRENT,
         REPLACED
     }
 
-    /** A ballot that counts, with the weight that it has now. */
+    /** A ballot that counts, with its current weight. */
     record Counted(UUID voterId, BigInteger weight, String text) {}
 
-    /** The statement that stores a voter's ballot in place of the one before. */
+    /** The statement that stores a voter's ballot, replacing any earlier one. */
     public static Sql putting(UUID proposalId, UUID voterId, String ballot) {
         return Sql.of(PUT).with(proposalId, voterId, ballot);
     }
@@ -58,7 +58,8 @@ public final class SecretBallotRows {
     }
 
     /**
-     * @param length how much of each text is read
+     * A page of the ballots that count.
+     * @param length the number of characters to read of each
      */
     static List<Counted> counted(Connection connection, UUID proposalId, UUID after, int length)
             throws SQLException {

@@ -24,10 +24,10 @@ public record SecretElection(
         @Nullable String tally,
         @Nullable List<BigInteger> totals) {
 
-    /** The number of the server among the trustees. Those of a group follow by their seats. */
+    /** The server's number among the key holders. A trustee's is this plus their seat. */
     public static final int SERVER = 1;
 
-    /** When a vote that ended at {@code end} is canceled if it has no result. */
+    /** The deadline for decrypting a vote that ended at {@code end}; after it, it is canceled. */
     public Instant openBy(Instant end) {
         return end.plus(Duration.ofDays(openWithinDays));
     }

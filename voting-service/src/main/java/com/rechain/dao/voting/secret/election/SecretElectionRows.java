@@ -84,7 +84,7 @@ public final class SecretElectionRows {
                                         totals(row.getString(6))));
     }
 
-    /** The sealed keys; empty before the vote opens, and after it has ended. */
+    /** The encrypted keys; empty before the vote opens, and after its result or cancellation. */
     public static Optional<byte[]> sealedKeys(Connection connection, UUID proposalId)
             throws SQLException {
         return Sql.of(KEYS).with(proposalId).first(connection, row -> row.getBytes(1));
@@ -94,15 +94,12 @@ public final class SecretElectionRows {
         return Sql.of(DUE).with(now).ids(connection);
     }
 
-    /** Finds a row if {@link #due} would. */
+    /** A query that returns a row if {@link #due} would return a vote. */
     public static List<Sql> anyDue(Instant now) {
         return List.of(Sql.of(ANY_DUE).with(now));
     }
 
-    /**
-     * Keeps the box open until then, for ballots that were received in time and wait for their
-     * check.
-     */
+    /** Delays closing until {@code until}, for timely ballots that still await their check. */
     public static int noteChecking(Connection connection, UUID proposalId, Instant until)
             throws SQLException {
         return Sql.of(CHECKING).with(until, proposalId).update(connection);
@@ -114,13 +111,13 @@ public final class SecretElectionRows {
         return Sql.of(IS_CHECKING).with(proposalId, now).first(connection, _ -> true).isPresent();
     }
 
-    /** Keeps other instances away until then; returns false if one was quicker. */
+    /** Claims a due vote until {@code until}; returns false if another instance came first. */
     public static boolean claim(Connection connection, UUID proposalId, Instant now, Instant until)
             throws SQLException {
         return Sql.of(CLAIM).with(until, proposalId, now).update(connection) == 1;
     }
 
-    /** Ends a claim, unless the vote was woken since. */
+    /** Releases a claim and sets the next due time, unless {@link #wake} has changed it since. */
     public static int release(Connection connection, UUID proposalId, Instant until, Instant next)
             throws SQLException {
         return Sql.of(RELEASE).with(next, proposalId, until).update(connection);
@@ -131,21 +128,20 @@ public final class SecretElectionRows {
         return Sql.of(WAKE).with(now, proposalId).update(connection);
     }
 
-    /** Gives the trustees more days, because the vote has waited so long for its sheet. */
+    /** Extends the trustees' deadline by the days that the vote waited for its paper sheet. */
     public static void prolong(Connection connection, UUID proposalId, long days)
             throws SQLException {
         Sql.of(PROLONG).with(days, proposalId).update(connection);
     }
 
-    /** Returns false if the tally is stored already. */
+    /** Stores the encrypted totals; returns false if they are already stored. */
     public static boolean storeTally(Connection connection, UUID proposalId, String tally)
             throws SQLException {
         return Sql.of(TALLY).with(tally, proposalId).update(connection) == 1;
     }
 
     /**
-     * Deletes the keys.
-     *
+     * Stores the totals, deletes the keys and unschedules the vote.
      * @param totals null for a vote that is never decrypted
      */
     public static int end(Connection connection, UUID proposalId, @Nullable List<BigInteger> totals)
@@ -159,7 +155,7 @@ public final class SecretElectionRows {
         return Sql.of(END).with(text, proposalId).update(connection);
     }
 
-    /** The first decryption of an owner stays. */
+    /** Stores a partial decryption, unless this owner already has one. */
     public static int addDecryption(Connection connection, UUID proposalId, int owner, String text)
             throws SQLException {
         return Sql.of(ADD_DECRYPTION).with(proposalId, owner, text).update(connection);

@@ -13,9 +13,8 @@ import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The trustees that a space has named together.
- *
- * @param threshold how many must open a result
+ * A group of trustees who share the key of a space's secret votes.
+ * @param threshold how many of them are needed to decrypt a result
  */
 public record TrusteeGroup(
         UUID spaceId,
@@ -33,9 +32,7 @@ public record TrusteeGroup(
         RETIRED
     }
 
-    /**
-     * The rounds of the ceremony. Each begins when all have sent their message of the one before.
-     */
+    /** The rounds of the key ceremony. Each begins once all trustees have finished the previous. */
     @Schema(name = "CeremonyRound")
     public enum Round {
         CERTIFICATE,
@@ -44,8 +41,9 @@ public record TrusteeGroup(
     }
 
     /**
-     * @param seat from 1
-     * @param sent the messages so far, by rounds
+     * A member of a trustee group.
+     * @param seat the position in the group, from 1
+     * @param sent the trustee's messages so far, one per round
      */
     public record Trustee(int seat, UUID userId, List<String> sent, @Nullable Instant sentAt) {
         public String encryptedShare() {
@@ -75,7 +73,7 @@ public record TrusteeGroup(
         return Stream.of(Round.values()).filter(round -> messages(round).isEmpty()).findFirst();
     }
 
-    /** The messages of a round, by seats; none until it is complete. */
+    /** The messages of a round, in seat order; empty until the round is complete. */
     List<String> messages(Round round) {
         return trustees.stream().allMatch(one -> one.hasSent(round))
                 ? trustees.stream().map(one -> one.sent.get(round.ordinal())).toList()
@@ -83,7 +81,8 @@ public record TrusteeGroup(
     }
 
     /**
-     * @throws BrokenException if it is not what this trustee must send in that round
+     * Validates a message.
+     * @throws BrokenException if it is not valid for this trustee and round
      */
     void check(Trustee sender, Round round, String message) {
         JsonNode json = Messages.parse(message);

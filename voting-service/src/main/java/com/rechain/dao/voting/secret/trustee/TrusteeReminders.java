@@ -17,7 +17,7 @@ import java.util.Optional;
 import java.util.UUID;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
 
-/** Asks a trustee again to do their part. Each method returns why it was refused, if it was. */
+/** Sends reminders to trustees. Each method returns an error if it is refused. */
 @ApplicationScoped
 public class TrusteeReminders {
     private static final Duration PAUSE = Duration.ofMinutes(10);
@@ -38,7 +38,7 @@ public class TrusteeReminders {
     @Schema(name = "TrusteeReminder")
     public record ReminderRequest(@NotNull UUID userId) {}
 
-    /** Reminds a trustee who has not opened the result of a vote. */
+    /** Reminds a trustee who has not yet sent their partial decryption of a vote. */
     public Optional<Problem> ofResult(
             TrusteeGroup group, UUID by, UUID userId, UUID proposalId, boolean isAwaited) {
         return remind(
@@ -80,7 +80,7 @@ public class TrusteeReminders {
                         isAwaited ? send(group, event) : conflict("No one waits for this person."));
     }
 
-    /** In two transactions, because the trustee and the event can be on different shards. */
+    /** Uses two transactions, because the trustee and the event can be in different shards. */
     private Optional<Problem> send(TrusteeGroup group, TrusteesNeeded event) {
         int seat = group.trustee(event.userIds().getFirst()).orElseThrow().seat();
         Instant now = clock.instant();

@@ -41,10 +41,7 @@ import org.eclipse.microprofile.openapi.annotations.responses.APIResponse;
 import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The HTTP routes of a space's trustees. Each change is answered with the trustees as they are
- * then.
- */
+/** The HTTP routes of a space's trustees. Each change returns the updated trustees. */
 @Path("/api/v1/spaces/{spaceId}/trustees")
 @Tag(name = "trustees")
 @Authenticated

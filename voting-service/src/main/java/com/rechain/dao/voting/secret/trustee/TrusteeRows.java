@@ -79,7 +79,7 @@ public final class TrusteeRows {
                 .update(connection);
     }
 
-    /** Returns false if the trustee was reminded since {@code since}. */
+    /** Records a reminder; returns false if the trustee was reminded after {@code since}. */
     static boolean remind(
             Connection connection, TrusteeGroup group, int seat, Instant now, Instant since)
             throws SQLException {

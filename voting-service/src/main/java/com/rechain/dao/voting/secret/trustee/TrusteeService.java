@@ -20,8 +20,8 @@ import java.util.UUID;
 import java.util.stream.IntStream;
 
 /**
- * Names and dismisses trustees, and takes them through the ceremony. Each method returns why it was
- * refused, if it was.
+ * Appoints and dismisses trustees, and runs their key ceremony. Each method returns an error if it
+ * is refused.
  */
 @ApplicationScoped
 class TrusteeService {
@@ -39,7 +39,7 @@ class TrusteeService {
     }
 
     /**
-     * Begins a ceremony in place of an unfinished one. The present trustees stay until it is over.
+     * Starts a key ceremony, replacing an unfinished one. The current trustees stay until it ends.
      */
     Optional<Problem> name(UUID spaceId, UUID by, List<UUID> userIds, int threshold) {
         List<TrusteeGroup.Trustee> trustees =
@@ -57,7 +57,7 @@ class TrusteeService {
                         clock.instant(),
                         trustees);
         return primary.transact(connection -> {
-            // So a request that is repeated asks the trustees only once.
+            // Skip an identical request, so that a retry notifies the trustees only once.
             if (TrusteeRows.newest(connection, spaceId, TrusteeGroup.State.FORMING)
                     .filter(before ->
                             before.threshold() == threshold && before.trustees().equals(trustees))
@@ -70,7 +70,7 @@ class TrusteeService {
         });
     }
 
-    /** Votes that have opened keep the group. */
+    /** Retires a trustee group. Votes that have already opened still use it. */
     Optional<Problem> dismiss(UUID spaceId, UUID groupId) {
         return primary.call(connection ->
                 TrusteeRows.move(connection, spaceId, groupId, TrusteeGroup.State.RETIRED))

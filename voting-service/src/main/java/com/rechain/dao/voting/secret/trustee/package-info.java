@@ -1,6 +1,6 @@
 /**
- * The trustees of a space, and the ceremony in which they make their key. The server passes their
- * messages on and checks what is public in them; it never has a secret of theirs.
+ * The trustees of a space, and the ceremony in which they generate their key. The server relays
+ * their messages and checks the public parts; it never sees their secrets.
  */
 @NullMarked
 package com.rechain.dao.voting.secret.trustee;

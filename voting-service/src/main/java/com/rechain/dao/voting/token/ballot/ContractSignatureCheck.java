@@ -39,8 +39,8 @@ import org.jboss.logging.Logger;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Checks the signature of a contract wallet (ERC-1271). A node is asked only for a token holder in
- * the electorate of an open vote.
+ * Checks the signature of a contract wallet (ERC-1271). A blockchain node is called only for a
+ * token holder in the electorate of an open vote.
  */
 @ApplicationScoped
 class ContractSignatureCheck {
@@ -50,7 +50,7 @@ class ContractSignatureCheck {
     private final Semaphore running = new Semaphore(MAX_RUNNING);
 
     /**
-     * The blocks of accepted signatures. If a node answers after the deadline, the retry passes.
+     * Caches accepted signatures with their block, so a retry succeeds after a node answered late.
      */
     private final Cache<SignedHash, Long> accepted =
             Caffeine.newBuilder().maximumSize(200).expireAfterWrite(Duration.ofMinutes(1)).build();
@@ -78,8 +78,8 @@ class ContractSignatureCheck {
     }
 
     /**
-     * Completes by the deadline, or the gateway would take a slow node for a slow instance. Never
-     * blocks.
+     * Checks a signature. Completes by the deadline, or the gateway would blame this instance for a
+     * slow node. Never blocks.
      */
     CompletionStage<SignatureOutcome> check(
             SubmittedBallot cast, WalletSignature claimed, TokenBallot ballot) {
@@ -88,7 +88,7 @@ class ContractSignatureCheck {
         }
         return CompletableFuture.supplyAsync(() -> examine(cast, claimed, ballot), virtualThreads)
                 .whenComplete((_, _) -> running.release())
-                // The timeout completes a copy, or it would skip the release above.
+                // Time out a copy; timing out the original would skip the release above.
                 .copy()
                 .completeOnTimeout(
                         new SignatureOutcome.Unavailable(),
@@ -121,7 +121,7 @@ class ContractSignatureCheck {
         return StrictJson.parse(receipt).orElseThrow().path("signatureHash").asText();
     }
 
-    /** Tells only public facts, because the sender may be anyone. */
+    /** Refuses only for publicly known reasons, because the sender is not authenticated yet. */
     private Optional<CastOutcome> refusal(SubmittedBallot cast) {
         BoxStatus status = boxes.status(cast.box().proposalId()).orElseThrow();
         if (status.phaseAt(cast.receivedAt()) != Phase.ACTIVE) {

@@ -13,15 +13,16 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
 /**
- * The threads that recover keys; they start with the first signed ballot. The checkers of secret
- * ballots do not fit: they pause for every open ballot, and their backlog can take minutes.
+ * The thread pool that recovers public keys from signatures; threads start on first use. It is
+ * separate from the secret ballots' checkers, which pause for non-secret ballots and whose backlog
+ * can take minutes.
  */
 @ApplicationScoped
 class RecoveryPool {
-    /** On busy processors, fewer threads would get too small a share of their time. */
+    /** One per processor: under load, fewer threads would get too little CPU time. */
     static final int THREADS = Runtime.getRuntime().availableProcessors();
 
-    /** A full backlog takes a fraction of the time that a token vote waits before its count. */
+    /** A full backlog drains well within the grace period before a token vote is counted. */
     static final int BACKLOG = 250 * THREADS;
 
     private final BlockingQueue<Runnable> waiting = new ArrayBlockingQueue<>(BACKLOG);
@@ -34,7 +35,7 @@ class RecoveryPool {
                     waiting,
                     Thread.ofPlatform().daemon().name("key-recovery-", 1).factory());
 
-    /** Empty if the backlog is full. Never blocks. */
+    /** Queues a task; returns empty if the backlog is full. Never blocks. */
     <T> Optional<CompletableFuture<T>> offer(Supplier<T> recovery) {
         try {
             return Optional.of(CompletableFuture.supplyAsync(recovery, threads));

@@ -92,9 +92,7 @@ class SignatureAuthorization implements BallotAuthorization {
         };
     }
 
-    /**
-     * Each voter has one slot in the queue of proof checks, which a replayed ballot must not take.
-     */
+    /** Rejects replays first, so that they cannot take the voter's single slot for proof checks. */
     private CompletionStage<SubmitOutcome> storeSecret(SubmittedBallot cast) {
         return CompletableFuture.supplyAsync(() -> ballots.forecast(cast), virtualThreads)
                 .thenCompose(decision ->
@@ -107,7 +105,7 @@ class SignatureAuthorization implements BallotAuthorization {
                         });
     }
 
-    /** Adds block and balance to the refusal of a token holder without a vote. */
+    /** Adds the block and balance to the error for a wallet that is not eligible. */
     private CompletionStage<SubmitOutcome> explained(
             SubmitOutcome outcome, Box box, Address voter) {
         return outcome instanceof Decided(CastResponse response)

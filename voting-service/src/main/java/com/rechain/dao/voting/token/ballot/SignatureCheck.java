@@ -35,14 +35,14 @@ public class SignatureCheck {
         this.pool = pool;
         this.contracts = contracts;
         this.metrics = metrics;
-        // A rate needs a first value of 0.
+        // Register the counters at zero, so that rates include the first count.
         List.of("key", "contract", "invalid", "skipped", "busy", "unavailable")
                 .forEach(this::counter);
         Gauge.builder("dao.ballot.signatures.waiting", pool, RecoveryPool::waiting)
                 .register(metrics);
     }
 
-    /** Never blocks. */
+    /** Checks a signature and counts the outcome. Never blocks. */
     public CompletionStage<SignatureOutcome> check(SubmittedBallot cast, WalletSignature claimed) {
         return typed.of(cast, claimed.voter(), claimed.revision())
                 .thenCompose(ballot -> check(cast, claimed, ballot))

@@ -10,7 +10,7 @@ public sealed interface SignatureOutcome {
     /** Neither the voter's key nor the voter's contract has signed this ballot. */
     record Invalid() implements SignatureOutcome {}
 
-    /** No node was asked, because the ballot is stored already, or would be refused anyway. */
+    /** No node was called, because the ballot is already stored or would be refused anyway. */
     record Skipped(CastOutcome outcome) implements SignatureOutcome {}
 
     /** Too many signatures wait for their check. */

@@ -28,7 +28,7 @@ public final class SignatureProblems {
                 .retryAfter(Duration.ofSeconds(3));
     }
 
-    /** Balance and reason are left out if user-service could not tell them. */
+    /** The error for a wallet without a vote. Omits balance and reason if they are unknown. */
     public static Problem notListed(HolderView holder) {
         String balance = holder.balance();
         TokenRule.Unlisted reason = holder.reason();

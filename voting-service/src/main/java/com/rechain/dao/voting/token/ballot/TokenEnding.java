@@ -7,7 +7,9 @@ import com.rechain.dao.voting.counting.closing.VoteEnding;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.time.Duration;
 
-/** Delays the count of a token vote, because a signature may still be checked by a node. */
+/**
+ * Delays the count of a token vote, because a blockchain node may still be checking a signature.
+ */
 @ApplicationScoped
 @ForKind(TokenKind.class)
 class TokenEnding implements VoteEnding {

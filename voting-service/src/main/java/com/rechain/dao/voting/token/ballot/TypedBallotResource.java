@@ -34,7 +34,7 @@ import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.eclipse.microprofile.openapi.annotations.responses.APIResponseSchema;
 import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 
-/** Hands out the typed data that a wallet signs to cast a ballot. */
+/** Serves the typed data (EIP-712) that a wallet signs to cast a ballot. */
 @Path("/api/v1/proposals/{id}/ballot/typed-data")
 @Tag(name = "votes")
 @RunOnVirtualThread
@@ -107,7 +107,7 @@ public class TypedBallotResource {
         };
     }
 
-    /** The revision tells whether a holder has voted, so it is hidden with the list of ballots. */
+    /** Returns 1 while ballots are hidden: the true revision would reveal who has voted. */
     private int nextRevision(SubmittedBallot cast) {
         Box box = cast.box();
         boolean isHidden =

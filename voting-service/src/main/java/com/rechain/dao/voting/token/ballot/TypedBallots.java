@@ -41,7 +41,7 @@ public class TypedBallots {
                                         () -> read(reads, id), virtualThreads));
     }
 
-    /** Never blocks. */
+    /** Builds the typed data that the voter signs for this ballot. Never blocks. */
     public CompletableFuture<TokenBallot> of(SubmittedBallot cast, Address voter, int revision) {
         Box box = cast.box();
         JsonNode chosen = StrictJson.parse(cast.choice()).orElseThrow();

@@ -19,9 +19,7 @@ import java.util.UUID;
  * ends where it would have more delegates than may be kept in memory.
  */
 final class DelegateRange {
-    /**
-     * The order of an electorate. {@link UUID#compareTo} differs, because it compares with signs.
-     */
+    /** The order of an electorate. {@link UUID#compareTo} differs: it compares signed numbers. */
     static final Comparator<UUID> BY_BYTES =
             Comparator.comparing(UUID::getMostSignificantBits, Long::compareUnsigned)
                     .thenComparing(UUID::getLeastSignificantBits, Long::compareUnsigned);
@@ -88,7 +86,7 @@ final class DelegateRange {
 
     /**
      * The entries of the range for the page after {@code pageAfter}, sorted by id. Delegates
-     * without own weight are added where their ids belong.
+     * without own weight are merged in.
      */
     List<Voter> voters(HolderPage page, UUID pageAfter) {
         NavigableMap<UUID, Voter> voters = new TreeMap<>(BY_BYTES);

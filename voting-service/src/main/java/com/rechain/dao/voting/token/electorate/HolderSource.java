@@ -24,11 +24,10 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The holders of a token at the block of a vote. Each delegation is one flow of the holder's own
- * weight, which the delegate does not pass on.
- *
- * <p>A million flows do not fit the heap, so the reading is paged twice. The first pass adds up
- * what each delegate receives, and the second passes on entries and flows. If there are very many
+ * The token holders at a vote's block. Each delegation is one flow of the holder's own weight,
+ * which the delegate does not pass on.
+ * <p>A million flows do not fit in the heap, so the holders are paged twice. The first pass adds up
+ * what each delegate receives, and the second writes entries and flows. If there are very many
  * delegates, both passes are repeated for each {@link DelegateRange}.
  */
 final class HolderSource implements ElectorateSource {
@@ -40,7 +39,7 @@ final class HolderSource implements ElectorateSource {
     private int copiedVoters;
     private int copiedFlows;
 
-    /** The most voters of an electorate, and the most delegates in memory at a time. */
+    /** The maximum number of voters in an electorate, and of delegates in memory at a time. */
     record Limits(long voters, int delegates) {
         /** A delegate takes about 400 bytes. */
         static final Limits USUAL = new Limits(TokenRule.MOST_HOLDERS, 50_000);
@@ -133,7 +132,7 @@ final class HolderSource implements ElectorateSource {
         return new Delegated(flow, holder.address(), delegate);
     }
 
-    /** Passes on each page with the id after which it begins. */
+    /** Calls the action with each page and the id after which that page begins. */
     private void eachPage(ElectorateSink sink, BiConsumer<HolderPage, UUID> action) {
         action.accept(first, Ids.BEFORE_ALL);
         UUID after = first.next();

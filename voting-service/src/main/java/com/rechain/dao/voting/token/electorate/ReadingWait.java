@@ -7,12 +7,12 @@ import java.time.Instant;
 import java.util.Collections;
 import java.util.List;
 
-/** How long a vote waits for its token balances to be read, and how often it asks for them. */
+/** How long a vote waits for its token balances to be read, and how often it polls. */
 record ReadingWait(Instant startsAt, Instant endsAt, Duration minPause, Duration maxPause) {
-    /** A pause is a twentieth of the wait so far. Doubling pauses could double the delay. */
+    /** Each pause is a twentieth of the wait so far; exponential backoff could double the delay. */
     private static final int PAUSE_DIVISOR = 20;
 
-    /** Even a healthy reading can take more than a quarter of a very short vote. */
+    /** Even without failures, reading the balances can exceed a quarter of a very short vote. */
     private static final Duration MIN_WAIT = Duration.ofMinutes(1);
 
     static ReadingWait of(Box box, ElectorateConfig config) {
@@ -20,7 +20,7 @@ record ReadingWait(Instant startsAt, Instant endsAt, Duration minPause, Duration
                 box.startsAt(), box.scheduledEnd(), config.firstPause(), config.longestPause());
     }
 
-    /** Whether the vote must not open any more: it has ended, or lost a quarter of its time. */
+    /** Whether it is too late to open the vote: it has ended, or lost a quarter of its time. */
     boolean isOver(Instant now) {
         Duration quarter = Duration.between(startsAt, endsAt).dividedBy(4);
         Instant deadline = startsAt.plus(Collections.max(List.of(quarter, MIN_WAIT)));

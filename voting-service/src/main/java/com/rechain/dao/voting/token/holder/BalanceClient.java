@@ -10,7 +10,7 @@ import org.eclipse.microprofile.faulttolerance.Fallback;
 import org.eclipse.microprofile.faulttolerance.Timeout;
 import org.eclipse.microprofile.rest.client.inject.RestClient;
 
-/** Asks user-service for a balance in the stored reading of a vote. No node is asked. */
+/** Fetches a wallet's balance from user-service's stored snapshot, without calling a node. */
 @ApplicationScoped
 public class BalanceClient {
     private final TokenReadingsApi readings;

@@ -55,7 +55,9 @@ public class HolderLookup {
         this.balances = balances;
     }
 
-    /** The standing; empty if the vote has no token, or its electorate is not frozen. */
+    /**
+     * The wallet's weight and delegate; empty if this is not a token vote, or is not frozen yet.
+     */
     public Optional<HolderView> find(Box box, Address address) {
         TokenRule token = box.rules().token();
         if (token == null) {
@@ -91,7 +93,7 @@ public class HolderLookup {
     private HolderView listed(Box box, Voter voter, String address, ElectorateBlock block) {
         boolean isSealed = boxes.isSealed(box);
         Optional<Delegate> delegate = delegate(box, voter, !isSealed && !box.rules().isSecret());
-        // Weight that was taken back tells who has voted.
+        // While ballots are hidden, show the frozen weight: the current one reveals who has voted.
         BigInteger weight =
                 isSealed ? voter.ownWeight().add(voter.receivedWeight()) : voter.weight();
         return new HolderView(

@@ -23,7 +23,7 @@ import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.eclipse.microprofile.openapi.annotations.responses.APIResponse;
 import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 
-/** Tells over HTTP with what weight a wallet may vote, or why it may not. */
+/** The HTTP route that shows a wallet's weight in a vote, or why it has none. */
 @Path("/api/v1/proposals/{id}/holders/{address}")
 @Tag(name = "votes")
 @RunOnVirtualThread

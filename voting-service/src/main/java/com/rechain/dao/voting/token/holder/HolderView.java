@@ -7,7 +7,7 @@ import java.util.UUID;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.jspecify.annotations.Nullable;
 
-/** The standing of an address in a vote of token holders. */
+/** The weight and delegate of a wallet address in a vote of token holders. */
 @Schema(name = "HolderStanding")
 @JsonInclude(JsonInclude.Include.ALWAYS)
 public record HolderView(

@@ -30,7 +30,7 @@ import org.jboss.logging.Logger;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Freezes an electorate, and decides what follows if that fails. Any number of instances may do
+ * Freezes electorates, and retries or cancels a vote if that fails. Any number of instances may run
  * this at once, because only the holder of the lease can write.
  */
 @ApplicationScoped
@@ -67,13 +67,11 @@ public class ElectorateFreezer {
         this.pause = new ExponentialBackoff(config.firstPause(), config.longestPause());
         this.metrics = metrics;
         this.clock = clock;
-        // An alert on its increase would miss the first count of a new series.
+        // Register the counter at zero, or an alert on its increase would miss the first count.
         metrics.counter("dao.electorates", "outcome", "canceled");
     }
 
-    /**
-     * Tries to freeze the electorates that have been due longest; returns whether more may be due.
-     */
+    /** Tries to freeze the most overdue electorates; returns whether more may be due. */
     public boolean freezeSome(FreezeLane lane) {
         List<Lease> due =
                 primary.call(connection -> LeaseRows.due(connection, lane, clock.instant()));

@@ -85,9 +85,7 @@ public class ElectorateScheduler {
             runIfIdle(() -> work.drain(() -> freezer.freezeSome(lane)));
         }
 
-        /**
-         * Does nothing while this worker freezes another electorate. A later tick finds the work.
-         */
+        /** Does nothing if this worker is busy. A later tick picks up the skipped work. */
         void runIfIdle(Runnable freeze) {
             if (running.compareAndSet(false, true)) {
                 try {

@@ -22,7 +22,7 @@ final class ElectorateTotals {
     private long proxies;
     private @Nullable UUID last;
 
-    /** The ids of the voters, but only as many as a secret vote can have. */
+    /** The ids of the voters, up to the maximum size of a secret vote. */
     private final List<UUID> ids = new ArrayList<>();
 
     void add(Voter voter) {
@@ -36,13 +36,13 @@ final class ElectorateTotals {
         append(voter);
     }
 
-    /** Adds an invitee. Their leaves follow those of all members. */
+    /** Adds an invitee. The leaves of invitees follow those of all members. */
     void add(FrozenInvitee invitee) {
         append(Voter.invitee(invitee.id(), invitee.weight()));
     }
 
     private void append(Voter voter) {
-        // Only own weights: received weight is the own weight of another voter.
+        // The total sums only own weights: received weight is another voter's own weight.
         Weights.requireValid(voter.weight());
         tree.append(voter.leafHash());
         if (ids.size() < SecretLimits.VOTERS) {

@@ -30,8 +30,8 @@ import java.util.Optional;
 import java.util.UUID;
 
 /**
- * Writes one electorate under its lease: replaces the rows of an earlier attempt, marks it as
- * READY, opens the box and announces it. One writer serves one attempt.
+ * Writes one electorate under its lease: replaces the rows of an earlier attempt, marks the
+ * electorate as READY, opens the box and appends the event. Use a new writer for each attempt.
  */
 final class ElectorateWriter implements ElectorateSink {
     private final Lease lease;
@@ -65,7 +65,7 @@ final class ElectorateWriter implements ElectorateSink {
                         context.clock());
     }
 
-    /** Opens the vote, or returns why it can never open. */
+    /** Writes the electorate and opens the vote, or returns why it can never open. */
     Optional<Failure> freeze(WeightSource weights) {
         ElectorateSource source = weights.open(lease, box, context.config().pageSize());
         if (lease.attempts() > 1) {
@@ -127,8 +127,8 @@ final class ElectorateWriter implements ElectorateSink {
     }
 
     /**
-     * The voters of a larger electorate are listed after it has opened. A row does no harm without
-     * an entry.
+     * Adds the voters of a small electorate to voter_space; returns whether it did. Large ones are
+     * added after the vote opens. A row without an electorate entry is harmless.
      */
     private boolean listVotersIfFew() {
         int most = Math.min(context.config().chunkSize(), SecretLimits.VOTERS);
@@ -154,7 +154,7 @@ final class ElectorateWriter implements ElectorateSink {
     private SqlFunction<Connection, ?> election() {
         SecretVoteSetup.PendingElection election = context.elections().prepare(box);
         writes.inChunks(totals.sortedIds(), election::addCredentials);
-        // The election has the hash of the credentials, so all of them must be made first.
+        // Flush the buffered credentials first, because the election contains their hash.
         writes.transact(_ -> 0);
         return election.complete(HexFormat.of().formatHex(totals.merkleRoot()));
     }

@@ -61,9 +61,8 @@ final class FrozenEntryRows {
     }
 
     /**
-     * Ends the lease.
-     *
-     * @throws LeaseLostException if it is lost
+     * Marks the electorate as READY and releases the lease.
+     * @throws LeaseLostException if the lease is lost
      */
     static int markReady(
             Connection connection,

@@ -7,10 +7,7 @@ import java.sql.SQLException;
 import java.util.List;
 import java.util.UUID;
 
-/**
- * The extra steps of freezing the electorate of a secret vote. The subject {@code secret}
- * implements them.
- */
+/** The extra steps of freezing a secret vote's electorate; implemented in {@code secret}. */
 public interface SecretVoteSetup {
     /** Whether enough of the space's trustees are still members, if it has any. */
     boolean canBeOpened(Box box);
@@ -23,12 +20,12 @@ public interface SecretVoteSetup {
 
     /** An election that is not stored yet. */
     interface PendingElection {
-        /** Stores the credentials of the next voters. Each voter must come once, sorted by id. */
+        /** Stores credentials for a chunk of voters. Pass each voter once, sorted by id. */
         void addCredentials(Connection connection, List<UUID> voterIds) throws SQLException;
 
         /**
-         * Takes the space's present trustees, and returns the write that stores the election. Run
-         * it in the transaction that opens the box.
+         * Reads the space's current trustees, and returns the write that stores the election. Run
+         * that write in the transaction that opens the box.
          */
         SqlFunction<Connection, ?> complete(String electorateRoot);
     }

@@ -41,7 +41,7 @@ public final class InviteeRows {
                 AND invitee.voter_id IS NULL AND invitee.invitee_id > ?
             GROUP BY invitee.invitee_id ORDER BY invitee.invitee_id LIMIT ?\
             """;
-    // An admission after the close would contradict the logged attendance.
+    // Locks the box: an admission after the close would contradict the logged attendance.
     private static final String HOLD_BOX =
             "SELECT proposal_id FROM box FORCE INDEX (PRIMARY) WHERE proposal_id = ? AND state IN ('OPEN', 'AWAITING_PAPER') LOCK IN SHARE MODE";
     private static final String LOCK =
@@ -49,7 +49,7 @@ public final class InviteeRows {
             SELECT weight, voter_id FROM electorate_invitee FORCE INDEX (ix_electorate_invitee_proposal_invitee)
             WHERE proposal_id = ? AND invitee_id = ? FOR UPDATE\
             """;
-    // The key of the entries refuses an account that has a vote already.
+    // The primary key rejects an account that is already in the electorate.
     private static final String ENTER =
             "INSERT IGNORE INTO electorate_entry (proposal_id, voter_id, own_weight, leaf_hash) VALUES (?, ?, ?, ?)";
     private static final String CLAIM =
@@ -61,16 +61,15 @@ public final class InviteeRows {
 
     /**
      * An invitee of an open vote.
-     *
-     * @param isReaddressed whether the address of the frozen invitation was corrected. That ends an
-     *     invitation, so it has happened after the start
+     * @param isReaddressed whether the invitation's mail address was corrected. A correction ends
+     * an invitation, so it must have happened after the vote started
      */
     record Invitee(
             UUID proposalId, UUID spaceId, UUID id, boolean isClaimed, boolean isReaddressed) {}
 
     private record Locked(BigInteger weight, boolean isClaimed) {}
 
-    /** The invitees of open votes that stand for these accepted invitations. */
+    /** The invitees of open votes that match these accepted invitations. */
     static List<Invitee> byInvitations(
             Connection connection, List<PeopleApi.JoinedSpace> accepted, Instant now)
             throws SQLException {
@@ -124,8 +123,8 @@ public final class InviteeRows {
     }
 
     /**
-     * Gives an account the vote of an invitee. Returns false if the invitee has an account, the
-     * account has a vote, or the ballots are final. Needs a transaction.
+     * Assigns an invitee's vote to an account. Returns false if the invitee is already claimed, the
+     * account is already a voter, or the ballots are final. Needs a transaction.
      */
     static boolean claim(Connection connection, Invitee invitee, UUID voterId) throws SQLException {
         UUID proposalId = invitee.proposalId();

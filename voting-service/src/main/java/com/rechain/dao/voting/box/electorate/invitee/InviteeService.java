@@ -22,9 +22,9 @@ import org.eclipse.microprofile.rest.client.inject.RestClient;
 import org.jboss.logging.Logger;
 
 /**
- * Admits people who have accepted an invitation to the open votes that count them. It asks
- * user-service when the answer is needed, so a person can vote with the next request after
- * accepting. All methods block, and can be repeated.
+ * Admits people who have accepted an invitation to the open votes that include invitees. It calls
+ * user-service on demand, so a person can vote immediately after accepting. All methods block and
+ * are idempotent.
  */
 @ApplicationScoped
 public class InviteeService {
@@ -52,12 +52,12 @@ public class InviteeService {
         this.clock = clock;
     }
 
-    /** Admits a person who was not found in the electorate of {@code box} to all votes. */
+    /** Admits a person who is missing from this box's electorate, to all votes that count them. */
     public InviteeOutcome admit(UUID userId, Box box) {
         return box.rules().inviteesEligible() ? askAndAdmit(userId) : InviteeOutcome.NOT_INVITED;
     }
 
-    /** Admits a person whose spaces are known. */
+    /** Admits a person whose memberships the caller has already fetched. */
     public InviteeOutcome admit(UUID userId, List<JoinedSpace> memberships) {
         List<JoinedSpace> accepted =
                 memberships.stream().filter(space -> space.invitationId() != null).toList();
@@ -74,8 +74,7 @@ public class InviteeService {
     }
 
     /**
-     * Admits all invitees who have accepted to one vote, so that a list of its voters is complete.
-     *
+     * Admits every invitee who has accepted into this vote, so that its voter list is complete.
      * @throws RuntimeException if user-service does not answer
      */
     public void admitAll(Box box) {
@@ -84,14 +83,14 @@ public class InviteeService {
         }
     }
 
-    /** Like {@link #admitAll(Box)}, for work that goes on without user-service. */
+    /** Like {@link #admitAll(Box)}, but logs a failure instead of throwing. */
     public void tryToAdmitAll(Box box) {
         tryTo(box, () -> admitAll(box));
     }
 
     /**
-     * Admits those who have accepted before the end of a vote that is about to be closed. They
-     * could have voted, and later no one can be admitted.
+     * Admits invitees who accepted before the vote ended. Call it just before closing: they were
+     * eligible, and cannot be admitted afterwards.
      */
     public void admitBeforeClose(Box box) {
         tryTo(
@@ -151,14 +150,13 @@ public class InviteeService {
     }
 
     private void claim(Invitee invitee, UUID userId) {
-        // An excluded member has no entry whose key would refuse the claim.
+        // An excluded member has no entry, so the primary key would not reject the claim.
         if (boxes.find(invitee.proposalId())
                 .filter(box -> box.kind().excludedMembers().contains(userId))
                 .isPresent()) {
             return;
         }
-        // This row is written first and by itself: it is in another shard, and does no harm without
-        // an entry.
+        // Write this row first and separately: it is in another shard, and is harmless alone.
         primary.call(
                 connection -> VoterSpaceRows.add(connection, invitee.spaceId(), List.of(userId)));
         primary.transact(connection -> InviteeRows.claim(connection, invitee, userId));

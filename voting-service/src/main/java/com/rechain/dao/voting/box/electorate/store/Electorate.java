@@ -46,7 +46,7 @@ public record Electorate(
         return state.equals("READY");
     }
 
-    /** The total weight, and the number of those who own it; zero until it is READY. */
+    /** The total weight and the number of voters with own weight; zero until READY. */
     public Eligible eligible() {
         return totalWeight == null || voters == null
                 ? new Eligible(BigInteger.ZERO, 0)

@@ -43,11 +43,12 @@ public final class ElectorateRows {
     private ElectorateRows() {}
 
     /**
-     * @param delegated whether anybody in the electorate has delegated weight
+     * A voter's entry.
+     * @param delegated whether any voter in the electorate has delegated weight
      */
     public record Entry(Voter voter, boolean delegated, boolean hasBallot) {}
 
-    /** How the weights of a vote are read. It is final once the electorate is READY. */
+    /** The decimals and unit of a vote's weights; final once the electorate is READY. */
     public static WeightScale scale(Connection connection, UUID proposalId) throws SQLException {
         return Sql.of(SCALE)
                 .with(proposalId)

@@ -33,7 +33,7 @@ public sealed interface BallotDecision {
         }
     }
 
-    /** A signed ballot names another revision than the next. */
+    /** A signed ballot has the wrong revision; {@code expected} is the right one. */
     record WrongRevision(int expected) implements Refusal {}
 
     /** A proxy holder's ballot never replaces the giver's own. */

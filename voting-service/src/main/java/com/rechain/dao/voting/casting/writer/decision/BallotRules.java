@@ -21,8 +21,9 @@ public final class BallotRules {
     private BallotRules() {}
 
     /**
-     * @param weight the weight of the voter's electorate entry now, null if there is no entry
-     * @param current the voter's current ballot, null if there is none
+     * Decides whether a ballot is stored, repeats the current one, or is refused.
+     * @param weight the current weight of the voter's electorate entry; null if there is none
+     * @param current the voter's current ballot; null if there is none
      */
     public static BallotDecision decide(
             SubmittedBallot cast,
@@ -35,8 +36,8 @@ public final class BallotRules {
             return decision;
         }
         int stored = current == null ? 0 : current.revision();
-        // The revision is a signed ballot's idempotency key: a retry gets its receipt after the
-        // close too.
+        // The revision acts as the idempotency key, so a retry gets its receipt even after the
+        // close.
         if (current != null && signature.revision() == stored && current.says(cast)) {
             return new Repeat(current);
         }
@@ -61,7 +62,8 @@ public final class BallotRules {
             return weight.signum() == 0 ? new NoWeightLeft() : new First(weight);
         }
         if ((current.holderId() == null) != (cast.holderId() == null)) {
-            // A giver's first own ballot is no change of vote.
+            // A giver's first own ballot replaces the proxy's; it does not count as a change of
+            // vote.
             return cast.holderId() == null
                     ? new Replace(current, weight)
                     : new BallotDecision.GiverVoted();
@@ -76,8 +78,8 @@ public final class BallotRules {
     }
 
     /**
-     * Adjusts the decision on a holder's ballot for a giver. If the holder's own ballot has cast
-     * that weight already, even the first one is a change of vote.
+     * Adjusts the decision on a proxy holder's ballot for a giver. If the holder's own ballot
+     * already carries that weight, even the first separate ballot counts as a change of vote.
      */
     static BallotDecision afterHoldersOwn(
             BallotDecision decision,
@@ -98,14 +100,15 @@ public final class BallotRules {
     }
 
     /**
-     * Signing the same choice again voids any other ballot that the holder has signed for that
-     * revision. A secret choice must be encrypted anew for that.
+     * Whether the same choice, signed again, is stored as a new revision. That voids any other
+     * ballot that the wallet signed for this revision. A secret choice must be encrypted again
+     * instead.
      */
     private static boolean usesUpItsRevision(SubmittedBallot cast) {
         return cast.signature() != null && cast.encrypted() == null;
     }
 
-    /** The last minutes begin at an exact instant; from that instant on, nothing can be changed. */
+    /** Whether the ballot arrived strictly before the final minutes, which allow no changes. */
     private static boolean mayStillChange(SubmittedBallot cast, BoxStatus box) {
         Duration last = Duration.ofMinutes(cast.box().rules().provisions().finalMinutes());
         return cast.receivedAt().isBefore(box.endsAt().minus(last));

@@ -12,11 +12,10 @@ import java.util.Map;
 import java.util.UUID;
 
 /**
- * The facts that a transaction has read and locked before it decides a batch.
- *
- * @param weights the weight that each locked entry gives now: the entries of the voters, and of the
- *     delegates who may lose weight to them
- * @param current the current ballots of all of them
+ * The data that a transaction has read and locked before it decides a batch.
+ * @param weights the current weight of each locked entry: the voters, and the delegates who may
+ * lose weight to them
+ * @param current the current ballots of these voters and delegates
  * @param keys the idempotency keys that were used before
  * @param liveFlows by voter, the flows that end when this voter casts a first ballot
  */

@@ -133,10 +133,7 @@ public final class BatchPlan {
         return current.receipt();
     }
 
-    /**
-     * A voter who votes in person takes back the delegated weight, whether or not the delegate has
-     * voted.
-     */
+    /** Takes a voter's weight back from their delegates, whether or not those have voted. */
     private void override(SubmittedBallot cast) {
         overrides
                 .take(cast.key())
@@ -173,10 +170,7 @@ public final class BatchPlan {
         }
     }
 
-    /**
-     * One outcome per ballot, in the order of the ballots. They are true once the transaction has
-     * committed.
-     */
+    /** One outcome per ballot, in the same order. Valid only after the transaction commits. */
     public List<CastOutcome> outcomes() {
         return outcomes;
     }
@@ -189,9 +183,7 @@ public final class BatchPlan {
         return List.copyOf(currents.values());
     }
 
-    /**
-     * The new current ballots that a proxy holder has cast first, or that replace such a ballot.
-     */
+    /** The new current ballots whose proxy holder (or lack of one) differs from the stored one. */
     public List<Receipt> changesOfSender() {
         List<Receipt> changed = new ArrayList<>();
         currents.forEach((key, current) -> {

@@ -7,9 +7,9 @@ import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Sends the response to each ballot whose deadline has passed, even if it is being written. All
- * ballots have the same time limit, so the oldest is the first to be late. One thread sleeps until
- * then, and a ballot with a response in time needs no timer.
+ * Responds to each ballot whose deadline has passed, even if it is being written. All ballots have
+ * the same timeout, so the oldest expires first. One thread sleeps until then, which avoids a timer
+ * per ballot.
  */
 final class BallotDeadlines {
     private final Queue<QueuedBallot> waiting = new ConcurrentLinkedQueue<>();
@@ -46,14 +46,13 @@ final class BallotDeadlines {
             if (oldest != null && oldest.isLate()) {
                 oldest.expire();
             } else {
-                // A ballot that comes in while this thread sleeps is late after the wake-up at the
-                // earliest.
+                // A ballot that arrives during this sleep cannot expire before the wake-up.
                 LockSupport.parkNanos(this, oldest == null ? limit.toNanos() : oldest.nanosLeft());
             }
         }
     }
 
-    /** Also removes the ballots before it, which have their responses, to free their memory. */
+    /** Drops answered ballots from the head of the queue, and returns the new head. */
     private @Nullable QueuedBallot oldestUnanswered() {
         QueuedBallot oldest = waiting.peek();
         while (oldest != null && oldest.isAnswered()) {

@@ -121,8 +121,7 @@ final class BallotQueue {
     }
 
     /**
-     * If the primary is not available, all queued ballots get their response now instead of at
-     * their deadlines.
+     * Fails all queued ballots at once when the primary is down, rather than at their deadlines.
      */
     private void giveUpQueued() {
         List<QueuedBallot> queued = new ArrayList<>();

@@ -21,10 +21,9 @@ import java.util.concurrent.ThreadLocalRandom;
 import java.util.stream.IntStream;
 
 /**
- * Takes ballots and completes each response after its batch has committed. Each instance has a few
- * queues, and all ballots of a proposal go through the same one, so they keep their order. If the
- * number of queues is the number of database shards or a multiple of it, each queue writes to one
- * shard only.
+ * Queues ballots and completes each response after its batch has committed. Each instance has a few
+ * queues, and all ballots of a proposal use the same one, so they keep their order. If the number
+ * of queues is a multiple of the number of database shards, each queue writes to one shard.
  */
 @ApplicationScoped
 public class BallotWriter {

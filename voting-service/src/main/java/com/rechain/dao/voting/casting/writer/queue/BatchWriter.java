@@ -12,9 +12,9 @@ import java.util.Optional;
 import org.jboss.logging.Logger;
 
 /**
- * Writes batches and completes the response to each ballot. A batch that fails is tried again, and
- * then split in halves until the ballot that cannot be written is alone. If the outcome of a commit
- * is unknown, it is looked up.
+ * Writes batches and completes the response to each ballot. A failed batch is retried, then split
+ * in halves until the failing ballot is isolated. If the outcome of a commit is unknown, it is
+ * looked up.
  */
 final class BatchWriter {
     private static final Logger LOG = Logger.getLogger(BatchWriter.class);
@@ -86,7 +86,7 @@ final class BatchWriter {
         return writePart(batch.subList(middle, batch.size())) && first;
     }
 
-    /** Only a single ballot is tried again: the other ballots of the batch are waiting. */
+    /** Retries only single ballots; a larger part is split at once, because others are waiting. */
     private boolean writePart(List<QueuedBallot> part) {
         return write(part, part.size() == 1 ? 1 : TRIES);
     }

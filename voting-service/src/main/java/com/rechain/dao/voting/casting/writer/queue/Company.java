@@ -3,18 +3,18 @@ package com.rechain.dao.voting.casting.writer.queue;
 import java.time.Duration;
 
 /**
- * Decides whether a ballot waits for others to share its transaction. It does so only while ballots
- * come often, and while waiting has brought company: a program that sends one ballot after the
- * other would wait in vain. Used by one thread.
+ * Decides whether a ballot waits for others ("company") to share its transaction. It waits only
+ * while ballots arrive often, and backs off if waiting has not produced larger batches, as with a
+ * client that sends ballots one by one. Not thread-safe.
  */
 final class Company {
-    /** A batch of this size waits only while more ballots keep coming. */
+    /** A batch of this size waits only while more ballots keep arriving. */
     static final int ENOUGH = 4;
 
-    /** Ballots come often if {@link #ENOUGH} of them were taken within this time. */
+    /** Ballots count as frequent if {@link #ENOUGH} of them were taken within this time. */
     private static final long OFTEN = Duration.ofMillis(500).toNanos();
 
-    /** After a pause of this length, ballots no longer keep coming. */
+    /** A batch with enough ballots stops waiting after a gap of this length. */
     private static final long GAP = Duration.ofMillis(5).toNanos();
 
     private static final long LONGEST_RUSH = Duration.ofMillis(30).toNanos();
@@ -35,8 +35,7 @@ final class Company {
     }
 
     /**
-     * How long a batch waits for its next ballot.
-     *
+     * The nanoseconds that a batch waits for its next ballot.
      * @param age the nanoseconds since the batch began
      * @param patience the age up to which it may wait
      */
@@ -47,9 +46,8 @@ final class Company {
     }
 
     /**
-     * Notes a batch.
-     *
-     * @param hasWaited what {@link #isExpected} said for it
+     * Records a batch, and updates the backoff.
+     * @param hasWaited the result of {@link #isExpected} for this batch
      */
     void took(int ballots, boolean hasWaited, long now) {
         for (int i = 0; i < Math.min(ballots, ENOUGH); i++) {

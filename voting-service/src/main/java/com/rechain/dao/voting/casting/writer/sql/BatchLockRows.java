@@ -29,16 +29,15 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads and locks the facts that a batch is decided by, always in the same order: first the boxes,
- * then the electorate entries, then what these locks protect. Entries are locked in key order, so
+ * Locks and reads the data needed to decide a batch, always in the same order: the boxes, the
+ * electorate entries, then the rows that these locks protect. Entries are locked in key order, so
  * that two writers with the same voters wait for each other instead of deadlocking. If an
  * electorate has delegated weight, its flows are read first, and the entries of the delegates who
  * may lose weight are locked in the same order.
  */
 final class BatchLockRows {
-    // The lock on the electorate entry also keeps ballots of one voter in sequence over all
-    // instances.
-    // A locking read sees the latest rows, also after it has waited for an entry.
+    // The lock on the electorate entry also serializes one voter's ballots across instances. A
+    // locking read sees the latest rows, even after waiting for a lock.
     private static final String ENTRIES =
             """
             SELECT entry.proposal_id, entry.voter_id, entry.own_weight + entry.received_weight - entry.overridden_weight,
@@ -62,7 +61,7 @@ final class BatchLockRows {
 
     private BatchLockRows() {}
 
-    /** Begins the transaction. */
+    /** Begins the transaction, takes the locks and reads the facts. */
     static BatchFacts read(Connection connection, List<SubmittedBallot> casts) throws SQLException {
         SortedSet<BallotKey> keys = new TreeSet<>();
         SortedSet<UUID> proposals = new TreeSet<>();

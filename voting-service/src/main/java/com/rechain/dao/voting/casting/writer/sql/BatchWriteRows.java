@@ -36,19 +36,19 @@ final class BatchWriteRows {
     private static final String BALLOT =
             "INSERT INTO ballot (proposal_id, voter_id, revision, choice, weight, reason_hash, ballot_hash, cast_at) VALUES ";
 
-    // cast_at does not change: lists are sorted by it, and a ballot must not move while clients
-    // read page after page. The time of the current revision is in ballot_revision.
-    // An upsert, because one statement can then replace many ballots. The lock on the voter's
-    // entry keeps others from replacing the same ballot; the key of ballot_revision would refuse it
-    // too.
+    // Replaces ballots with an upsert, so that one statement handles many. cast_at is kept: lists
+    // are sorted by it, and a ballot must not move while clients page through them. The current
+    // revision's time is in ballot_revision. The lock on the voter's entry prevents concurrent
+    // replacements; the key of ballot_revision would reject them too.
     private static final String REPLACING =
             """
              ON DUPLICATE KEY UPDATE revision = VALUES(revision), choice = VALUES(choice), weight = VALUES(weight),
                 reason_hash = VALUES(reason_hash), ballot_hash = VALUES(ballot_hash)\
             """;
 
-    // A statement of its own, so that other ballots pay nothing for it. The time moves too: the
-    // count finds paper ballots by it, and a meeting's ballots are not listed before its result.
+    // A separate statement, so that ballots without a proxy do not pay for it. It also updates
+    // cast_at, by which the count finds paper ballots. That disturbs no paging, because a meeting's
+    // ballots are not listed before its result.
     private static final String SENDER =
             "UPDATE ballot SET cast_by = ?, cast_at = ? WHERE proposal_id = ? AND voter_id = ?";
 
@@ -80,8 +80,8 @@ final class BatchWriteRows {
         plan.recorded().forEach(ballot -> encrypted(ballot).ifPresent(statements::add));
         plan.changesOfSender().forEach(receipt -> statements.add(sender(receipt)));
         List<Sql> last = consequences(plan, shard, now);
-        // Overrides change ballots of this batch too. Counters come late, because all writers wait
-        // for them.
+        // Overrides must follow the ballots that they change. Counters go last, because all writers
+        // contend for their locks.
         boolean isSplit = !plan.overrides().flows().isEmpty();
         int[] affected =
                 send(
@@ -98,7 +98,7 @@ final class BatchWriteRows {
         }
     }
 
-    /** Counters, events, entries of the log, and answers. */
+    /** The statements for counters, outbox events, log entries and idempotency keys. */
     private static List<Sql> consequences(BatchPlan plan, int shard, Instant now) {
         List<Sql> statements = new ArrayList<>();
         if (!plan.recorded().isEmpty()) {

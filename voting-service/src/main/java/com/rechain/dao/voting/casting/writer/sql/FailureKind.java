@@ -25,7 +25,7 @@ public enum FailureKind {
     private static final int RECORD_CHANGED = 1020;
 
     public static FailureKind of(Exception failure) {
-        // Codes first: Unavailability also takes a deadlock for a database that is not available.
+        // Check the codes first: Unavailability would classify a deadlock as an outage.
         return switch (failure instanceof SQLException sql ? sql.getErrorCode() : 0) {
             case LOCK_WAIT_TIMEOUT, DEADLOCK, RECORD_CHANGED -> CONFLICT;
             case DUPLICATE_KEY -> DUPLICATE;

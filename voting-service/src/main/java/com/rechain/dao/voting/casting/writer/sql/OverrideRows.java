@@ -82,7 +82,7 @@ final class OverrideRows {
             throws SQLException {
         try (PreparedStatement update = connection.prepareStatement(ENTRY)) {
             for (Map.Entry<BallotKey, BigInteger> entry : entries.entrySet()) {
-                // The database would add a text as a DOUBLE, and round it.
+                // Bind a decimal: the database would convert a string to DOUBLE and round it.
                 update.setBigDecimal(1, new BigDecimal(entry.getValue()));
                 Columns.set(update, 2, entry.getKey().proposalId());
                 Columns.set(update, 3, entry.getKey().voterId());
@@ -132,8 +132,7 @@ final class OverrideRows {
     }
 
     /**
-     * All these rows exist and are locked. Another number is a bug, and the transaction is rolled
-     * back.
+     * All these rows exist and are locked, so any other count is a bug and aborts the transaction.
      */
     private static void requireEach(int matched, int expected) throws SQLException {
         if (matched != expected) {

@@ -20,8 +20,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Gatherers;
 
 /**
- * Stores the ballots of a sheet by the plan and the SQL of all ballots, so that they take delegated
- * weight back in the same way.
+ * Stores the ballots of a paper sheet with the same plan and SQL as online ballots, so that they
+ * take back delegated weight in the same way.
  */
 public final class PaperBallotRows {
 
@@ -36,7 +36,7 @@ public final class PaperBallotRows {
      */
     public static void write(Connection connection, Box box, Map<UUID, String> choices, Instant at)
             throws SQLException {
-        // Paper is later than the end, so it is decided as if the box were open at that instant.
+        // Paper ballots are entered after the end, so decide them as if the box were still open.
         BoxStatus open = new BoxStatus(box.proposalId(), BoxState.OPEN, null, at, Instant.MAX);
         for (List<SubmittedBallot> batch :
                 choices.entrySet().stream()

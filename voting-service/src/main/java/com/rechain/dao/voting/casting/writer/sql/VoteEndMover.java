@@ -54,8 +54,7 @@ final class VoteEndMover {
     }
 
     /**
-     * Moves the ends that {@code plan} causes to move, and puts the events in the outbox.
-     *
+     * Moves the end of each vote where {@code plan} requires it, and writes the events.
      * @return the new ends; the batch must be planned again with them
      */
     Map<UUID, Instant> moveEnds(BatchPlan plan, Instant now) throws SQLException {
@@ -113,10 +112,9 @@ final class VoteEndMover {
     private record Cause(Instant castAt, WindowMoved.Reason reason) {}
 
     /**
-     * Finds the shortest part of the batch that moves the end; the whole batch is known to do so.
-     * Ballots are in the order in which they were queued, which may differ from the order in which
-     * they were received. So the end is set after the ballot that was received last, not after the
-     * one that was queued last: otherwise ballots that count would be too late.
+     * Finds the shortest prefix of the batch that moves the end; the whole batch is known to do so.
+     * The queue order may differ from the order of receipt, so the end is set after the ballot that
+     * was received last. Otherwise ballots that count would be too late.
      */
     private Cause cause(Box box, VoteEndRules rules, Electorate frozen) throws SQLException {
         for (int i = 0; i < batch.size(); i++) {

@@ -24,8 +24,8 @@ import org.jboss.logging.Logger;
 
 /**
  * Writes each batch in one transaction on the primary, at READ COMMITTED. It takes four round
- * trips: begin and lock the boxes, lock the entries, write, commit. The transaction begins with the
- * first lock, so it is ended by statements too, not by JDBC.
+ * trips: begin and lock the boxes, lock the entries, write, commit. The transaction is begun with
+ * SQL, so it must be ended with SQL too, not through JDBC.
  */
 public final class VoteTransaction implements BatchStore {
     private static final Logger LOG = Logger.getLogger(VoteTransaction.class);
@@ -87,9 +87,7 @@ public final class VoteTransaction implements BatchStore {
         }
     }
 
-    /**
-     * Returns whether the connection still works. If it is lost, the server rolls back by itself.
-     */
+    /** Rolls back; returns false if the connection is lost, in which case the server does it. */
     private static boolean rollBack(Connection connection) {
         try {
             Sql.of("ROLLBACK").update(connection);
@@ -103,8 +101,8 @@ public final class VoteTransaction implements BatchStore {
     }
 
     /**
-     * The lost transaction locks its voters' entries until it ends. Once this transaction gets the
-     * locks, the lost one has ended.
+     * The lost transaction locks its voters' entries until it ends. Taking the same locks waits for
+     * that, so the answer is final.
      */
     @Override
     public Optional<Written> written(BatchPlan plan) throws SQLException {

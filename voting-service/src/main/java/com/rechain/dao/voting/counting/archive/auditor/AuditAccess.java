@@ -18,8 +18,8 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Checks what the secret of an auditor's link may read. A wrong secret, a link that has ended and a
- * vote outside the scope all get the same refusal.
+ * Checks what an auditor's link may read. A wrong secret, an expired link and a vote outside the
+ * scope all get the same error.
  */
 @ApplicationScoped
 public class AuditAccess {
@@ -45,7 +45,7 @@ public class AuditAccess {
         return links.withSecret(secret).flatMap(link -> voteIn(link.scope(), proposalId));
     }
 
-    /** The finished meeting that the link covers, or throws the refusal. */
+    /** The finished meeting; throws {@code not-found} unless the link covers it. */
     public FloorState meeting(@Nullable String secret, UUID meetingId) {
         return meetingIn(link(secret).scope(), meetingId).orElseThrow(AuditAccess::notFound);
     }
@@ -56,7 +56,7 @@ public class AuditAccess {
                 .orElseThrow(AuditAccess::notFound);
     }
 
-    /** The scope of a link that may read names, or throws the refusal. */
+    /** The link's scope; throws unless the link may read names. */
     AuditScope withNames(@Nullable String secret) {
         AuditScope scope = link(secret).scope();
         if (!scope.showsNames()) {
@@ -67,7 +67,7 @@ public class AuditAccess {
         return scope;
     }
 
-    /** A vote with a result whose people the link may name, or throws the refusal. */
+    /** A closed vote; throws unless the link covers it and may read names. */
     Box decidedVote(@Nullable String secret, UUID proposalId) {
         return voteIn(withNames(secret), proposalId)
                 .filter(_ ->
@@ -77,7 +77,7 @@ public class AuditAccess {
                 .orElseThrow(AuditAccess::notFound);
     }
 
-    /** A period covers a finished meeting as a whole if it covers one of its votes. */
+    /** The finished meeting, if the scope names it or its period covers one of the votes. */
     Optional<FloorState> meetingIn(AuditScope scope, UUID meetingId) {
         boolean isNamed = scope.kind() == AuditScope.Kind.MEETING && scope.id().equals(meetingId);
         if (!isNamed && scope.period() == null) {

@@ -29,12 +29,12 @@ import java.util.stream.Gatherers;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Lists the votes and meetings of a scope. */
+/** Lists the votes and meetings that an auditor's link covers. */
 @ApplicationScoped
 class AuditContents {
     static final int MAX_VOTES = 5_000;
 
-    /** Weights are frozen at the start of a vote, so the changes that matter are earlier. */
+    /** How far back weight changes are shown: only changes before a vote's start affect it. */
     private static final Duration CHANGES_BEFORE = Duration.ofDays(90);
 
     private static final int TITLES_PER_CALL = 100;
@@ -99,7 +99,7 @@ class AuditContents {
                 found.size() <= MAX_VOTES);
     }
 
-    /** The time whose changes of weights a link shows. */
+    /** The period for which a link shows changes of weights. */
     AuditScope.Period periodOfChanges(AuditScope scope) {
         return switch (scope.kind()) {
             case PERIOD -> Objects.requireNonNull(scope.period());

@@ -23,7 +23,7 @@ import java.util.stream.Stream;
 import org.eclipse.microprofile.rest.client.inject.RestClient;
 import org.jspecify.annotations.Nullable;
 
-/** Asks user-service for the names of a space and its people, and for what they have changed. */
+/** Fetches a space's name, its people's names and their weight changes from user-service. */
 @ApplicationScoped
 public class AuditPeople {
     private static final Pattern ID =
@@ -43,7 +43,7 @@ public class AuditPeople {
                 names(spaceId, Stream.of(documents).flatMap(AuditPeople::idsIn).toList()).values());
     }
 
-    /** How many codes of letters were printed and used. */
+    /** How many voting codes were printed on letters, and how many were used. */
     public ObjectNode letterCodes(Meeting meeting) {
         return ask(() -> users.letterCodes(meeting.spaceId(), meeting.id()));
     }
@@ -84,7 +84,9 @@ public class AuditPeople {
         return changes.map(one -> WeightChangeView.of(one, names));
     }
 
-    /** The status of another service must not become that of the auditor's request. */
+    /**
+     * Runs a remote call, and wraps its error so that its HTTP status is not passed to the auditor.
+     */
     static <T> T ask(Supplier<T> call) {
         try {
             return call.get();

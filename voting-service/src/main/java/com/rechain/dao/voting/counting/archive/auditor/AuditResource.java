@@ -117,7 +117,8 @@ public class AuditResource {
             @QueryParam("cursor") @Nullable String cursor) {
         AuditScope scope = access.withNames(secret);
         if (cursor != null) {
-            // A broken cursor is the caller's mistake, and no failure of user-service.
+            // Validate the cursor here, so that a bad one is not reported as a user-service
+            // failure.
             Cursor after = Cursor.decode(cursor, 2);
             after.instant(0);
             after.uuid(1);

@@ -8,10 +8,9 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The part of a space that an auditor's link covers.
- *
  * @param id the id of the vote or the meeting; a period has an id of its own
  * @param period null unless the kind is PERIOD
- * @param showsNames false for a link that was made when links showed only an archive
+ * @param showsNames false for a legacy link, which reads only the archive
  */
 record AuditScope(UUID id, UUID spaceId, Kind kind, @Nullable Period period, boolean showsNames) {
 
@@ -35,7 +34,7 @@ record AuditScope(UUID id, UUID spaceId, Kind kind, @Nullable Period period, boo
         return new AuditScope(box.proposalId(), box.spaceId(), Kind.VOTE, null, true);
     }
 
-    /** The address of the auditor's page, without the platform's and without the secret. */
+    /** The URL path of the auditor's page, without the secret. */
     String page() {
         return switch (kind) {
             case VOTE -> "/p/" + id + "/auditor";

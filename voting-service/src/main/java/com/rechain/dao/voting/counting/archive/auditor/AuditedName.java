@@ -2,5 +2,5 @@ package com.rechain.dao.voting.counting.archive.auditor;
 
 import java.util.UUID;
 
-/** The present name of a person. It is the platform's word: no name is in the public log. */
+/** A person's current name. It cannot be verified, because the public log has no names. */
 public record AuditedName(UUID id, String name) {}

@@ -27,7 +27,7 @@ import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.eclipse.microprofile.openapi.annotations.responses.APIResponse;
 import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 
-/** The HTTP routes by which admins make and end the auditor's link of a vote. */
+/** The HTTP routes by which admins create and revoke the auditor's link of a vote. */
 @Path("/api/v1/proposals/{id}/auditor-link")
 @Tag(name = "votes")
 @Authenticated

@@ -14,7 +14,7 @@ public record AuditorLinkView(
                         description =
                                 "The link without the platform's address; only in the answer that makes it")
                 @Nullable String path) {
-    /** Leaves the secret out, so that no log has it. */
+    /** Omits the path, so that its secret is never logged. */
     @Override
     public String toString() {
         return "AuditorLinkView[" + expiresAt + "]";

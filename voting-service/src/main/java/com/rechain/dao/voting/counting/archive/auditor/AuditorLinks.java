@@ -23,8 +23,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps the links for auditors. A vote or a meeting has one at a time. It asks the primary, so an
- * end holds at once.
+ * Stores auditors' links; a vote or meeting has at most one. Reads use the primary, so a revocation
+ * takes effect at once.
  */
 @ApplicationScoped
 class AuditorLinks {
@@ -53,9 +53,8 @@ class AuditorLinks {
     }
 
     /**
-     * A link that has not ended.
-     *
-     * @param title the title of its vote, if it has one and the box knows it
+     * A link that has not expired.
+     * @param title the title of its vote; null for other scopes, or if the box has no title
      */
     record Link(AuditScope scope, Instant expiresAt, @Nullable String title) {}
 
@@ -76,12 +75,12 @@ class AuditorLinks {
                 .toList();
     }
 
-    /** The end of a link that is made now. */
+    /** The expiry time of a link that is created now. */
     Instant nextExpiry() {
         return clock.instant().plus(LIFETIME).truncatedTo(ChronoUnit.SECONDS);
     }
 
-    /** Makes a link in place of the one that its vote or meeting had. */
+    /** Creates a link, replacing any earlier link of the same vote or meeting. */
     AuditorLinkView make(AuditScope scope) {
         byte[] random = new byte[24];
         RANDOM.nextBytes(random);

@@ -11,7 +11,7 @@ import java.util.UUID;
 import org.eclipse.microprofile.openapi.annotations.Operation;
 import org.jspecify.annotations.Nullable;
 
-/** Tells notification-service whether an auditor's link covers a meeting. */
+/** Lets notification-service check whether an auditor's link covers a meeting. */
 @Path("/internal/v1/meetings/{id}/auditor-link")
 @InternalOnly
 @RunOnVirtualThread
@@ -22,7 +22,7 @@ public class InternalAuditResource {
         this.access = access;
     }
 
-    /** Answers 204 if it does, and 404 otherwise. */
+    /** Returns 204 if the link covers the meeting, and 404 otherwise. */
     @GET
     @Operation(hidden = true)
     public Response covers(

@@ -18,9 +18,7 @@ import java.util.UUID;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The use cases of admins: seeing what a link would reveal, and making, listing and ending links.
- */
+/** Lets admins preview, create, list and revoke the auditors' links of a space. */
 @ApplicationScoped
 class SpaceAuditorLinks {
     private static final Duration LONGEST_PERIOD = Duration.ofDays(3_653);
@@ -40,7 +38,7 @@ class SpaceAuditorLinks {
         this.floors = floors;
     }
 
-    /** A link that works, without its secret. */
+    /** A valid link, without its secret. */
     @Schema(name = "ListedAuditorLink")
     @JsonInclude(JsonInclude.Include.ALWAYS)
     record Listed(
@@ -76,7 +74,7 @@ class SpaceAuditorLinks {
         return links.ofSpace(spaceId).stream().map(this::listed).toList();
     }
 
-    /** Does nothing if the space has no such link. */
+    /** Revokes a link. Does nothing if the space has no such link. */
     void end(UUID spaceId, UUID id) {
         if (links.withId(id).filter(link -> link.scope().spaceId().equals(spaceId)).isPresent()) {
             links.end(id);

@@ -23,10 +23,10 @@ import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.eclipse.microprofile.rest.client.inject.RestClient;
 import org.jspecify.annotations.Nullable;
 
-/** Collects the facts from which the web app words the minutes of a vote. */
+/** Collects the facts from which the web app writes the minutes of a vote. */
 @ApplicationScoped
 class VoteMinutes {
-    /** The fields that minutes state. The author and the actions are not among them. */
+    /** The proposal's fields that appear in minutes; the author and the actions do not. */
     private static final List<String> FIELDS =
             List.of(
                     "id",

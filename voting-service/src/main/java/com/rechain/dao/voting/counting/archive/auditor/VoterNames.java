@@ -14,18 +14,18 @@ import java.util.UUID;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Names the people in the archive of a vote, by the ids that they have there. */
+/** Looks up the names of the people in a vote's archive, by their ids in that archive. */
 @ApplicationScoped
 class VoterNames {
     private static final int PAGE = 2_000;
 
-    // A holder of tokens is known by the address in the archive.
+    // Skips token holders, whom the archive identifies by wallet address.
     private static final String MEMBERS =
             """
             SELECT voter_id, voter_id FROM electorate_entry
             WHERE proposal_id = ? AND voter_id > ? AND address IS NULL ORDER BY voter_id LIMIT ?\
             """;
-    // An invitee who was admitted is among the members.
+    // Skips admitted invitees, who are listed as members.
     private static final String INVITEES =
             """
             SELECT invitee_id, MAX(invitation_id) FROM electorate_invitee WHERE proposal_id = ? AND invitee_id > ?

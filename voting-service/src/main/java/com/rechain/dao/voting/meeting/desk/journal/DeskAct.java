@@ -33,7 +33,7 @@ public record DeskAct(List<JournalEntry> entries) {
         return entries.getFirst().memberId();
     }
 
-    /** The entry that was asked for. The others follow from it. */
+    /** The entry that was requested; the others are its side effects. */
     public JournalEntry main() {
         return entries.stream()
                 .filter(entry -> entry.isProxy() || entry.line().kind() == JournalLine.Kind.IN)
@@ -45,15 +45,15 @@ public record DeskAct(List<JournalEntry> entries) {
         return number != null && entries.stream().anyMatch(entry -> entry.number() == number);
     }
 
-    /** Whether the archive has none of its entries. */
+    /** Whether all its entries are pending, and so absent from the archive. */
     boolean isPending() {
         return entries.stream().allMatch(JournalEntry::isPending);
     }
 
     /**
-     * The only person who can undo it; null if any officer can. Officers do not take back a
-     * member's own word. The undo of a pending act is not in the archive, so another officer could
-     * bring back a withdrawn entry and confirm it without a trace.
+     * The only person who can undo this act; null if any officer can. Officers cannot undo what a
+     * member entered about themselves. Nor can they undo another officer's pending act: that is not
+     * archived, so they could restore a withdrawn entry and confirm it without a trace.
      */
     public @Nullable UUID onlyBy() {
         JournalLine line = entries.getFirst().line();

@@ -34,8 +34,9 @@ public final class JournalChange {
     private final JournalWindow window;
 
     /**
-     * @param heldAt when it happened, if it is entered afterwards
-     * @param ends of the votes that have ended; only read with {@code heldAt}, and for an undo
+     * Starts the change of one request.
+     * @param heldAt when it happened, if the entry is backdated
+     * @param ends the end of each ended vote; needed only with {@code heldAt} or for an undo
      */
     public JournalChange(
             FloorState floor,
@@ -62,8 +63,8 @@ public final class JournalChange {
     }
 
     /**
-     * Refuses a correction, for clients that do not know corrections and would assume that the line
-     * is in force.
+     * Throws if the request became a correction. For clients that do not support corrections and
+     * would assume that the line is in force.
      */
     public void requireNoCorrection() {
         if (draft.added().stream().anyMatch(JournalEntry::isCorrection)) {
@@ -85,7 +86,7 @@ public final class JournalChange {
     public void checkIn(UUID member) {
         window.requireLiveMeeting();
         JournalEntry waiting = desk.waiting().get(member);
-        // A proxy that is entered afterwards still counts until the arrival.
+        // Keep a backdated proxy: it still counts until the arrival.
         if (waiting != null
                 && waiting.line().heldAt() == null
                 && !waiting.line().at().isAfter(when())) {
@@ -115,14 +116,14 @@ public final class JournalChange {
             return;
         }
         JournalLine proxy = line(JournalLine.Kind.PROXY, member, holder);
-        // The desk learns of a conflict with a waiting proxy at once. That never blocks a member's
-        // own proxy, because one officer can enter it.
+        // Officers' entries are also checked against pending proxies, to show conflicts early. A
+        // member's own proxy is not, or a single officer could block it.
         checkProxyRules(proxy, waits ? desk.waiting().values() : List.of());
         if (!waits) {
             apply(proxy, null);
             return;
         }
-        // For an earlier time, the old proxy ends with the confirmation of the new one.
+        // A backdated proxy ends the old one only when it is confirmed.
         if (heldAt == null) {
             enter(JournalLine.Kind.PROXY_ENDED, member);
         }
@@ -176,7 +177,7 @@ public final class JournalChange {
             apply(confirmed, null);
         } else if (!apply(confirmed, number)
                 && draft.correctionsOf(entered.memberId()).getFirst().equals(entry)) {
-            // It changes nothing now, and no earlier correction waits on which it could build.
+            // Resolve it as a no-op: it changes nothing and depends on no earlier correction.
             draft.add(true, confirmed, number);
         }
     }
@@ -192,7 +193,7 @@ public final class JournalChange {
         }
     }
 
-    /** Takes back the act that has the entry with this number. */
+    /** Undoes the act that contains the entry with this number. */
     public void undo(int number) {
         window.requireNotOver();
         if (desk.isUndone(number)) {
@@ -230,7 +231,7 @@ public final class JournalChange {
         }
     }
 
-    /** Drops the proxy or correction with this number, if it waits. */
+    /** Discards the proxy or correction with this number, if it is pending. */
     public void discard(int number) {
         window.requireNotOver();
         draft.waiting(number)
@@ -250,8 +251,8 @@ public final class JournalChange {
     }
 
     /**
-     * A backdated line also waits behind the member's other corrections, because it may depend on
-     * them.
+     * Applies a line, or stores it as a correction. A backdated line also becomes a correction if
+     * the member has pending ones, because it may depend on them.
      */
     private void enter(JournalLine.Kind kind, UUID member) {
         JournalLine request = line(kind, member, null);
@@ -274,7 +275,7 @@ public final class JournalChange {
         }
     }
 
-    /** Returns whether the request has changed anything. */
+    /** Adds the lines that a request causes; returns false if there are none. */
     private boolean apply(JournalLine request, @Nullable Integer correction) {
         List<JournalLine> lines = draft.journalOf(request.memberId()).effectOf(request);
         lines.forEach(line -> draft.add(false, line, correction));

@@ -74,7 +74,7 @@ final class JournalDraft {
         return MemberJournal.of(member, linesInForce(added));
     }
 
-    /** The lines that are in force with some new entries. Cheaper than a new {@link DeskState}. */
+    /** The lines in force after adding {@code more}. Cheaper than a new {@link DeskState}. */
     Stream<JournalLine> linesInForce(List<JournalEntry> more) {
         Set<Integer> undone =
                 more.stream()
@@ -89,7 +89,7 @@ final class JournalDraft {
                 .map(JournalEntry::line);
     }
 
-    /** The member's corrections that still wait. */
+    /** The member's corrections that are still pending. */
     List<JournalEntry> correctionsOf(UUID member) {
         return desk.corrections().stream()
                 .filter(entry -> entry.line().memberId().equals(member))

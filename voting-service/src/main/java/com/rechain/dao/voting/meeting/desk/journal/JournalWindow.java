@@ -9,9 +9,8 @@ import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Checks that a meeting accepts journal entries for a time, and throws a problem if not.
- *
- * @param heldAt when it happened, if it is entered afterwards
+ * Checks that a meeting accepts journal entries at a given time, and throws a problem if not.
+ * @param heldAt when it happened, if the entry is backdated
  */
 record JournalWindow(FloorState floor, Instant now, @Nullable Instant heldAt) {
     void requireLiveMeeting() {

@@ -13,7 +13,7 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Gatherers;
 
-/** Finds the members whose weight came too late for a vote that has begun. */
+/** Finds the members who arrived or gave a proxy too late to count in a vote. */
 @ApplicationScoped
 public class Latecomers {
     private static final int IDS_AT_ONCE = 1_000;
@@ -27,8 +27,8 @@ public class Latecomers {
     }
 
     /**
-     * Those who have come since its opening and are not in its electorate, and those whose proxy is
-     * newer than it. It reads nothing unless someone has come.
+     * The members who arrived after the vote opened and are not in its electorate, and those who
+     * gave a proxy after it opened. Runs no query if there were no arrivals.
      */
     public List<UUID> of(DeskState desk, MeetingVote vote) {
         Set<UUID> late = new HashSet<>(desk.present());

@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.UUID;
 import java.util.stream.Stream;
 
-/** The lines about one member. Each change of their presence or proxy becomes a line of its own. */
+/** The journal lines about one member. Each change of presence or proxy is a separate line. */
 record MemberJournal(UUID memberId, Journal journal) {
 
     static MemberJournal of(UUID memberId, Stream<JournalLine> all) {
@@ -20,7 +20,7 @@ record MemberJournal(UUID memberId, Journal journal) {
     }
 
     /**
-     * The lines that carry out a request, with its times and officers. None if it is already so.
+     * The lines that carry out a request, with its times and officers; empty if it changes nothing.
      */
     List<JournalLine> effectOf(JournalLine request) {
         boolean isIn = journal.inAt(request.effectiveAt()).contains(memberId);
@@ -57,9 +57,9 @@ record MemberJournal(UUID memberId, Journal journal) {
     }
 
     /**
-     * A proxy checks its giver out. These lines do that where a later entry has left the member in.
-     *
-     * @param cause gives the lines their officers and their time of entry
+     * The check-outs to add wherever the member is still checked in when one of their proxies
+     * starts. Giving a proxy implies leaving, but a later entry can break that.
+     * @param cause the line from which the officers and the time of entry are copied
      */
     List<JournalLine> missingDepartures(JournalLine cause) {
         List<JournalLine> lines = new ArrayList<>();
@@ -90,7 +90,7 @@ record MemberJournal(UUID memberId, Journal journal) {
         return periods;
     }
 
-    /** Whether other lines give one of these votes another attendance or other proxies. */
+    /** Whether {@code other} would change the attendance or proxies of any of these votes. */
     boolean differsIn(List<VotePeriod> votes, MemberJournal other) {
         Journal next = other.journal;
         return votes.stream()
@@ -101,7 +101,7 @@ record MemberJournal(UUID memberId, Journal journal) {
                                         .equals(next.proxiesAt(vote.start())));
     }
 
-    /** A line for another time, by the officers of {@code cause}. */
+    /** A backdated line, with the officers and time of entry of {@code cause}. */
     JournalLine dated(JournalLine cause, Kind kind, Instant heldAt) {
         return new JournalLine(
                 kind, memberId, null, cause.at(), heldAt, cause.by(), cause.confirmedBy());

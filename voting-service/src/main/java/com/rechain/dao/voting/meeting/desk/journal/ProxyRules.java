@@ -13,11 +13,10 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Checks that at no instant a holder has too many proxies, or has given their own. It compares
- * periods, so the order of the entries does not matter.
- *
- * @param limit the most proxies of one holder; null for any number
- * @param lines those of all members
+ * Checks that a proxy holder never has too many proxies, and never gives a proxy while holding one.
+ * It compares periods, so the order of the entries does not matter.
+ * @param limit the maximum number of proxies per holder; null for no limit
+ * @param lines the journal lines of all members
  */
 record ProxyRules(@Nullable Integer limit, List<JournalLine> lines) {
 
@@ -28,7 +27,7 @@ record ProxyRules(@Nullable Integer limit, List<JournalLine> lines) {
                 });
     }
 
-    /** The reason why a member's lines must not change in this way. */
+    /** The error if this change of a member's lines breaks a rule; otherwise empty. */
     Optional<Problem> refusal(MemberJournal before, MemberJournal after) {
         List<ProxyPeriod> known = before.proxies();
         return after.proxies().stream()
@@ -65,7 +64,7 @@ record ProxyRules(@Nullable Integer limit, List<JournalLine> lines) {
         return Optional.empty();
     }
 
-    /** The periods at the same time of its holder, and of all who have named it or its giver. */
+    /** The overlapping proxies that its holder gave, or that its holder or giver may hold. */
     private List<ProxyPeriod> beside(ProxyPeriod proxy) {
         Set<UUID> givers =
                 Stream.concat(

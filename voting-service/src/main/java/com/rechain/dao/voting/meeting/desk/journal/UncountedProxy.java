@@ -18,7 +18,7 @@ public record UncountedProxy(
         @Schema(description = "The vote that began before the proxy, for GIVEN_DURING_VOTE")
                 @Nullable UUID proposalId) {
 
-    /** Only release 84c56053 let a holder give their own proxy. */
+    /** The possible reasons. HOLDER_GAVE_PROXY occurs only in journals from release 84c56053. */
     @Schema(name = "UncountedProxyCause")
     public enum Cause {
         UNCONFIRMED,

@@ -16,17 +16,15 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds the entries that take one act back, so that the member is as before it. A refusal is thrown
- * as a problem. Pure.
+ * Computes the entries that undo one act and restore the member's earlier state. A refusal is
+ * thrown as a problem. Pure.
  */
 final class Undo {
     private final DeskState desk;
     private final DeskAct act;
     private final List<DeskAct> later;
 
-    /**
-     * @param number that of any entry of the act, which is not undone
-     */
+    /** @param number the number of any entry of the act; the act must not be undone yet */
     Undo(DeskState desk, int number) {
         this.desk = desk;
         List<DeskAct> acts = DeskAct.allOf(desk);
@@ -91,8 +89,8 @@ final class Undo {
         for (JournalLine line : repairs(rules, without(undone), cause)) {
             added.add(new JournalEntry(desk.size() + added.size() + 1, false, line, null));
         }
-        // A proxy waits again only if nothing has overtaken it. A withdrawal could be undone in
-        // turn.
+        // Revive a pending proxy only if no later act supersedes it. Otherwise undo it too, rather
+        // than withdraw it: a withdrawal could itself be undone.
         if (later.stream()
                 .anyMatch(next -> !undone.contains(next.main()) || !next.main().isAttendance())) {
             for (JournalEntry proxy = revived(added); proxy != null; proxy = revived(added)) {
@@ -117,7 +115,7 @@ final class Undo {
                 null);
     }
 
-    /** Whether an act only ends a stay or a proxy that no longer exists. */
+    /** Whether an act only ends a check-in or proxy that the undo removes anyway. */
     private boolean endsNothing(DeskAct next, List<JournalEntry> undone) {
         JournalLine line = next.main().line();
         if (next.entries().size() > 1
@@ -132,8 +130,9 @@ final class Undo {
     }
 
     /**
-     * The proxy that the act had ended may no longer fit, because its holder has since taken or
-     * given another. It then stays ended, so that a wrong arrival can always be undone.
+     * The extra lines that keep the journal valid after the undo. A proxy that the act had ended
+     * stays ended if its holder has since taken or given another, so that a wrong arrival can
+     * always be undone.
      */
     private List<JournalLine> repairs(ProxyRules rules, MemberJournal after, JournalLine cause) {
         MemberJournal before = without(List.of());
@@ -147,7 +146,7 @@ final class Undo {
         return lines;
     }
 
-    /** The member's proxy that these entries make wait again. */
+    /** The member's proxy that these entries make pending again; null if there is none. */
     private @Nullable JournalEntry revived(List<JournalEntry> added) {
         JournalEntry waiting = desk.with(added).waiting().get(act.memberId());
         return Objects.equals(waiting, desk.waiting().get(act.memberId())) ? null : waiting;

@@ -12,14 +12,13 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.stream.Collectors;
 
-/** The time for which a vote takes its attendance from the journal. */
+/** The period during which the journal's attendance counts for a vote. */
 public record VotePeriod(Instant start, Instant end) {
 
     /**
-     * The votes that have begun, except for canceled ones. The journal of a postal meeting is
-     * closed before they begin.
-     *
-     * @param ends of the votes that are known to have ended; the others can still be extended
+     * The periods of all votes that have begun, except canceled ones. None for a postal meeting,
+     * whose journal closes before its votes begin.
+     * @param ends the end of each vote known to have ended; the others can still be extended
      */
     static List<VotePeriod> allOf(FloorState floor, Map<UUID, Instant> ends) {
         return floor.meeting().votes().stream()
@@ -31,7 +30,7 @@ public record VotePeriod(Instant start, Instant end) {
                 .toList();
     }
 
-    /** The vote of a live meeting that has been opened last, unless it has its outcome. */
+    /** The most recently opened vote of a live meeting, if it has no outcome yet. */
     public static Optional<MeetingVote> undecided(FloorState floor) {
         return floor.meeting().votes().reversed().stream()
                 .filter(vote -> !floor.isPostal() && vote.heldAt() == null)

@@ -8,8 +8,8 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /**
- * All open streams of this instance, in parts of about the same size. Heartbeats go to one part at
- * a time, so that thousands of streams do not get theirs in the same moment. Thread-safe.
+ * All open streams of this instance, in buckets of similar size. Heartbeats go to one bucket at a
+ * time, so that thousands are not sent at once. Thread-safe.
  */
 public final class OpenStreams {
     public static final int PARTS = 30;

@@ -50,8 +50,8 @@ public final class StreamSubscriber {
     }
 
     /**
-     * Sends the head of the response at once, with {@code first} if the client does not have it. No
-     * other method may be called before.
+     * Sends the response headers at once, with {@code first} unless the client has it. Call it
+     * before any other method.
      */
     public void begin(StreamEvent first) {
         offered = first.number();
@@ -86,7 +86,7 @@ public final class StreamSubscriber {
         });
     }
 
-    /** Ends the stream, and asks the client to come back after {@code pause}. */
+    /** Ends the stream, and asks the client to reconnect after {@code pause}. */
     public void end(Duration pause) {
         loop.execute(() -> end(Buffer.buffer("retry: " + pause.toMillis() + "\n\n")));
     }

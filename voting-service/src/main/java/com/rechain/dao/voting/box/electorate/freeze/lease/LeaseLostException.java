@@ -2,7 +2,7 @@ package com.rechain.dao.voting.box.electorate.freeze.lease;
 
 import java.util.UUID;
 
-/** The lease to freeze an electorate is lost, so the transaction at hand must be rolled back. */
+/** The lease to freeze an electorate is lost, so the current transaction must roll back. */
 public class LeaseLostException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 

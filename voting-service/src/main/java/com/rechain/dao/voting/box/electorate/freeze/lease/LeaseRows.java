@@ -11,7 +11,7 @@ import java.time.Instant;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** The SQL that takes, renews and gives back the lease of an electorate. */
+/** The SQL that takes, renews and releases the lease of an electorate. */
 public final class LeaseRows {
     private static final String FREE =
             "state = 'WAITING' AND next_attempt_at < ? AND (lease_until IS NULL OR lease_until < ?)";
@@ -40,8 +40,8 @@ public final class LeaseRows {
     private LeaseRows() {}
 
     /**
-     * The leases that could be taken of some electorates that are due, longest due first. Their
-     * instant is strictly past. Takes no locks, because they may be in several shards.
+     * Candidate leases for due electorates, most overdue first. The instant to freeze is strictly
+     * in the past. Takes no locks, because the rows may be in several shards.
      */
     public static List<Lease> due(Connection connection, FreezeLane lane, Instant now)
             throws SQLException {
@@ -59,7 +59,7 @@ public final class LeaseRows {
                                         Columns.integerOrNull(row, "weight_decimals")));
     }
 
-    /** Finds a row if {@link #due} would. */
+    /** A query that returns a row if {@link #due} would return a lease. */
     public static List<Sql> anyDue(FreezeLane lane, Instant now) {
         return List.of(Sql.of(ANY_DUE).with(now, now, lane == FreezeLane.HOLDERS));
     }

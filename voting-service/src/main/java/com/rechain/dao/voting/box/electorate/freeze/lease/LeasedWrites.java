@@ -10,8 +10,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Writes for the holder of a lease. Each transaction renews it, or fails if it is lost. Rows wait
- * for the next transaction until they fill a chunk, so a small electorate is frozen in one.
+ * Runs the writes of a lease holder. Each transaction renews the lease, or fails if it is lost.
+ * Rows are buffered until they fill a chunk, so a small electorate needs only one transaction.
  */
 public final class LeasedWrites {
     private final Lease lease;
@@ -52,14 +52,14 @@ public final class LeasedWrites {
         }
     }
 
-    /** Renews the lease if a fifth of it is used. */
+    /** Renews the lease if a fifth of its term has passed. */
     public void keepLease() {
         if (System.nanoTime() - renewedAt > term.toNanos() / 5) {
             transact(_ -> 0);
         }
     }
 
-    /** Runs {@code work} after the rows that wait, in one transaction. */
+    /** Writes the buffered rows and runs {@code work}, in one transaction. */
     public <T> T transact(SqlFunction<Connection, T> work) {
         renewedAt = System.nanoTime();
         return finish(

@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 public interface ElectorateSource {
     WeightScale scale();
 
-    /** Passes on all flows and voters, but not the invitees. */
+    /** Writes all flows and voters to the sink, but not the invitees. */
     void copyTo(ElectorateSink sink);
 
     /** Adds the facts of this source to the electorate's record for the public log. */

@@ -21,7 +21,7 @@ public final class FrozenFlows {
     static final FrozenFlows NONE = new FrozenFlows(List.of());
 
     private final List<Flow> all;
-    // The key is the text of the id: it sorts like the bytes, and so like the electorate.
+    // Keyed by the id as text, which sorts like its bytes and so like the electorate.
     private final NavigableMap<String, List<Flow>> byTarget = new TreeMap<>();
 
     /**
@@ -41,10 +41,8 @@ public final class FrozenFlows {
     }
 
     /**
-     * The entries for a page of own weights. Delegates without own weight are added where their ids
-     * belong.
-     *
-     * @param after the {@code after} with which the page was read
+     * The entries for a page of own weights, with delegates without own weight merged in by id.
+     * @param after the cursor with which the page was read
      */
     public List<Voter> voters(ElectoratePage page, @Nullable UUID after) {
         NavigableMap<String, Voter> voters = new TreeMap<>();

@@ -18,7 +18,7 @@ import java.util.UUID;
 public record FrozenInvitee(UUID id, BigInteger weight, List<UUID> invitationIds) {
     /** Gives each invitee an id. The result is sorted by these ids. */
     static List<FrozenInvitee> of(List<ElectorateApi.Invitee> invitees) {
-        // Ids grow with time. In the order of the invitations, they would tell whose address it is.
+        // Shuffle first: ids grow with time, so their order would reveal who each invitee is.
         List<ElectorateApi.Invitee> shuffled = new ArrayList<>(invitees);
         Collections.shuffle(shuffled, new SecureRandom());
         return shuffled.stream()

@@ -92,8 +92,8 @@ public final class MemberSource implements ElectorateSource {
         }
         Map<UUID, List<Delegation>> inForce = new HashMap<>();
         if (terms.takesStandingDelegations() && !Boolean.FALSE.equals(first.hasDelegations())) {
-            // A second round begins at once, so members cannot delegate for it. It uses the
-            // delegations for the first round, as they stand at its own start.
+            // A second round begins at once, so members cannot delegate for it. Use the first
+            // round's delegations, as they stand when the second round starts.
             Occasion vote = new Occasion(terms.firstRound().orElse(box.proposalId()), box.labels());
             inForce.putAll(vote.inForce(delegations(vote, keepLease)));
         }

@@ -13,10 +13,7 @@ import java.util.UUID;
 
 /** How a kind of vote adjusts an electorate of members. The defaults change nothing. */
 public interface MemberTerms {
-    /**
-     * The first round of a runoff or a repeated vote. It is asked only if the space has
-     * delegations.
-     */
+    /** The first round of a runoff or repeated vote. Called only if the space has delegations. */
     Optional<UUID> firstRound();
 
     default boolean takesStandingDelegations() {

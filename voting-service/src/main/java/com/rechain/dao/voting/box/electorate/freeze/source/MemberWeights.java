@@ -8,7 +8,7 @@ import com.rechain.dao.voting.box.electorate.freeze.lease.Lease;
 import jakarta.enterprise.context.ApplicationScoped;
 import org.eclipse.microprofile.rest.client.inject.RestClient;
 
-/** The weights of an ordinary vote: those of the space's members. */
+/** Supplies the weights of an ordinary vote from the space's members. */
 @ApplicationScoped
 public class MemberWeights implements WeightSource {
     private final ElectorateApi users;

@@ -10,9 +10,8 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The decimals and the unit of one vote, and the weights of user-service in these decimals. They
- * differ only if the space changed its decimals just while the vote was published or frozen.
- *
+ * The decimals and unit of one vote. Converts weights from user-service to these decimals, which
+ * differ only if the space changed them while the vote was being published or frozen.
  * @param isOneVoteEach whether every weight becomes one whole vote
  */
 record VoteScale(WeightScale scale, boolean isOneVoteEach) {
@@ -30,7 +29,7 @@ record VoteScale(WeightScale scale, boolean isOneVoteEach) {
         return new VoteScale(new WeightScale(decimals, page.weightUnit()), false);
     }
 
-    /** Votes have decimals only if the amounts in the proposal have. */
+    /** The scale for one member, one vote. It has the decimals of the proposal's amounts, or 0. */
     static VoteScale ofOneVoteEach(@Nullable Integer fixed) {
         return new VoteScale(new WeightScale(Objects.requireNonNullElse(fixed, 0), null), true);
     }
@@ -63,7 +62,7 @@ record VoteScale(WeightScale scale, boolean isOneVoteEach) {
                 scale.decimals());
     }
 
-    /** The nearest weight that the vote can hold and that leaves the person a vote. */
+    /** Rounds a weight to the vote's decimals, clamped between one unit and the maximum. */
     private String weight(String weight, @Nullable Integer decimals) {
         if (isOneVoteEach) {
             return BigInteger.TEN.pow(scale.decimals()).toString();

@@ -8,12 +8,12 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
 
-/** Where a kind of vote gets its voters and their weights. */
+/** Supplies the voters and weights for one kind of vote. */
 public interface WeightSource {
     /** Reads the first page of voters, so it throws if user-service cannot serve it yet. */
     ElectorateSource open(Lease lease, Box box, int pageSize);
 
-    /** Why it is too late to open the vote; empty if it may still open. */
+    /** The failure if it is too late to open the vote; empty if it may still open. */
     default Optional<Failure> missedDeadline(Box box, Instant now) {
         return Optional.empty();
     }
