@@ -39,7 +39,7 @@ const apiPath = { "/": "showcase", "/p/:id": `proposals/${key}`, "/s/:slug": `sp
 if (apiPath !== undefined && stored("account") === null) {
   const address = `/api/v1/${apiPath}`;
   globalThis.earlyFetch = { address, response: fetch(address, { headers: { Accept: "application/json" } }) };
-  // The app reports it.
+  // The app reports the error when it uses the response.
   globalThis.earlyFetch.response.catch(() => {});
 }
 

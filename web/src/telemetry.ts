@@ -6,7 +6,7 @@ type Call = components["schemas"]["BrowserCall"];
 
 /** Times are those of `performance.now()`. */
 export type TelemetryEvent =
-  /** A page is shown, named by the template of its address. */
+  /** A page was shown. `page` is its route template. */
   | { type: "page"; page: string; at: number }
   /** The window was hidden. */
   | { type: "hidden"; at: number }

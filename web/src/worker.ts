@@ -19,7 +19,7 @@ const SERVER_PATHS =
 /** An uploaded picture. The same name always means the same picture, in one of several widths. */
 const PICTURE = /^\/(?:images|files)\/([a-z2-7]{32})-/;
 
-/** Without this `Accept`, the gateway sends its page for programs. */
+/** Without this `Accept` header, the gateway sends its response for API clients instead of the app. */
 const page = new Request("/", { cache: "reload", headers: { Accept: "text/html" } });
 
 const version = SITE_CACHE_PREFIX + hash(FILES.join());
@@ -82,7 +82,7 @@ async function cacheFirst(path: string, request: Request): Promise<Response> {
 
 /** Offline, falls back to the last response, which has its time in `Dao-Stored-At`. */
 async function networkFirst(request: Request): Promise<Response> {
-  // The query of a page only adds the bell.
+  // Drops a page's query from the cache key, because it only adds the unread notification count.
   const url = request.url.replace(/(\/api\/v1\/pages\/[^?]*).*/, "$1");
   try {
     const response = await fetch(request);

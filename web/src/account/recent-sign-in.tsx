@@ -14,7 +14,7 @@ const text = messages<typeof import("../i18n/account.en.json")>("account");
 
 const MailSignIn = lazy(() => import("../shell/sign-in/mail-sign-in"), ["sign-in"], <Skeleton rows={1} />);
 
-/** Resolves the action that waits for the dialog; null if none does. */
+/** Resolves the action that is waiting for the dialog; null if no action is waiting. */
 const pending = new Store<((isConfirmed: boolean) => void) | null>(null);
 
 /**

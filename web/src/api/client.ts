@@ -82,7 +82,7 @@ function call<M extends Method>(method: M) {
 
 async function send(method: Method, template: string, request: Request): Promise<ApiResponse<unknown>> {
   const address = expandPath(template, request.path) + queryString(request.query);
-  // One key for all attempts, so that the server does it once.
+  // All attempts share one idempotency key, so that the server applies the write once.
   const key = method === "get" ? null : (request.key ?? newIdempotencyKey());
   for (let attempt = 1; ; attempt++) {
     const begin = performance.now();
@@ -101,7 +101,7 @@ async function send(method: Method, template: string, request: Request): Promise
       noteBallot(`${request.path?.id}`, result !== null);
     }
     if (result !== null) {
-      // Voters, trustees and auditors know a vote by its address.
+      // Rejects a response for another proposal: voters, trustees and auditors identify a vote by its URL.
       if (
         method === "get" &&
         template === "/api/v1/proposals/{id}" &&
@@ -167,7 +167,7 @@ function fetchWith(token: string | null, method: Method, address: string, reques
   const headers = new Headers({ Accept: request.isFile ? "*/*" : "application/json" });
   const add = (name: string, value: string | null | undefined) => value && headers.set(name, value);
   add("Authorization", token && `Bearer ${token}`);
-  // For guests it would only bypass the caches.
+  // Guests send no freshness token, because it would only bypass the caches.
   add("Freshness-Token", token && freshnessToken(isPage(address)));
   add("If-Match", request.ifMatch);
   add("Auditor-Link", request.auditorLink);
@@ -224,7 +224,7 @@ function expandPath(template: string, values: Record<string, string | number> = 
   return template.replace(/\{(\w+)\}/g, (_, name) => encodeURIComponent(String(values[name])));
 }
 
-/** Leaves out what is not set: the API refuses filters without a value. */
+/** Omits empty values, because the API rejects filters without a value. */
 function queryString(query: Record<string, unknown> = {}): string {
   const set = new URLSearchParams();
   for (const [name, value] of Object.entries(query)) {

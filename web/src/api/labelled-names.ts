@@ -1,4 +1,4 @@
-// Labels the people in an answer, so that no page can show the name of a wallet without its address.
+// Adds the wallet address to display names in API responses, so that no page shows the name alone.
 import { isWalletId, shortAddress } from "../i18n/names";
 
 interface Named {
@@ -31,7 +31,7 @@ export async function withLabels(data: Answer | null, find: (ids: string[]) => P
   return data;
 }
 
-/** The address comes first, because long names are cut at their end. A name that imitates one follows its handle. */
+/** The address comes first, because long names are truncated. A name that looks like an address gets the handle. */
 function labelOf({ displayName: name, handle, addressless }: Named, address: string | undefined, isWallet: boolean) {
   if (address) {
     return name.toLowerCase() === address.toLowerCase() ? name.toLowerCase() : `${shortAddress(address)} · ${name}`;

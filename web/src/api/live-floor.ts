@@ -1,4 +1,4 @@
-// Follows the floor of a meeting by its stream, and by polling while the stream fails.
+// Follows a meeting's live state (its floor) by server-sent events, and polls while the stream fails.
 import { fetchRaw } from "./http/fetch-raw";
 import { openStream, pause, untilVisible } from "./http/stream";
 import { withTimeout } from "./http/timeout";
@@ -12,7 +12,7 @@ const IDLE_TIMEOUT = 20_000;
 const ANSWER_TIMEOUT = 8000;
 const RECONNECT_DELAY = 300;
 const RETRY_DELAY = 2000;
-/** A refusal can end too: a member is admitted, or the notice reaches the floor. */
+/** Refusals are retried too: the user may be admitted, or the floor may not have the meeting's notice yet. */
 const REFUSED_DELAY = 5000;
 
 export interface FloorListener {

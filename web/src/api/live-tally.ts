@@ -11,13 +11,13 @@ import type { Schemas } from "./types";
 
 type Tally = Schemas["TallyView"];
 
-/** The data of the event `mine`. */
+/** The payload of the `mine` event: the user's ballot status and pending votes. */
 interface Own {
   status: Schemas["BallotStatus"];
   pending?: Schemas["PagePendingVote"];
 }
 
-/** Some proxies hold a stream back. After so many milliseconds, the ballot asks for its status by itself. */
+/** Some proxies buffer streams. After this many milliseconds, the ballot status is requested separately. */
 const OWN_TIMEOUT = 1_500;
 
 /** Without data for this long, the connection is dead. Heartbeats come more often. */
@@ -40,7 +40,7 @@ export function useLiveTally(
   isVoter = false,
 ): { tally: Tally | null; problem: Problem | null } {
   const userId = useStore(account)?.id;
-  // Not an effect, because that of the ballot would run first.
+  // Not an effect, because the ballot's effect would run first and request the status itself.
   const onOwn = useMemo(
     () => (isOpen && isVoter && userId && hasStreams && !document.hidden ? expectOwn(id) : null),
     [id, isOpen, isVoter, userId],
@@ -65,7 +65,7 @@ export function useLiveTally(
   return live;
 }
 
-/** Returns the function that takes the event `mine`, or null if none comes. */
+/** Makes `useGet` take the ballot status from the `mine` event. Call the result with the event, or with null. */
 function expectOwn(id: string): OwnListener {
   let listener: OwnListener = () => {};
   const status = new Promise<Own["status"] | undefined>((resolve) => {
@@ -159,7 +159,7 @@ async function stream(id: string, state: WatchState, emit: (tally: Tally) => voi
       }
     }
   } catch (cause) {
-    // An older service refuses the query. The next connection has none.
+    // An older service rejects the query parameters. The next connection omits them.
     if (!(onOwn && cause instanceof Problem && cause.status === 400)) {
       throw cause;
     }

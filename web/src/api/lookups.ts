@@ -24,7 +24,7 @@ export function useSpace(id: string): Schemas["Space"] | null {
   return useCachedLookup(id, spaces, loadSpace);
 }
 
-/** The same for cards. One request has all the user's own spaces. */
+/** Like `useSpace`, for cards in a list: one request loads all the user's own spaces. */
 export function useListedSpace(id: string): Schemas["Space"] | null {
   return useCachedLookup(id, listedSpaces, async () => {
     ownSpaces ??=
@@ -48,7 +48,7 @@ export function usePlatformSpace(id: string | null): Schemas["PlatformSpace"] | 
   );
 }
 
-/** Takes the profiles that came with a page. */
+/** Caches the profiles that came with a page. */
 export function providePeople(found: readonly Schemas["PublicAccount"][]): void {
   for (const person of found) {
     people.set(person.id, Promise.resolve(person));

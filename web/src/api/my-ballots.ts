@@ -1,10 +1,10 @@
-// What this tab has learned of the user's ballots, so that the next pages need not ask for it again.
+// Caches which votes the user has voted on, so that later pages in this tab need not request it again.
 import { account } from "./account/session";
 import type { Schemas } from "./types";
 
 type Pending = Schemas["PagePendingVote"];
 
-/** For so long, a vote counts as not voted on. Ballots from other devices can be missed meanwhile. */
+/** How long "not voted" is cached. Ballots cast on other devices can be missed during this time. */
 const KEPT_FOR = 600_000;
 const PENDING_KEPT_FOR = 300_000;
 const OPEN_STATES = ["PENDING", "ACTIVE", "TALLYING", "HELD"];
@@ -17,10 +17,10 @@ function forgetAll(): void {
   pending = null;
 }
 account.watch(forgetAll);
-// Whoever comes back to the tab may have voted elsewhere.
+// The user may have voted elsewhere while the tab was hidden.
 globalThis.document?.addEventListener("visibilitychange", forgetAll);
 
-/** Takes summaries that were made for the user. */
+/** Caches the `voted` flags. The summaries must be the user's own, not the shared ones. */
 export function noteSummaries(summaries: readonly Schemas["VoteSummary"][]): void {
   for (const { proposalId, state, voted: hasBallot } of summaries) {
     const isFinal = hasBallot || !OPEN_STATES.includes(state);
@@ -28,7 +28,7 @@ export function noteSummaries(summaries: readonly Schemas["VoteSummary"][]): voi
   }
 }
 
-/** Whether the user has a ballot; undefined if that is not known, or with `isFinal`, if it may still have changed. */
+/** Whether the user has a ballot. Undefined if unknown or, with `isFinal`, if the cached value can still change. */
 export function hasVoted(id: string, isFinal = false): boolean | undefined {
   const known = voted.get(id);
   return known && known.until > (isFinal ? Number.MAX_VALUE : Date.now()) ? known.hasBallot : undefined;

@@ -1,4 +1,4 @@
-// Marks notifications as read, and tells the bell in the header.
+// Marks notifications as read, and updates the bell in the header.
 import { Store } from "../store";
 import { api } from "./client";
 import type { Schemas } from "./types";

@@ -37,7 +37,7 @@ export function prefetch<P extends PathOf<"get"> & keyof Paths>(
   return expect(cacheKey(path, input), api.get(path, ...input));
 }
 
-/** The same for an answer that comes with another request. If it turns out undefined, `useGet` sends its own. */
+/** Like `prefetch`, for data that arrives with another request. If it is undefined, `useGet` sends its own request. */
 export function provide<P extends PathOf<"get"> & keyof Paths>(
   answer: Promise<ResponseBody<"get", P> | undefined>,
   path: P,
@@ -49,7 +49,7 @@ export function provide<P extends PathOf<"get"> & keyof Paths>(
   );
 }
 
-/** Forgets the answers that no page has taken. */
+/** Discards the prefetched responses that no page has used. */
 export function dropProvided(): void {
   prefetched.clear();
 }
@@ -63,7 +63,7 @@ async function expect<T>(name: string, asked: Promise<ApiResponse<T> | null>): P
       }
       return answer;
     },
-    // The page reports it.
+    // The page's `useGet` reports the error.
     () => null,
   );
   return (cachedState<T>(name).answer ?? (await settled))?.data ?? null;
@@ -153,7 +153,7 @@ export function useList<P extends PathOf<"get"> & keyof Paths>(
   return usePages(useGet(path, ...input) as unknown as Loaded<OnePage<ItemOf<P>>>, path, ...input);
 }
 
-/** The same for a list whose first page is loaded elsewhere. */
+/** Like `useList`, for a list whose first page is loaded elsewhere. */
 export function usePages<P extends PathOf<"get"> & keyof Paths>(
   first: Loaded<OnePage<ItemOf<P>>>,
   path: P | null,

@@ -13,7 +13,7 @@ const KEPT_FOR = 300_000;
 const latest = new Map<string, { overview: Overview; until: number; changes: number }>();
 account.watch(() => latest.clear());
 
-/** Loads it anew. Null sends no request. */
+/** Always requests a fresh overview. A null id sends no request. */
 export function useSpaceOverview(idOrSlug: string | null): Loaded<Overview> {
   const loaded = useGet(idOrSlug === null ? null : "/api/v1/spaces/{idOrSlug}/overview", {
     path: { idOrSlug: idOrSlug ?? "" },
@@ -27,7 +27,9 @@ export function useSpaceOverview(idOrSlug: string | null): Loaded<Overview> {
   return loaded;
 }
 
-/** For pages that only choose their buttons by it: a member's is used for five minutes, unless they change a space. */
+/**
+ * For pages that only pick buttons by it. Caches a member's overview for five minutes, or until they change a space.
+ */
 export function useRecentSpaceOverview(id: string | null): Loaded<Overview> {
   const userId = useStore(account)?.id;
   // biome-ignore lint/correctness/useExhaustiveDependencies: it is that of the user

@@ -1,4 +1,4 @@
-// Finds how the votes of a list stand: from the answer for the page, or else with one request for all cards.
+// Loads vote summaries for a list: from the page's response, or else with one request for all cards.
 import { batched } from "./batch";
 import { api, storedAt } from "./client";
 import { hasVoted, noteSummaries } from "./my-ballots";
@@ -6,7 +6,7 @@ import type { Schemas } from "./types";
 
 type Summary = Schemas["VoteSummary"];
 
-/** Those that all members share. Each is used once, so that a card that is shown later gets a new one. */
+/** The summaries that all members share. Each is used once, so a card shown later loads a fresh one. */
 let shared = Promise.resolve(new Map<string, Summary>());
 
 export function provideSummaries(summaries: Promise<readonly Summary[] | undefined>): void {

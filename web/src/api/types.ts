@@ -22,12 +22,12 @@ export type ProblemCode =
   | voting.components["schemas"]["Problem"]["code"]
   | notification.components["schemas"]["Problem"]["code"]
   | media.components["schemas"]["Problem"]["code"]
-  /** No answer came: the network is down, or the server. */
+  /** No response: the network or the server is down. */
   | "no-answer";
 
 export type Method = "get" | "put" | "post" | "patch" | "delete";
 
-/** The paths that have `M`. */
+/** The paths that support method `M`. */
 export type PathOf<M extends Method> = {
   [P in keyof Paths]: Paths[P] extends { [K in M]: { responses: unknown } } ? P : never;
 }[keyof Paths];
@@ -71,7 +71,7 @@ export type RequestInput<M extends Method, P extends keyof Paths> = InPath<Opera
   RequestOptions;
 
 export interface RequestOptions {
-  /** The version that is changed: the `etag` of the answer that was read. */
+  /** For optimistic locking: the `etag` of the version that is being changed. */
   ifMatch?: string | null;
   /** The idempotency key. By default each call gets a new one. */
   key?: string;
@@ -82,5 +82,5 @@ export interface RequestOptions {
   signal?: AbortSignal;
 }
 
-/** Leaves out the second argument where nothing is needed. */
+/** Makes the input argument optional if it has no required fields. */
 export type Arguments<I> = Record<never, never> extends I ? [input?: I] : [input: I];

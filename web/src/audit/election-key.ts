@@ -1,4 +1,4 @@
-// Ties the key and the options that a voter is handed to the public log, and the key to those who hold it.
+// Checks the election key and options that a voter receives against the public log and the trustees' keys.
 import type { Schemas } from "../api/types";
 import { hasRightSides } from "../ballots/sides";
 import { canonicalJson } from "../crypto/canonical-json";
@@ -13,14 +13,14 @@ import type { LogFault } from "./log/remembered";
 /** A vote as the voter reads it. */
 export type WordedVote = SecretVote & { title: string; body: string; endsAt: string };
 
-/** The trustees whom the key needs beside the server. */
+/** How many trustees, in addition to the server, are needed to decrypt. */
 export interface KeyHolders {
   needed: number;
   all: number;
   fingerprint: string;
 }
 
-/** The device does not encrypt to the key that it was handed. */
+/** The election key failed its checks, so this device refuses to encrypt with it. */
 export class KeyRefusedError extends Error {
   /** @param fault set if the log does not continue the one that this browser remembers */
   constructor(readonly fault: LogFault | null) {
@@ -29,10 +29,10 @@ export class KeyRefusedError extends Error {
   }
 }
 
-/** The record of a vote that has just opened gets its proof about a second later. */
+/** Retry delays: the inclusion proof of a vote that has just opened appears about a second later. */
 const PROOF_DELAYS = [1000, 1000, 2000];
 
-/** Null if the server alone holds the key. */
+/** Returns the key's trustees; null if only the server holds it. Throws `KeyRefusedError` if a check fails. */
 export async function checkElectionKey(
   vote: WordedVote,
   election: Election,
@@ -54,7 +54,7 @@ export async function checkElectionKey(
   return checked;
 }
 
-/** An election has only the numbers of the options. */
+/** Checks the text, options and rules against the log, because the election has only option numbers. */
 async function checkWording({ title, body, choices, rules, endsAt }: WordedVote, published: string): Promise<void> {
   ensure(hasRightSides({ rules, choices }), "the options are not those of a vote for or against");
   const record = JSON.parse(published);

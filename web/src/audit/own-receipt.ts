@@ -1,5 +1,5 @@
-// A voter cannot see a secret choice on its receipt. So the device compares the receipt with what it has sent, and
-// keeps it: otherwise the platform could hand out that of another ballot later.
+// A receipt does not show a secret choice. So the device compares the receipt with the ballot it sent, and stores it:
+// otherwise the platform could later return the receipt of another ballot.
 
 import type { Schemas } from "../api/types";
 import { canonicalJson } from "../crypto/canonical-json";
@@ -11,7 +11,7 @@ type Cast = Pick<Receipt, "proposalId" | "voterId">;
 
 const storageKey = ({ proposalId, voterId }: Cast) => `receipt/${voterId}/${proposalId}`;
 
-/** Keeps the receipt if it is that of the sent ballot, and returns whether it is. */
+/** Stores the receipt if it matches the sent ballot. Returns whether it matches. */
 export async function acceptReceipt(receipt: Receipt, sent: Cast & Pick<Receipt, "choice">): Promise<boolean> {
   const isOfSent =
     storageKey(receipt) === storageKey(sent) && canonicalJson(receipt.choice) === canonicalJson(sent.choice);
@@ -22,7 +22,7 @@ export async function acceptReceipt(receipt: Receipt, sent: Cast & Pick<Receipt,
   return true;
 }
 
-/** The receipt that this device has kept, if the platform hands out another one or none. */
+/** Returns the platform's receipt, unless this device has stored a different one. */
 export function preferOwnReceipt(handed: KeptReceipt | null, cast: Cast): KeptReceipt | null {
   const own: Receipt | null = JSON.parse(deviceStorage.getItem(storageKey(cast)) ?? "null");
   return own === null || own.ballotHash === handed?.receipt.ballotHash ? handed : { receipt: own };

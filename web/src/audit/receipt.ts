@@ -10,7 +10,7 @@ export interface KeptReceipt {
   keyFingerprint?: string | null;
 }
 
-/** Reads a receipt, alone or beside its signature, also in the UTF-16 of Windows. Returns null if it is neither. */
+/** Parses a receipt file, with or without its signature, in UTF-8 or UTF-16. Returns null if it is no receipt. */
 export async function readReceipt(saved: Blob): Promise<KeptReceipt | null> {
   const bytes = new Uint8Array(await saved.arrayBuffer());
   const text = new TextDecoder(bytes[0] === 0xff ? "utf-16le" : bytes[0] === 0xfe ? "utf-16be" : "utf-8").decode(bytes);
@@ -27,12 +27,12 @@ export async function readReceipt(saved: Blob): Promise<KeptReceipt | null> {
 const HASHED =
   /^castAt,(castBy,(?!.*signature))?choice,nonce,proposalId,reasonHash,revision,rulesHash,((signatureBlock,)?signatureHash,)?voterId,weight$/;
 
-/** Whether the receipt's hash matches its content. With a further field, it could also pass for a record. */
+/** Whether the receipt's hash matches its content. Extra fields fail, or a log record could pass as a receipt. */
 export async function hasValidHash({ ballotHash, ...ballot }: Schemas["Receipt"]): Promise<boolean> {
   return HASHED.test(Object.keys(ballot).sort().join()) && (await sha256Hex(canonicalJson(ballot))) === ballotHash;
 }
 
-/** The hash of the record that stands before the ballot in the log. */
+/** The hash of the ballot's label: the log record just before the ballot, which names its voter. */
 export async function labelHash({
   ballotHash,
   castBy,

@@ -15,7 +15,7 @@ interface Props extends BallotProps {
   about?(option: number): ComponentChildren;
 }
 
-/** Such an election asks for yes or no. */
+/** Whether an election has only one candidate. Its ballot asks for yes or no. */
 export function hasSoleCandidate({ system, rules, choices }: BallotSpec): boolean {
   return isElection(system, rules) && choices.length === 2 && Boolean(rules.defaultOption);
 }
@@ -26,7 +26,7 @@ export function ApprovalBallot({ system, rules, choices, profiles, withdrawn = [
   const maxApprovals = Number(rules.method?.mostApprovals ?? 0) || choices.length;
   const isBlank = value !== null && named.length === 0;
   const no = isElection(system, rules) ? noneOption(rules, choices.length) : null;
-  // "No" and a candidate exclude each other. Where one tick is allowed, another one moves it.
+  // "No" and a candidate exclude each other. If only one tick is allowed, a new tick replaces the old one.
   const keptWith = (option: number) => named.filter((one) => maxApprovals > 1 && one !== no && option !== no);
   const toggle = (option: number) => {
     const next = named.includes(option) ? named.filter((one) => one !== option) : [...keptWith(option), option];

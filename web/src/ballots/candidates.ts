@@ -34,7 +34,7 @@ export function splitProfiles(body: string, names: readonly string[]): { intro: 
   return { intro: intro.join("\n").trimEnd(), profiles: sections.map((lines) => profileOf(lines.join("\n").trim())) };
 }
 
-/** The reverse. A candidate without a photo and a statement has no section. */
+/** The inverse of `splitProfiles`. A candidate without a photo and a statement has no section. */
 export function joinProfiles(
   intro: string,
   names: readonly string[],
@@ -53,7 +53,7 @@ export function joinProfiles(
   return [intro, ...sections].join("\n\n");
 }
 
-/** Drawn once for each visit, so that all lists on a page have the same order. */
+/** Random sort keys by name, drawn once per visit so that all lists on a page have the same order. */
 const lots = new Map<string, number>();
 
 /** The numbers of the options in the order in which this reader sees them. */

@@ -107,7 +107,7 @@ export function withoutWithdrawn({ withdrawn = [] }: BallotSpec, value: Choice |
   return rest.length === 0 ? null : rest;
 }
 
-/** The choice to send for a valid ballot. A ranking that must be complete ends with those who have withdrawn. */
+/** The choice to send for a valid ballot. If the ranking must be complete, appends the withdrawn candidates. */
 export function choiceToSend({ rules, withdrawn = [] }: BallotSpec, value: Choice | null): Choice {
   return Array.isArray(value) && rules.method?.partial === false ? [...value, ...withdrawn] : (value ?? []);
 }

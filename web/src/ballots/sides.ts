@@ -9,7 +9,7 @@ interface Vote {
   choices: readonly string[];
 }
 
-/** A vote for or against counts its options by position, and voters choose by word. So it must have the fixed words. */
+/** Whether a yes/no vote has the fixed labels in order: the count goes by position, but voters go by label. */
 export function hasRightSides({ system, rules, choices }: Vote): boolean {
   const counted = rules?.system ?? system;
   return (counted !== "basic" && counted !== "optimistic") || choices.every((words, i) => words === SIDES[i]);

@@ -17,11 +17,11 @@ interface Props {
   id: string;
   space?: VoteCardProps["space"];
   vote: ListedVote & Pick<VoteCardProps, "system" | "startsAt">;
-  /** All votes of the list, which may have its repeat. */
+  /** All votes of the list, to find out whether this one was repeated. */
   among: readonly ListedVote[];
 }
 
-/** A vote of a meeting in a list. It names the meeting, and shows no outcome that has been replaced or had no ballot. */
+/** The list card of a meeting's vote. It names the meeting, and hides the outcome of a repeated or empty vote. */
 export default function MeetingVoteCard({ id, vote, among, space }: Props) {
   const summary = useSummary({ id, ...vote }, true);
   const { meetingTitle, amendmentId, kind = "FIRST" } = vote.meeting ?? {};

@@ -4,7 +4,7 @@ import { usePerson } from "../api/lookups";
 import { Person } from "../components/picture/avatar";
 import { shortAddress } from "../i18n/names";
 
-/** Avatar and name. `address` names a holder without an account; the name of a wallet's account has it already. */
+/** Avatar and name. `address` is shown for a token holder without an account; a wallet account's name includes it. */
 export function PersonById({ id, address }: { id: string; address?: string | null | undefined }) {
   const person = usePerson(id);
   const name = (!person?.wallet && address) || person?.displayName || null;

@@ -4,7 +4,7 @@ import { messages } from "../i18n/messages";
 
 const text = messages<typeof import("../i18n/secret.en.json")>("secret");
 
-/** Asks a trustee again to do their part. */
+/** A button that sends a trustee a reminder. */
 export function RemindButton({ onPress }: { onPress(): Promise<unknown> }) {
   return (
     <ActionButton

@@ -41,7 +41,7 @@ export default function TokenCard({ chainId, contract }: Schemas["SpaceToken"]) 
   );
 }
 
-/** Says why a token is refused or waits. The server's English sentence has the figures. */
+/** Explains why a token is rejected or still pending. The details are the server's English message. */
 export function TokenNotice({ code, detail }: Schemas["TokenProblem"]) {
   return (
     <div role="status">

@@ -9,7 +9,7 @@ interface Trustee {
   actions?: ComponentChildren;
 }
 
-/** Trustees, each with how far they are. */
+/** Lists trustees with their progress. */
 export function TrusteeList({ of }: { of: readonly Trustee[] }) {
   return (
     <ul class="trustees">

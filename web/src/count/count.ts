@@ -53,7 +53,7 @@ export function countVote(input: CountInput, draw: Draw = noDraw): CountResult {
   };
 }
 
-/** A result names the represented voters exactly if its quorum counts them. */
+/** The result includes the number of represented voters only if the quorum counts them. */
 function eligibleOf({ rules, eligible }: CountInput): ResultDocument["eligible"] {
   const { weight, voters, represented = "0", proxyBallots = "0", withdrawn = [], present } = eligible;
   return {

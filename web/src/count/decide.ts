@@ -61,7 +61,7 @@ export function decideBasic(vote: CountInput, scores: readonly Ratio[], cast: Ca
   };
 }
 
-/** Passes unless enough is against. */
+/** Decides an optimistic vote, which passes unless enough weight is against. */
 export function decideOptimistic(vote: CountInput, scores: readonly Ratio[], cast: CastTotals): Decision {
   const quorum = checkQuorum(vote, measuresOfBasic(scores, cast));
   const outcome = vote.rules.survey ? "SURVEY_DONE" : quorum.holds ? "DEFEATED" : "SUCCEEDED";

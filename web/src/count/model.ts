@@ -14,7 +14,7 @@ export interface BallotGroup {
   ballots: bigint;
 }
 
-/** All that a secret vote decrypts. */
+/** The decrypted totals of a secret vote. */
 export interface Sums {
   options: readonly bigint[];
   /** The weight of the blank ballots. */
@@ -34,7 +34,7 @@ export interface CountInput {
   sums?: Sums | null;
   /** The turnout of a secret vote whose totals stay encrypted. */
   sealed?: Sums["cast"] | null;
-  /** The totals of tellers, whose ballots are in none of the above. */
+  /** The totals that tellers counted by hand. These ballots are not in `groups`, `sums` or `sealed`. */
   urn?: Sums | null;
 }
 
@@ -61,7 +61,7 @@ export const fillsSeats = ({ method }: Rules): boolean => method?.seats !== unde
 export const noneOption = ({ defaultOption }: Rules, options: number): number | null =>
   defaultOption ? (defaultOption.option ?? options) : null;
 
-/** Only a vote that fills seats has any. */
+/** The option numbers of the candidates; empty unless the vote fills seats. */
 export const candidatesOf = (rules: Rules, options: number): number[] =>
   optionNumbers(fillsSeats(rules) ? options : 0).filter((one) => one !== noneOption(rules, options));
 

@@ -5,7 +5,7 @@ import { Ratio } from "./ratio";
 
 type ThresholdCheck = Schemas["ResultBar"];
 
-/** What the thresholds of a vote are compared with. */
+/** The totals that a vote's thresholds are compared with. */
 export interface Measures {
   inFavour: Ratio;
   against: Ratio;

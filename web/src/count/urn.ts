@@ -1,4 +1,4 @@
-// Slips or hands that tellers have counted without names.
+// Urns: paper slips or shows of hands that tellers counted without names.
 import { type CountInput, optionsOf, type Rules, type Sums, weightOf } from "./model";
 import { approvalScores, pointScores } from "./systems/scores";
 

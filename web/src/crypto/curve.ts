@@ -36,7 +36,7 @@ export const minus = (one: Point, other: Point): Point => one.subtract(other);
 
 export const sumOf = (points: readonly Point[]): Point => points.reduce(plus);
 
-/** Takes the same steps for every factor but 0. So a secret factor must be random, not a count. */
+/** Constant-time for every factor except 0, so a secret factor must be random and not a count. */
 export function times(point: Point, factor: bigint): Point {
   const scalar = mod(factor);
   return scalar === 0n ? ZERO : multiplier.mulCT(point, scalar).p;
@@ -47,7 +47,7 @@ export const ofBase = (factor: bigint): Point => times(BASE, factor);
 /** `point + sign × step` for a secret sign of -1, 0 or 1. It computes all three, and picks one. */
 export function plusSigned(point: Point, step: Point, sign: bigint): Point {
   const below = minus(point, step);
-  // Not `point` itself, which could be faster to write than a sum.
+  // Recomputed instead of reusing `point`, which could be faster to serialize and so leak the sign.
   const same = plus(below, step);
   const picked = [below, same, plus(same, step)][Number(sign + 1n)];
   ensure(picked !== undefined, "a tick is neither 0 nor 1");

@@ -1,4 +1,4 @@
-/** A message of the protocol does not have its form, or one of its proofs is false. */
+/** A protocol message is malformed, or one of its proofs is invalid. */
 export class InvalidProofError extends Error {}
 
 export function ensure(holds: boolean, why: string): asserts holds {

@@ -1,4 +1,4 @@
-// Tells the pictures and attachments below it which space they belong to, and signs their URLs if it is private.
+// Provides the space to the pictures and attachments below it, and signs their URLs if the space is private.
 import { type ComponentChildren, createContext } from "preact";
 import { useMemo } from "preact/hooks";
 import { account, linkAccess } from "../api/account/session";
@@ -24,7 +24,7 @@ const UNKNOWN = new Store<FileUrl | null>(null);
 export function SpaceFilesProvider({ space, canModerate = false, children }: Props) {
   // Guests only see public spaces, so their pictures need not wait for the space.
   const isGuest = useStore(account) === null;
-  // The holder of a mail's link may not read the space, but gets the addresses of its files.
+  // A user with an e-mailed link may be unable to read the space, but can still get signed file URLs.
   const hasLink = useStore(linkAccess) !== null;
   const visibility = hasLink ? (space?.visibility ?? "PRIVATE") : isGuest ? "PUBLIC" : space?.visibility;
   const access = useMemo(

@@ -9,7 +9,7 @@ const MIN_RENEW_DELAY = 10_000;
 
 let batch = new Set<string>();
 let timer: ReturnType<typeof setTimeout> | undefined;
-/** When the first of the known addresses expires. */
+/** When the first of the signed URLs expires. */
 let firstExpiry = Number.POSITIVE_INFINITY;
 
 export function requestSignedUrls(keys: readonly string[]): void {

@@ -1,2 +1,2 @@
-/** An address without the prefix with which Safe shows it, as in `eth:0x…`. The server checks the prefix. */
+/** Strips Safe's chain prefix from a wallet address, as in `eth:0x…`. The server checks the prefix. */
 export const withoutChainPrefix = (typed: string) => typed.replace(/^[a-z\d-]{1,32}:(?=0x)/i, "");

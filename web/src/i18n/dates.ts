@@ -14,7 +14,7 @@ const UNITS = [
 
 const zones = new Map<number, string>();
 
-/** The time zone of this browser. Asked again only when its clock has another offset, because asking is slow. */
+/** The browser's time zone. Cached by UTC offset, because the lookup is slow. */
 export function localZone(): string {
   const offset = new Date().getTimezoneOffset();
   const zone = zones.get(offset) ?? new Intl.DateTimeFormat().resolvedOptions().timeZone;

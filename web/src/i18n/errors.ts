@@ -14,7 +14,7 @@ export interface DisplayError extends Error {
   traceId?: string | null;
 }
 
-/** The first page does without them, but they must be loaded before the connection fails. */
+/** Loads the error messages. The first page does not need them, but they must be loaded before the connection fails. */
 export function loadErrorMessages(): Promise<void> {
   return loadMessages(["problems"], language());
 }
@@ -38,7 +38,7 @@ export function describeError(problem: DisplayError): string {
   return byCode.find(problem.code ?? "", { count: Math.ceil((problem.retryAfter || 1) / 60) }) ?? general("problem");
 }
 
-/** Rules of the server that share the sentence of another. */
+/** Maps server validation rules to the rule whose message they share. */
 const SAME_RULE: Record<string, string> = {
   "email-form": "email",
   "not-blank": "required",
@@ -46,7 +46,7 @@ const SAME_RULE: Record<string, string> = {
   "not-null": "required",
 };
 
-/** Why a field was refused. The server's sentence is English, so it comes last. */
+/** Translates a field error. Falls back to the server's English message. */
 export function describeFieldError({ rule, message }: { rule: string; message: string }): string {
   return byCode.find(`rule.${SAME_RULE[rule] ?? rule}`) ?? message;
 }

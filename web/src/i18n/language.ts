@@ -28,7 +28,7 @@ export function setRegion(accountLocale?: string | null): void {
     .find(Boolean);
 }
 
-/** The one that the person chose here, else the first of the browser's that we have. */
+/** The language that the user chose on this device, else the browser's first supported one, else English. */
 export function preferredLanguage(): Language {
   const preferred = [deviceStorage.getItem(STORAGE_KEY), ...navigator.languages];
   return preferred.map((tag) => tag?.slice(0, 2)).find(isLanguage) ?? "en";
@@ -43,7 +43,7 @@ export function rememberLanguage(chosen: Language): void {
   deviceStorage.setItem(STORAGE_KEY, chosen);
 }
 
-/** Switches what is written from now on, and its direction. */
+/** Sets the language for later rendering, and the document's text direction. */
 export function setLanguage(next: Language): void {
   current = next;
   document.documentElement.lang = next;

@@ -19,13 +19,13 @@ export interface Translator<Key extends string> {
   (key: Key, values?: MessageValues): string;
   /** Takes elements as values: `text.with("by", { name: <Person … /> })`. */
   with(key: Key, values: Record<string, ComponentChildren>, count?: number): ComponentChildren[];
-  /** The text of a key that is only known later, such as a code of the API; null if there is none. */
+  /** Looks up a key that is only known at run time, such as an API code; null if there is no such message. */
   find(key: string, values?: MessageValues): string | null;
 }
 
 const loaded = new Map<string, Catalog>();
 
-/** The document names the files of all messages, so the app need not load that list a second time. */
+/** Finds the file in the list that index.html embeds, so that the app need not load that list again. */
 async function importCatalog(area: string, into: Language): Promise<{ default: Catalog }> {
   const name = globalThis.messageFiles?.find((one) => one.startsWith(`${area}.${into}-`));
   const address = name && `/assets/${name}.js`;

@@ -1,4 +1,4 @@
-// Normalizes names for searching. Shortens the addresses that name wallets.
+// Normalizes names for searching, and shortens wallet addresses.
 
 /** A name without case and accents, to compare it as the platform does. */
 export function foldName(name: string): string {

@@ -8,7 +8,7 @@ export function formatNumber(value: number | bigint | string): string {
   if (whole === undefined) {
     return format(typeof value === "string" ? Number(value) : value);
   }
-  // In two parts, because Firefox before 116 keeps only 15 digits of a string. Rounding can carry one over.
+  // Formats whole part and decimals separately: Firefox before 116 keeps only 15 digits. Rounding can carry.
   const carry = Number(decimals) < 0.9995 ? 0 : Math.sign(Number(whole));
   return format(BigInt(whole) + BigInt(carry)) + format(Number(decimals)).slice(1);
 }
@@ -18,7 +18,7 @@ export function formatShare(part: bigint | string, whole: bigint | string): stri
   return intlFormatter("NumberFormat", { style: "percent", maximumFractionDigits: 1 }).format(shareOf(part, whole));
 }
 
-/** `part` / `whole` between 0 and 1, for drawing. Never decide by it. */
+/** `part` / `whole` between 0 and 1. It is rounded, so use it only for display. */
 export function shareOf(part: bigint | string, whole: bigint | string): number {
   const all = BigInt(whole);
   return all === 0n ? 0 : Number((BigInt(part) * 100_000n) / all) / 100_000;

@@ -43,7 +43,7 @@ export function toWeightInput(weight: string, scale: WeightScale): string {
   return AMBIGUOUS.test(text) ? `${text}0` : text;
 }
 
-/** The weight in the field `name` of a form. Throws what `<Form>` shows at that field if the text is none. */
+/** Parses the weight in the form field `name`. If it is invalid, throws a field error for `<Form>` to show. */
 export function requireWeight(name: string, typed: string, scale: WeightScale): string {
   const read = parseWeight(typed, scale);
   if ("rule" in read) {

@@ -24,7 +24,7 @@ export function withUnit(amount: string, { weightUnit }: WeightScale): string {
   return weightUnit ? `${amount} ${weightUnit}` : amount;
 }
 
-/** The same without the unit. The parts are formatted apart, because older browsers round long decimals. */
+/** `formatWeight` without the unit. Decimals are formatted separately, because older browsers round long ones. */
 export function formatAmount(weight: bigint | string, scale: WeightScale): string {
   const one = unitWeight(scale);
   const whole = BigInt(weight) / one;

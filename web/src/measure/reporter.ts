@@ -22,7 +22,7 @@ const visit = new Visit(supported.includes("layout-shift"));
 const observers: (() => void)[] = [];
 let reports = 0;
 
-/** Calls `take` for each entry, also those from before. */
+/** Calls the callback for each performance entry, including buffered earlier ones. */
 function observe<T extends PerformanceEntry>(type: string, take: (entry: T) => void, options = {}): void {
   if (supported.includes(type)) {
     const takeAll = (entries: PerformanceEntryList) => (entries as T[]).forEach(take);

@@ -30,7 +30,7 @@ export class Visit {
   take(event: TelemetryEvent): void {
     switch (event.type) {
       case "page":
-        // What happens until the first page is there belongs to it.
+        // The first view starts at 0, so that it includes the initial load.
         this.begin(event.page, this.views.length === 0 ? 0 : event.at);
         break;
       case "hidden":

@@ -13,7 +13,7 @@ const text = messages<typeof import("../i18n/rules.en.json")>("rules");
 
 type Settings = Schemas["SpaceSettings"];
 
-/** What the rules are about, in the order in which people meet them. */
+/** The topics of the rules, in the order in which members meet them. */
 export const CHAPTERS = ["belonging", "proposing", "voting", "carrying-out", "changing"] as const;
 
 /** Routes that use it must load the messages of `roles` and `rules`. */

@@ -62,7 +62,7 @@ function tokenSentences(
   ];
 }
 
-/** The amount of a preset means whole units. */
+/** The preset's rules, with its quorum amount converted from whole units to the smallest unit. */
 function presetOf({ preset }: Rules, scale: WeightScale): Rules {
   const rules = (preset && PRESETS[preset]) || {};
   const amount = rules.quorum?.amount;
@@ -86,7 +86,7 @@ function howToVote(system: string, { method, token }: Rules): string | null {
   });
 }
 
-/** What a proposal must reach to be accepted, and what happens after a tie. */
+/** Describes the thresholds for acceptance, and the tie rule. */
 function needed(rules: Rules, system: string | undefined, scale: WeightScale) {
   return [
     system === "optimistic" && rules.quorum === undefined ? null : quorumSentence(rules.quorum, scale),
@@ -103,12 +103,12 @@ function needed(rules: Rules, system: string | undefined, scale: WeightScale) {
   ];
 }
 
-/** Objections cannot be tied, and votes with several winners only lose the last one. */
+/** Describes the tie rule. Null for optimistic votes, which cannot tie, and for votes with several winners. */
 function afterTie({ ties = "DEFEAT", approval: needed }: Rules, system = "basic"): string | null {
   if (system === "optimistic" || system === "stv" || system === "budget") {
     return null;
   }
-  // Where another share than a majority is needed, that share decides a tie too.
+  // A threshold other than a simple majority also decides ties.
   if (system === "basic" && needed !== undefined && !isMajority(needed)) {
     return null;
   }

@@ -29,7 +29,7 @@ interface Answer {
   blank_proof?: Proof[];
 }
 
-/** Checks the election, and returns what encrypts a choice for it. */
+/** Starts precomputing masks, and returns a function that encrypts a choice for the election. */
 export function prepareEncryption(
   vote: SecretVote,
   election: Election,
@@ -43,7 +43,7 @@ export function prepareEncryption(
   };
 }
 
-/** Each tick is 0 or 1. If their number is not allowed, its proofs are false. */
+/** Encrypts and signs a ballot. Each tick is 0 or 1. A disallowed number of ticks gives invalid proofs. */
 export async function encrypt(
   election: Election,
   credential: string,
@@ -113,12 +113,12 @@ export async function checkBallot(
   return { credential, choices };
 }
 
-/** One for each ciphertext, and one for each claim of the statements. */
+/** The number of masks needed: one per ciphertext, and one per claim of the statements. */
 function masksFor(question: Question): number {
   return 3 * sizeOf(question) + question.max - question.min + 1 + (question.blank ? 3 : 0);
 }
 
-/** Each ciphertext is 0 or 1; the number of ticks is allowed; a blank answer has no tick. */
+/** The statements to prove: each ciphertext is 0 or 1, the number of ticks is allowed, a blank answer has none. */
 function statementsOf(
   election: Election,
   signer: string,

@@ -10,7 +10,7 @@ export type Totals = readonly (readonly Ciphertext[])[];
 
 const contextOf = (election: Election, key: Point) => `decrypt|${election.fingerprint}|${write(key)}|`;
 
-/** With a proof for each total that the key of the trustee was used. */
+/** Makes a trustee's partial decryption, with a proof for each total that the trustee's key was used. */
 export async function makeDecryption(election: Election, totals: Totals, secret: bigint): Promise<string> {
   const context = contextOf(election, ofBase(secret));
   const prove = async ({ alpha }: Ciphertext) => {
@@ -23,7 +23,7 @@ export async function makeDecryption(election: Election, totals: Totals, secret:
   });
 }
 
-/** Returns its factors, one for each total. */
+/** Verifies a partial decryption, and returns its factors, one for each total. */
 export function checkDecryption(election: Election, totals: Totals, key: Point, text: string): Promise<Point[]> {
   const { decryption_factors, decryption_proofs } = JSON.parse(text);
   const check = async ({ alpha }: Ciphertext, factor: Point, proof: Proof) => {
@@ -41,7 +41,7 @@ export function checkDecryption(election: Election, totals: Totals, key: Point, 
   );
 }
 
-/** Each total times the base point. `parts` has the factors by the numbers of the trustees, from 1 over all groups. */
+/** Returns each total times the base point. `parts` maps trustee numbers (from 1, across groups) to their factors. */
 export function decrypt(
   groups: readonly Group[],
   totals: Totals,

@@ -44,7 +44,7 @@ function questionsOf({ rules: { system, method = {} }, choices }: SecretVote): Q
   return [{ answers: options.map(String), ...(method.none && { blank: true }), min: 1, max, question: "options" }];
 }
 
-/** Takes only the key and the electorate from `text`. All else must be what the rules give. */
+/** Parses an election. Trusts only its key and electorate root; everything else must match the vote's rules. */
 export async function readElection(text: string, vote: SecretVote): Promise<Election> {
   const { description, public_key } = JSON.parse(text);
   const electorateRoot = String(description).slice(-64);

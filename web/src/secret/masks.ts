@@ -2,7 +2,7 @@
 import { ofBase, type Point, times, withTable, write } from "../crypto/curve";
 import { type Mask, randomScalar } from "./proofs";
 
-/** Masks for one key. They stay in memory, and each is handed out once: a second use would give the choice away. */
+/** Masks for one key. They stay in memory, and each is used once, because reuse would reveal the choice. */
 export class Masks {
   readonly #key: Point;
   readonly #ready: Mask[] = [];
@@ -12,7 +12,7 @@ export class Masks {
     this.#key = withTable(key);
   }
 
-  /** Lets the page react after each one, and ends when the first is taken. */
+  /** Precomputes masks, yielding to the event loop after each. Stops once the first mask is taken. */
   async prepare(count: number): Promise<void> {
     while (!this.#isInUse && this.#ready.length < count) {
       this.#ready.push(this.#make());
@@ -28,7 +28,7 @@ export class Masks {
   #make(): Mask {
     const [random, challenge] = [randomScalar(), randomScalar()];
     const alpha = ofBase(random);
-    // The text of a point is remembered.
+    // Called for its side effect: it caches the point's encoding.
     write(alpha);
     return { random, alpha, beta: times(this.#key, random), challenge, ofChallenge: ofBase(challenge) };
   }

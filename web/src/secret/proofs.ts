@@ -33,7 +33,7 @@ export interface WrittenCiphertext {
   beta: string;
 }
 
-/** From twice as many bits as it has, so that it has no bias. */
+/** Reduces 512 random bits, twice the scalar's size, to avoid modulo bias. */
 export const randomScalar = (): bigint => mod(BigInt(`0x${toHex(crypto.getRandomValues(new Uint8Array(64)))}`));
 
 export const hashScalar = async (text: string): Promise<bigint> => mod(BigInt(`0x${await sha256Hex(text)}`));
@@ -59,7 +59,7 @@ export function answer(challenge: bigint, nonce: bigint, secret: bigint): Proof 
   return { challenge: String(challenge), response: String(mod(nonce - secret * challenge)) };
 }
 
-/** The point that the maker of a step committed to, if `key` is its secret times `base`. */
+/** Recomputes the prover's commitment, assuming that `key` is the prover's secret times `base`. */
 export function commitment({ challenge, response }: Proof, key: Point, base = BASE): Point {
   return publicSum([base, scalar(response)], [key, scalar(challenge)]);
 }
@@ -87,7 +87,7 @@ export function addUp(all: readonly Ciphertext[]): Ciphertext {
   return { alpha: sumOf(all.map(({ alpha }) => alpha)), beta: sumOf(all.map(({ beta }) => beta)) };
 }
 
-/** Says of the ciphertexts from `from` to before `to` that their sum is `value`. */
+/** Claims that the ciphertexts from `from` to `to` (exclusive) sum to `value`. */
 export type Claim = readonly [from: number, to: number, value: number];
 
 /** Says that one of its claims is true. `context` is hashed before the commitments. */
@@ -119,7 +119,7 @@ function shifted({ random, alpha, beta, challenge, ofChallenge }: Mask, error: b
     : plus(minus(beta, alpha), ofBase(random + error * challenge));
 }
 
-/** The challenge has no part in the commitment of a true claim, so it can be chosen last. */
+/** Proves a disjunction. A true claim's commitment does not depend on its challenge, so that is chosen last. */
 export async function prove(
   { context, claims }: Disjunction,
   openings: readonly Opening[],

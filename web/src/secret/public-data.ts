@@ -24,7 +24,7 @@ export interface PublicData {
   totals: bigint[][] | null;
 }
 
-/** Throws at the first thing that is wrong. Our servers write only the last ballot of each voter. */
+/** Throws at the first failed check. Our servers write only the last ballot of each voter. */
 export async function checkPublicData(
   file: Uint8Array,
   vote: SecretVote,

@@ -28,12 +28,12 @@ export interface Group {
   threshold: number;
   keys: readonly Point[];
   key: Point;
-  /** None for the server. */
+  /** Empty for the server's group. */
   certs: readonly Signed[];
   fingerprint: string;
 }
 
-/** The characters that trustees read to each other. */
+/** The fingerprint that trustees read aloud to each other to compare their group. */
 export async function groupFingerprint(certs: readonly Signed[]): Promise<string> {
   return (await sha256Hex(certs.map(({ message }) => message).join("\n"))).slice(0, 32);
 }
@@ -49,11 +49,11 @@ export const seatOf = (size: number, threshold: number, index: number) => ({
   index,
 });
 
-/** By signing it, a trustee says who else is in the group. */
+/** The message that a trustee signs to confirm the group's members. */
 export const agreementOf = ({ certs }: Ceremony, coefexps: readonly string[]): string =>
   `certs_sig|${JSON.stringify({ certs, coefexps })}`;
 
-/** The message, if `key` has signed it. */
+/** Verifies that `key` signed the message, and returns the message. Throws otherwise. */
 export async function from(key: Point, { message, signature }: Signed): Promise<string> {
   await checkSigned(signature, key, signedContext(message));
   return message;

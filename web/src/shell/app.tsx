@@ -53,7 +53,7 @@ function CurrentPage() {
   return page && <PageErrorBoundary key={page.visit} {...page} />;
 }
 
-/** A page that breaks must not take the header with it. */
+/** Catches a page's rendering errors, so that the header stays usable. */
 function PageErrorBoundary({ Page, params, query }: NonNullable<typeof currentPage.value>) {
   const [failure, reload] = useErrorBoundary((cause) => reportError(cause));
   return failure ? <ErrorNotice problem={failure} reload={reload} /> : <Page params={params} query={query} />;

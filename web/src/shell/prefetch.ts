@@ -14,7 +14,7 @@ import { currentPage, isNavigating, type PageProps } from "./router";
 /** A picture within the first 600 characters may be above the fold. */
 const EARLY_PICTURE = /^.{0,600}?\]\(\/images\/([\w-]+)/s;
 
-/** The parts of the answers of `/api/v1/pages`, which are the answers of other routes. */
+/** The parts of a `/api/v1/pages` response. Each is the response of another route. */
 interface Parts {
   votes?: Schemas["VoteOverview"];
   meetings?: ResponseBody<"get", "/api/v1/meetings">;
@@ -29,8 +29,9 @@ interface Parts {
 }
 
 /**
- * Asks for a whole page. Returns a function for its parts. A part that is missing is undefined, and is then asked for
- * by itself. So are all if the page is not found, as at an older gateway. Only overload and faults are passed on.
+ * Requests all data of a page, and returns a getter for its parts. A missing part is undefined, and `useGet` then
+ * requests it separately. The same holds if the request fails, as with an older gateway; only the main part rethrows
+ * overload and server errors.
  */
 function loadPage(ask: (query: { unread: true | undefined }) => Promise<{ data: unknown }>) {
   const isFirst = currentPage.value === null;
@@ -73,14 +74,14 @@ export async function prefetchProposal({ id = "" }: PageProps["params"]): Promis
   setTimeout(() => formatTime(new Date()));
   const path = { id };
   if (account.value === null) {
-    // Members can be in a private space, whose pictures need signed addresses.
+    // Only for guests: a member's proposal can be in a private space, whose pictures need signed URLs.
     preloadPicture(EARLY_PICTURE.exec((await prefetch("/api/v1/proposals/{id}", { path }))?.body ?? "")?.[1]);
     return;
   }
   const part = loadPage((query) => api.get("/api/v1/pages/proposals/{id}", { path, query }));
   void provide(part("comments"), "/api/v1/proposals/{id}/comments", { path, query: { limit: 50 } });
   void provide(part("result"), "/api/v1/proposals/{id}/result", { path });
-  // Voters, trustees and auditors know a vote by its address.
+  // Ignores a response for another proposal: voters, trustees and auditors identify a vote by its URL.
   const named = part("proposal", true).then((found) => (found?.id === id.toLowerCase() ? found : undefined));
   const proposal = await provide(named, "/api/v1/proposals/{id}", { path });
   if (proposal) {
@@ -107,7 +108,7 @@ export async function prefetchSpace({ slug = "" }: PageProps["params"]): Promise
   }
 }
 
-// What was provided for one page must not be shown on a later one.
+// Data prefetched for one page must not be shown on a later one.
 isNavigating.watch((begins) => {
   if (begins) {
     dropProvided();

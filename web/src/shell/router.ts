@@ -141,7 +141,7 @@ function reloadOnce(cause: unknown): void {
   location.reload();
 }
 
-/** The address that a click leads to within the app; null if the browser should follow it. */
+/** The in-app URL that a click leads to; null if the browser should handle the click. */
 function internalUrl(event: MouseEvent): URL | null {
   const link = event.target instanceof Element ? event.target.closest("a") : null;
   const isPlain = event.button === 0 && !event.ctrlKey && !event.metaKey && !event.shiftKey && !event.altKey;

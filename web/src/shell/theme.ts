@@ -10,7 +10,7 @@ const device = matchMedia("(prefers-color-scheme: dark)");
 
 export const theme = new Store<Theme>((deviceStorage.getItem(CHOSEN) as Theme | null) ?? "auto");
 
-/** What is shown now. */
+/** Whether the dark theme is currently shown. */
 export const isDark = new Store(document.documentElement.dataset["theme"] === "dark");
 
 export function chooseTheme(next: Theme): void {

@@ -42,7 +42,7 @@ function OtherAddressNotice({ selected, address, chainId }: { selected: Wallet; 
   }, []);
   const change = async () => {
     await signOut();
-    // The button has gone with the session, and cannot show the error.
+    // Uses a toast, because signing out has unmounted the button that would show the error.
     await signInWithWallet(selected, chainId).catch((failure) => toast(describeError(failure), "danger"));
   };
   return (

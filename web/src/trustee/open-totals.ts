@@ -1,4 +1,5 @@
-// A trustee's part of opening a result: once, for a vote of the own group that has ended, in the log whose key it knows.
+// A trustee's partial decryption of a result. It is allowed once per vote, after the end, and only for the trustee's
+// own group and known log key.
 import { api } from "../api/client";
 import { Archive } from "../audit/verify/files/archive";
 import type { ShownVote } from "../audit/verify/records";
@@ -9,9 +10,9 @@ import { makeDecryption } from "../secret/decryption";
 import type { TrusteeKeys } from "./trustee-code";
 
 const CLOCK_ERROR = 60_000;
-/** The 14 days in which trustees open a result, and one for a wrong clock. */
+/** The 14 days in which trustees may decrypt a result, plus one day for clock errors. */
 const OPEN_WITHIN = 15 * 86_400_000;
-/** The time that a vote can wait for its sheet before that. */
+/** The extra time that a vote with paper ballots can wait for the tellers' sheet. */
 const PAPER_WITHIN = 14 * 86_400_000;
 
 /** Each has a text `refused.<name>`. */
@@ -37,9 +38,9 @@ export async function checkOpening(
   const zip = await api.file("/api/v1/proposals/{id}/ballots/export/encrypted-archive", { path });
   const result = JSON.parse(await (await Archive.open(zip)).text("result.json"));
   const unopened = { ...vote, outcome: "TALLYING", result, isUnopened: true };
-  // The whole log: anywhere in it, the same vote could stand with more ballots.
+  // Searches the whole log, because the same vote could appear anywhere in it with more ballots.
   const { findings, read } = await verifyVote(zip, unopened, onProgress, Infinity);
-  // A share has the key of the log only since its second format.
+  // Shares contain the log key only since log format 2, so such a share rules out a format 1 vote.
   const posesAsOld = findings.reliesOnFormat1 && share.logKey !== undefined;
   if (posesAsOld || !read?.secret || read.signer === null || findings.wrong.size > 0) {
     const isOtherLog = (["forked", "stale", "restored"] as const).some((kind) => findings.wrong.has(kind));

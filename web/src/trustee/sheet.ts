@@ -5,10 +5,12 @@ import { keep, kept } from "./device-store";
 import { TrusteeMemory } from "./trustee-memory";
 
 const BASE32 = "0123456789ABCDEFGHJKMNPQRSTVWXYZ";
-/** More do not fit into a QR code, and a device opens no vote that ended over 14 days ago. */
+/**
+ * The most decrypted votes listed on a sheet. More do not fit in a QR code, and old votes cannot be decrypted anyway.
+ */
 const MAX_OPENED = 10;
 
-/** A code, which is the seed of 22 characters, and what its device knew. */
+/** A recovery sheet: the trustee's code (a seed of 22 characters), and the facts that the device remembered. */
 export interface Sheet {
   code: string;
   facts: readonly string[];
@@ -17,7 +19,7 @@ export interface Sheet {
 const numberOf = (text: string, digits: string) =>
   [...text].reduce((so, digit) => so * BigInt(digits.length) + BigInt(digits.indexOf(digit)), 0n);
 
-/** The same number in 26 characters of one case. */
+/** Re-encodes the Base58 code as 26 case-insensitive Base32 characters. */
 function inOneCase(code: string): string {
   const number = numberOf(code, BASE58);
   return Array.from({ length: 26 }, (_, i) => BASE32[Number((number >> BigInt(5 * (25 - i))) & 31n)]).join("");

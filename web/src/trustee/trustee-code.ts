@@ -85,7 +85,10 @@ export class TrusteeKeys {
     return JSON.stringify(sent);
   }
 
-  /** The share is the sum of the values received. The server keeps it, encrypted with the key of the log. */
+  /**
+   * Computes the trustee's key share: the sum of the received values. The server stores it encrypted, along with the
+   * log key.
+   */
   async share(place: Place, logKey: string): Promise<string> {
     const ceremony = await this.ceremonyOf(place);
     let share = 0n;
@@ -98,7 +101,7 @@ export class TrusteeKeys {
     }
     const key = write(ofBase(share));
     ensure((this.memory.logKey ?? logKey) === logKey, "this code has finished under another key of the log");
-    // The proof of a second share could stand as the server's, and cancel this trustee's part of the key.
+    // The server could present a second share's proof as its own, and so cancel this trustee's part of the key.
     ensure(this.memory.logKey === undefined || this.memory.shareKey === key, "this code has made another share");
     this.memory.rememberShareKey(key);
     this.memory.rememberLogKey(logKey);

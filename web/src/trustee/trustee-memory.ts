@@ -44,7 +44,7 @@ export class TrusteeMemory {
     const own = openedFact(proposalId, tallyHash);
     return (
       this.facts.some((fact) => fact.startsWith(own.slice(0, 9)) && fact !== own) ||
-      // Earlier versions of the app keep it by the vote.
+      // Earlier versions of the app stored this per vote.
       kept(`opened/${proposalId}`).some((hash) => hash !== tallyHash)
     );
   }
@@ -53,7 +53,7 @@ export class TrusteeMemory {
     keep(this.name, openedFact(proposalId, tallyHash));
   }
 
-  /** Takes the facts of a sheet. The device's own group and key are newer, and stay. */
+  /** Imports the facts of a sheet. The device's own group and log key are newer, so they are kept. */
   restore(facts: readonly string[]): void {
     for (const fact of facts.filter((one) => one.startsWith("o") || this.newest(one.charAt(0)) === undefined)) {
       keep(this.name, fact);

@@ -4,7 +4,7 @@ import type { Provider } from "./provider";
 import { isInSafe, safeOrigin } from "./safe/frame";
 
 export interface InstalledWallet {
-  /** The same at the next visit, such as "io.metamask". */
+  /** Stable across visits, such as "io.metamask". */
   id: string;
   name: string;
   provider: Provider;

@@ -1,4 +1,4 @@
-// The chains that the page can add to a wallet, with public nodes. The addresses of the operator's nodes are secrets.
+// The chains that the page can add to a wallet. It uses public RPC nodes, because the operator's URLs are secret.
 
 const CHAINS: Record<number, [name: string, currency: string, node: string]> = {
   10: ["OP Mainnet", "ETH", "https://mainnet.optimism.io"],

@@ -1,4 +1,4 @@
-// The dialogs that come before the wallet's own. Their messages are loaded only if there is something to ask.
+// Dialogs shown before the wallet's own prompts. Their messages are loaded on demand.
 import { type ComponentChildren, render } from "preact";
 import { api } from "../api/client";
 import { confirm, Dialog } from "../components/overlay/dialog";
@@ -64,7 +64,7 @@ export async function confirmWeightless(): Promise<boolean> {
   return confirm({ title: text("weightless"), body: text("weightless.why"), action: text("weightless.yes") });
 }
 
-/** Asks before a ballot is signed or sent that is not simply the next one of this browser. */
+/** Asks for confirmation if a ballot's revision does not simply follow the last one signed in this browser. */
 export async function confirmRevision(question: "earlier" | "elsewhere" | "only", revision: number): Promise<boolean> {
   const text = await loadText();
   return confirm({

@@ -8,7 +8,7 @@ import { sha256Hex } from "../crypto/sha256";
 import { WalletError } from "./provider";
 import { contentHashOf, type SignedVote } from "./typed-ballot";
 
-/** The hashes that the platform names in a proposal are left out, because the page does not show them. */
+/** Omits the hashes that the platform sends with a proposal: the wallet signs only what the page shows. */
 export type ShownProposal = Pick<
   Schemas["Proposal"],
   "id" | "spaceId" | "title" | "body" | "choices" | "rules" | "actions" | "startsAt"
@@ -48,8 +48,8 @@ export function canonicalChoice(choice: Choice, { rules }: ShownProposal): Choic
 const INVISIBLE = /[\p{Default_Ignorable_Code_Point}\ufff9-\ufffb]/u;
 
 /**
- * The reason in the form in which it is stored. The platform drops invisible characters that have no effect, by tables
- * that browsers lack. So those that `stored` does not have are left out; nothing else of it is used.
+ * Normalizes a reason as the platform stores it. The platform drops invisible characters using tables that browsers
+ * lack, so this drops those missing from `stored`. Nothing else is taken from `stored`.
  */
 export function canonicalReason(written: string | null, stored: string): string | null {
   const kept = [...stored.normalize("NFD")];

@@ -14,11 +14,11 @@ import type { Wallet } from "./wallet";
 
 type MadeBallot = Omit<SignedBallot, "signed">;
 
-/** What earlier attempts of this wallet have shown. */
+/** The state left by this wallet's earlier attempts. */
 export interface Attempts {
   /** The revision of the receipt that this browser keeps; 0 if none. */
   stored: number;
-  /** The answer to the last attempt. */
+  /** The error response to the last attempt, if any. */
   refusal: Pick<Problem, "code" | "extensions"> | null;
 }
 
@@ -33,7 +33,7 @@ export async function signBallot(
 ): Promise<SignedBallot | null> {
   const { ballot, typedAs, offered } = await build(wallet.address, proposal, made);
   const demanded = refusal?.code === "wrong-revision" ? checkedRevision(refusal.extensions["revision"]) : null;
-  // While ballots are hidden, only a refusal tells the next revision.
+  // While ballots are hidden, only a `wrong-revision` error reveals the next revision.
   const expected = demanded ?? Math.max(offered, stored + 1);
   const memory = new SignatureMemory(proposal.id, wallet.address);
   const highest = Math.max(memory.highest, stored);
@@ -61,7 +61,7 @@ export async function signBallot(
   return signed;
 }
 
-/** The platform's own typed data is only compared, so that no ballot is signed that it would refuse. */
+/** Builds the ballot locally. The platform's typed data is only compared, to avoid signing a ballot it would reject. */
 async function build(voter: string, proposal: ShownProposal, made: MadeBallot) {
   const vote = await signedVoteOf(proposal);
   const choice = canonicalChoice(made.choice, proposal);
@@ -97,7 +97,7 @@ async function sign(
   return ballot;
 }
 
-/** Fills a gap. A contract may no longer accept the signature, and another device may have used the revision. */
+/** Casts an earlier ballot to fill a revision gap. Signs again if needed, and ignores a revision already used. */
 async function castEarlier(wallet: Wallet, memory: SignatureMemory, { ballot, typed }: RememberedBallot) {
   const path = { id: typed.message.proposal };
   const cast = (one: SignedBallot) =>

@@ -21,8 +21,8 @@ export async function signInWithWallet(wallet: Wallet, chainId: number): Promise
 }
 
 /**
- * Any other text could sign in to another site, or approve an order. So the platform chooses only the nonce, its times
- * and the capitals of the address's checksum.
+ * Rebuilds the sign-in message and throws if the platform's differs: any other text could sign in to another site, or
+ * approve an order. The platform chooses only the nonce, the times and the address's checksum case.
  */
 function signInText(address: string, chainId: number, offered: string): string {
   const { origin } = location;

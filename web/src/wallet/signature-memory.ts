@@ -1,4 +1,4 @@
-// The ballots that a wallet has signed in this browser. A signature cannot be taken back, whatever the platform answers.
+// Stores the ballots that a wallet signed in this browser. A signature stays valid even if the platform rejects it.
 import type { Choice } from "../count/model";
 import { deviceStorage } from "../storage";
 import type { TypedBallot } from "./typed-ballot";

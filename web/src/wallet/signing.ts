@@ -38,7 +38,7 @@ export async function sendTransaction(
   return requestHex(wallet.provider, "eth_sendTransaction", [{ ...call, from: wallet.address, chainId: hex(chainId) }]);
 }
 
-/** Most keys sign alike on every chain, so the wallet is asked to switch only if it turns out to need that. */
+/** Most keys sign the same on every chain, so this asks to switch chains only if the wallet needs it. */
 async function signFor(wallet: Wallet, chainId: number, sign: () => Promise<string>): Promise<string> {
   if ((await currentChain(wallet)) === chainId) {
     return sign();

@@ -35,7 +35,7 @@ export async function isWeightless(wallet: Wallet, token: Token): Promise<boolea
 
 /** Returns the transaction's hash. */
 export async function sendDelegation(wallet: Wallet, token: Token, to: string): Promise<string> {
-  // A longer text would put other words into the call than the page shows.
+  // A malformed address would make the call data differ from what the page shows.
   if (!isAddress(to) || !isAddress(token.contract)) {
     throw new WalletError("wallet-other-message");
   }

@@ -93,14 +93,14 @@ export function withShares(ballot: TypedBallot, { system, choices }: SignedVote,
   const shares = parts.map(([number, points]) => {
     const name = option(number);
     const percent = (Math.round((points * 1000) / total) / 10).toFixed(1);
-    // The points and the quotes keep one text from fitting two ballots.
+    // The points and the quotes ensure that two different ballots never have the same text.
     return `${/[%"]/.test(name) ? canonicalJson(name) : name} ${percent}% (${points})`;
   });
   return { ...ballot, message: { ...ballot.message, choice: shares.join(", ") } };
 }
 
 function optionsOf(choices: readonly string[]): (number: unknown) => string {
-  // If two options are alike, one signature would fit both.
+  // Numbers the options if two have the same label; otherwise one signature would fit both.
   const options = new Set(choices).size === choices.length ? choices : choices.map((one, i) => `${i + 1}. ${one}`);
   return (number) => {
     const words = options[Number(number) - 1];

@@ -39,13 +39,13 @@ function follow({ provider }: InstalledWallet, accounts: unknown): Wallet | null
   return connectedWallet.value;
 }
 
-/** Takes up the connection of an earlier visit, without a prompt. Null if there was none, or the wallet is locked. */
+/** Restores the connection of an earlier visit, without a prompt. Null if there was none, or the wallet is locked. */
 export async function reconnect(): Promise<Wallet | null> {
   const known = installedWallets().find(({ id }) => isInSafe || id === deviceStorage.getItem(WALLET_KEY));
   return known ? follow(known, await request(known.provider, "eth_accounts").catch(() => [])) : null;
 }
 
-/** The wallet's selected account. Unless it is connected, the person chooses among several wallets and allows it. */
+/** Returns the wallet's selected account. If none is connected, asks the user to choose a wallet and allow access. */
 export async function connect(): Promise<Wallet> {
   const known = await reconnect();
   if (known) {

@@ -1,4 +1,4 @@
-// Exchanges the personal link of a mail for an access token to one ballot. `onInvalid` is called if renewing it fails.
+// Exchanges an e-mailed link for an access token to one ballot. Calls `onInvalid` if renewal fails.
 import { api } from "../client";
 import type { Schemas } from "../types";
 import { openLink } from "./link-token";

@@ -60,7 +60,7 @@ export async function accessToken(address = ""): Promise<string | null> {
   return access !== null && access.until - RENEW_MARGIN > Date.now() ? access.token : renewAccessToken();
 }
 
-/** Gets a new access token with the refresh cookie. A cookie works only once, so tabs hold a lock. */
+/** Renews the access token with the refresh cookie. The cookie is single-use, so this takes a cross-tab lock. */
 export async function renewAccessToken(address = ""): Promise<string | null> {
   if (linkAccess.value?.covers(address)) {
     return linkAccess.value.token(true);
@@ -138,7 +138,7 @@ function storedAccount(): Account | null {
   return text === null ? null : JSON.parse(text);
 }
 
-/** Browsers have locks only on https and localhost, and refuse them if storage is blocked. */
+/** Falls back to running without a lock: Web Locks need https or localhost, and fail if storage is blocked. */
 async function withTabLock<T>(work: () => Promise<T>): Promise<T> {
   let result: Promise<T> | undefined;
   const once = () => (result ??= work());

@@ -60,7 +60,7 @@ export async function signInByPasskey(): Promise<void> {
   await signInWith(await askForPasskey(await passkeyOptions()));
 }
 
-/** A challenge is valid for 10 minutes, and browsers keep an offer open without a limit. */
+/** A challenge expires after 10 minutes, but the browser's autofill request never times out. */
 const RENEW_AFTER = 5 * 60_000;
 
 /**
@@ -75,7 +75,7 @@ export async function startPasskeyAutofill(signal: AbortSignal): Promise<void> {
   autofillController = controller;
   const abort = () => controller.abort();
   signal.addEventListener("abort", abort);
-  // By the clock, because timers stand still while a device sleeps.
+  // Compares clock times, because timers pause while a device sleeps.
   const renewAt = Date.now() + RENEW_AFTER;
   let isExpiring = false;
   const timer = setInterval(() => {
@@ -113,7 +113,7 @@ async function askForPasskey(options: PasskeyRequest | undefined): Promise<Schem
     throw new Problem("invalid-passkey", 0, "There is no passkey to ask for");
   }
   autofillController.abort();
-  // The browser throws if the person presses "Cancel", and does not tell that from other failures.
+  // The browser throws the same error for "Cancel" as for other failures.
   return getCredential(options).catch((cause) => {
     throw new Problem("invalid-passkey", 0, String(cause));
   });

@@ -1,7 +1,6 @@
-// Converts between the JSON of the API and the bytes of WebAuthn. The browsers' own `toJSON` and `parse…FromJSON` need
-// Safari 18.4, and `toJSON` throws on the objects that some password managers return.
-// The platform's options are taken one by one. Without the id of a site and without extensions, a passkey signs only a
-// sign-in to the host of this page.
+// Converts between the API's JSON and WebAuthn's bytes. The built-in `toJSON` and `parse…FromJSON` need Safari 18.4,
+// and `toJSON` throws on the objects that some password managers return. Only known options are copied from the server.
+// `rpId` and extensions are left out, so a passkey can only sign a sign-in to this page's host.
 import type { Schemas } from "../types";
 
 export type PasskeyRequest = Schemas["PublicKeyCredentialRequestOptionsJSON"];

@@ -3,7 +3,7 @@
 /** Longer than the maximum replica lag. */
 const TOKEN_LIFETIME = 60_000;
 
-/** The gateway has heard of a write by then. Later, the token would only keep a page from coming out of its memory. */
+/** By then the gateway has seen the write, so the token would only bypass its page cache. */
 const LIFETIME_FOR_PAGES = 3_000;
 
 const written = new Map<string, { time: string; until: number }>();

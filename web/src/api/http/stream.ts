@@ -8,7 +8,7 @@ interface StreamOptions {
   lastEvent?: string;
   /** Without data for this many milliseconds, the connection is dead. */
   idleTimeout: number;
-  /** The same for the first data. */
+  /** The timeout for the first data, in milliseconds. */
   firstTimeout?: number;
 }
 

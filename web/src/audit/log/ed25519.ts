@@ -3,9 +3,9 @@ import { ed25519 } from "@noble/curves/ed25519.js";
 import { read } from "../../crypto/curve";
 import { toHex } from "../../crypto/sha256";
 
-/** Throws for a key or signature of another form. */
+/** Throws if the key or signature is malformed. */
 export function verifyEd25519(key: Uint8Array, signature: Uint8Array, message: Uint8Array): boolean {
-  // The library ignores parts of small order. With them, a signer could make a signature that Java refuses.
+  // The library ignores small-order components, which would let it accept a signature that Java rejects.
   for (const point of [key, signature.subarray(0, 32)]) {
     read(toHex(Uint8Array.from(point).reverse()));
   }

@@ -1,4 +1,4 @@
-// Asks the public log for the proof of one entry.
+// Fetches the inclusion proof of one entry from the public log.
 
 import { fetchLog } from "../../api/http/fetch-log";
 import type { Problem } from "../../api/problem";

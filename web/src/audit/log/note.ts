@@ -46,7 +46,7 @@ export async function isReceiptSigned(receipt: string, signature: string, keys: 
 /** A fingerprint in groups of four, as people compare it. */
 export const formatFingerprint = (digits: string): string => digits.replace(/.{4}(?=.)/g, "$&-");
 
-/** Reads a fingerprint as people type it; null if it is none. */
+/** Parses a fingerprint as people type it; null if it is malformed. */
 export function parseFingerprint(typed: string): string | null {
   const digits = typed.replace(/[\s-]/g, "").toLowerCase();
   return /^[0-9a-f]{32}$/.test(digits) ? digits : null;
@@ -67,7 +67,7 @@ async function findSigner(
           return bytes;
         }
       } catch {
-        // A key or signature of another form has signed nothing.
+        // Skips a malformed key or signature.
       }
     }
   }

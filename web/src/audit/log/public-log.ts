@@ -22,14 +22,14 @@ export async function fetchLogKey(checkpoint?: Checkpoint): Promise<string | nul
   return signerOf(checkpoint ?? (await fetchCheckpoint()), await fetchKeys());
 }
 
-/** The tiles of the log at one checkpoint. Keeps the last one, because they are read in order. */
+/** Reads the log's tiles at one checkpoint. Caches the last tile, because tiles are read in order. */
 export class Tiles {
   private last: { path: string; bytes: Uint8Array<ArrayBuffer> } | null = null;
 
   constructor(private readonly log: Checkpoint) {}
 
   async entry(position: number): Promise<Uint8Array<ArrayBuffer>> {
-    // Each has its length before it, in two bytes.
+    // Each entry has a two-byte length prefix.
     const at = (position % WIDTH) * (2 + ENTRY_LENGTH) + 2;
     return (await this.tile("entries", position, this.log.size)).slice(at, at + ENTRY_LENGTH);
   }
@@ -49,7 +49,7 @@ export class Tiles {
       : null;
   }
 
-  /** The tile that has item `number` of the `items` of a level. */
+  /** Fetches the tile that contains item `number` of a level with `items` items. */
   private async tile(level: number | "entries", number: number, items: number): Promise<Uint8Array<ArrayBuffer>> {
     const index = Math.floor(number / WIDTH);
     const digits = String(index);
@@ -57,7 +57,7 @@ export class Tiles {
     const width = items - index * WIDTH;
     const path = `tile/${level}/${groups}${width < WIDTH ? `.p/${width}` : ""}`;
     if (this.last?.path !== path) {
-      // Browsers keep full tiles for a year, and a restore changes them together with the origin.
+      // The origin busts the cache: browsers keep full tiles for a year, but a restore changes tiles and origin.
       const response = await fetchLog(`${path}?origin=${encodeURIComponent(this.log.origin)}`);
       this.last = { path, bytes: new Uint8Array(await response.arrayBuffer()) };
     }

@@ -8,7 +8,7 @@ export interface CanceledVote {
   title: string;
   ballots: number;
   reason: string | undefined;
-  /** Null if the platform canceled it; undefined if an earlier version has logged no name. */
+  /** The user who canceled it. Null if the platform did; undefined if an older version logged no name. */
   by: string | null | undefined;
 }
 

@@ -14,7 +14,7 @@ export interface Span {
   ending: Ending;
   startsAt: number;
   heldAt: number | null;
-  /** False if a version logged it that did not keep this order across shards. */
+  /** False if it was logged by an older version, which did not keep this order across shards. */
   isCurrent: boolean;
 }
 
@@ -43,7 +43,7 @@ export function checkOrder(
   const steps = records.flatMap(({ number, fields }) => stepsOf(fields, positions[number] ?? 0, votes));
   const breachIn = (all: typeof steps) => breachOf(all.map(([, step]) => step));
   const isInTurn = checkTurns(records, votes, findings);
-  // First with each vote ending at once, which tests the rules apart from the positions.
+  // First replays with each vote ending immediately, which tests the rules without the log positions.
   if (!findings.require(breachIn(steps) === null, "order")) {
     return;
   }
@@ -78,7 +78,7 @@ function stepsOf(fields: LoggedRecord["fields"], position: number, votes: Readon
   return step ? [[position, step]] : [];
 }
 
-/** Checks the times of the votes on each item. Returns whether the log has each after the end of the one before. */
+/** Checks the times of each item's votes. Returns whether each was logged after the previous one ended. */
 function checkTurns(records: readonly LoggedRecord[], votes: ReadonlyMap<string, Span>, findings: Findings): boolean {
   const [last, lastDecided] = [new Map<unknown, Span>(), new Map<unknown, Span>()];
   let isInTurn = true;

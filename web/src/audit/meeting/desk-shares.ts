@@ -1,4 +1,4 @@
-// Weighs the lines of the journal that officers have entered for other members, in one vote.
+// Computes the weight in one vote that depends on journal lines which officers entered for other members.
 import { weigh, withGivers, without } from "../statement/officer-shares";
 import type { DeskMembers, DeskShares } from "../statement/statement";
 import type { MeetingVote } from "../verify/meeting/attendance";

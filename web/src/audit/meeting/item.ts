@@ -25,7 +25,7 @@ export class Item {
   private hasCanceled = false;
   private textHash: string | null;
   private rulesHash: string | null;
-  /** The vote and the new text of an amendment that has won, which must be the item's next step. */
+  /** Vote id and new text hash of an amendment that passed. Applying it must be the item's next step. */
   private accepted: string | null = null;
 
   /**
@@ -48,13 +48,13 @@ export class Item {
     return this.firstRound !== null;
   }
 
-  /** The item's next vote then repeats this one. */
+  /** Records a canceled vote. The item's next vote is then marked as repeated. */
   canceled(): void {
     this.require(this.accepted === null);
     this.hasCanceled = true;
   }
 
-  /** Takes a vote that has a result. */
+  /** Checks and records a vote that has a result. */
   async voted(opened: Fields, vote: MeetingVote): Promise<void> {
     const { shown, notes } = vote;
     this.require(this.accepted === null);

@@ -11,7 +11,7 @@ export function checkLines(
   officers: ReadonlySet<unknown>,
   findings: Findings,
 ): void {
-  // The log does not order the corrections of the form against the lines.
+  // The log does not show whether a line came before or after a correction of the meeting's form.
   const hasBeenOnline = notices.some(({ form }) => form === "ONLINE" || form === "HYBRID");
   const undone = new Set<JournalLine>();
   for (const [index, line] of journal.entries()) {
@@ -47,7 +47,7 @@ function mayEnter({ kind, memberId, by, confirmedBy }: JournalLine, officers: Re
   return isOwn || (officers.has(by) && (kind !== "PROXY" || (officers.has(confirmedBy) && confirmedBy !== by)));
 }
 
-/** No other officer takes back a member's own word. */
+/** An officer cannot undo an unconfirmed line that another member entered for themselves. */
 const mayUndo = (undo: JournalLine, { by, memberId, confirmedBy }: JournalLine, officers: ReadonlySet<unknown>) =>
   officers.has(undo.by) && (by !== memberId || confirmedBy !== null || undo.by === by);
 

@@ -4,7 +4,7 @@ import type { Findings } from "../verify/findings";
 import { type MeetingVote, namesExactly } from "../verify/meeting/attendance";
 import { microsOf, textsOf } from "../verify/records";
 
-/** Instances differ in their clocks, and a line is stored a moment after its time. In microseconds. */
+/** Tolerance in microseconds: server clocks differ, and a line is stored shortly after its timestamp. */
 export const CLOCK_ERROR = 60e6;
 
 interface PlainLine {
@@ -21,7 +21,7 @@ interface PlainLine {
 export interface JournalLine extends PlainLine {
   /** The number, from 1, of the earlier line that this one repeats and takes back. */
   undoes?: number;
-  /** A postponement has taken that line back, and not an officer. */
+  /** Set if a postponement, not an officer, undid that line. */
   postponed?: true;
   /** The earlier meeting in which a proxy was given. */
   carriedFrom?: string;
@@ -29,7 +29,7 @@ export interface JournalLine extends PlainLine {
 
 export type Journal = readonly JournalLine[];
 
-/** The lines of the file that hold, or would hold if only some had been entered. */
+/** The lines that are in effect (not undone). With `isMade`, as if only the matching lines had been entered. */
 export function holding(file: Journal, isMade: (line: JournalLine) => boolean = () => true): Journal {
   const undone = new Set(file.filter(isMade).map(({ undoes }) => undoes));
   return file.filter((line, index) => line.undoes === undefined && !undone.has(index + 1) && isMade(line));
@@ -83,7 +83,7 @@ export function periodOf({ records, shown: { result } }: MeetingVote): [number, 
 export function checkAgainstJournal(vote: MeetingVote, journal: Journal, isPostal: boolean, findings: Findings): void {
   const { records, own, senders } = vote;
   const [start, end] = periodOf(vote);
-  /** The journal as a record knew it, which must have all that was entered until then. */
+  /** The journal as of a record. Checks that it has every line entered before `until`. */
   const known = (kind: string, until: number) => {
     const size = Number(records.first(kind).journalLines);
     const isAll = journal.slice(size).every(({ at }) => microsOf(at) >= until - CLOCK_ERROR);

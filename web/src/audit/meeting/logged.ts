@@ -8,7 +8,7 @@ import type { LoggedRecord } from "../verify/records";
 
 export type Fields = LoggedRecord["fields"];
 
-/** In the order of the log. The records, and the ballots behind their labels, must be all entries of this id. */
+/** Returns the records in log order. With their ballots, they must account for all entries of this id. */
 export async function checkLogged(
   archive: Archive,
   id: string,

@@ -26,7 +26,7 @@ interface Vote {
   ending: Ending | null;
 }
 
-/** The rule that the first wrong step breaks. */
+/** The rule that the first invalid step breaks; null if all steps are valid. */
 export function breachOf(steps: readonly Step[]): Breach | null {
   const votes = new Map<string, Vote>();
   const [first, second] = steps;

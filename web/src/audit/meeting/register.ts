@@ -44,7 +44,7 @@ function contradict(before: MeetingVote, later: MeetingVote): boolean {
   return surplus(before, later) > 0n || surplus(later, before) > 0n || (hasAll && surplus(later, before) < 0n);
 }
 
-/** The weight that one vote gives the excluded of another, less what that has logged for them. */
+/** The weight that `one` gives to the members excluded from the other vote, minus their logged weight there. */
 function surplus(one: MeetingVote, { records, excluded }: MeetingVote): bigint {
   const { excludedWeight } = records.first("ELECTORATE");
   return excludedWeight === undefined ? 0n : weigh(one, new Set(excluded)).weight - BigInt(String(excludedWeight));
@@ -70,7 +70,7 @@ function mark(votes: readonly MeetingVote[], isOfWeights: boolean, unchanged: Re
     for (const [id, amount] of [...amounts].filter(([one]) => !alwaysExcluded.includes(one))) {
       add(comparable, unchanged.has(vote) && !before.has(id) ? "invitees" : id, amount);
     }
-    // An invitee who has accepted and is excluded at once leaves the invitees' sum unseen.
+    // An invitee who accepted and was excluded at once drops out of the invitees' sum without a visible weight.
     const unseen = unchanged.has(vote) && before.has("invitees") ? excluded.filter((id) => !before.has(id)) : [];
     if (unseen.length > 0) {
       add(comparable, "invitees", (before.get("invitees") ?? 0n) - (comparable.get("invitees") ?? 0n));

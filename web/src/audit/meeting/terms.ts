@@ -15,8 +15,8 @@ export interface Terms {
 }
 
 /**
- * The terms from one record on. The log does not order later changes of officers against the acts within a vote, so
- * later officers count for these too.
+ * The terms at record `from`. Later officers count too, because the log does not order changes of officers against the
+ * actions within a vote.
  */
 export function termsOf(records: readonly Fields[], from = 0): Terms {
   const inForce = records.map(({ kind }) => kind).lastIndexOf("OFFICERS", from);
@@ -86,7 +86,7 @@ function remarkTimes(vote: MeetingVote, noticedEnd: number): void {
   if (start > noticedEnd) {
     vote.notes.add("late");
   }
-  // Whatever end was scheduled, because the operator writes that too.
+  // Ignores the scheduled end, because the operator controls that too.
   if (!vote.notes.has("afterwards") && end < start + LONGEST && !haveAllVoted(vote.shown.result)) {
     vote.notes.add("closed-early");
   }

@@ -1,10 +1,10 @@
-// Weights as people write them. An amount is a decimal in its shortest form, such as "1250.5", so equal ones are equal texts.
+// Parses and formats weights. An amount is a decimal in shortest form ("1250.5"), so equal amounts are equal strings.
 import type { Row } from "./csv";
 import { RegisterError } from "./register-error";
 
 const WITH_POINT = /^(\d{1,60}|[1-9]\d{0,2}([, '’]\d{3}){1,20})(\.\d{1,60})?$/;
 
-/** All weights of a column together tell whether a point or a comma is the decimal mark. */
+/** Parses a column of weights. Infers from the whole column whether the decimal mark is a point or a comma. */
 export function readAmounts(rows: readonly Row[], column: number): string[] {
   const texts = rows.map(({ cells }) => western(cells[column] ?? ""));
   const withPoint = texts.map(read);
@@ -22,7 +22,7 @@ export function readAmounts(rows: readonly Row[], column: number): string[] {
   return pointFails < 0 ? withPoint : withComma;
 }
 
-/** The amount of a weight in the smallest unit. */
+/** Converts a weight in the smallest unit to a decimal amount. */
 export function amountOf(weight: string, decimals: number): string {
   const digits = BigInt(weight)
     .toString()
@@ -31,10 +31,10 @@ export function amountOf(weight: string, decimals: number): string {
   return shortest(digits.slice(0, point), digits.slice(point));
 }
 
-/** With three decimals, a reader could take it for thousands. */
+/** Pads three decimals with a zero, so that the point cannot be read as a thousands separator. */
 export const writeAmount = (amount: string): string => amount.replace(/\.\d{3}$/, "$&0");
 
-/** Empty if the text is no number with a decimal point. */
+/** Parses a number with a decimal point; returns "" if the text is not one. */
 function read(text: string): string {
   const [whole = "", decimals = ""] = text.replace(/[^\d.]/g, "").split(".");
   return WITH_POINT.test(text) ? shortest(whole, decimals) : "";

@@ -1,4 +1,4 @@
-// Reads CSV as spreadsheets save it, and writes it so that they calculate nothing.
+// Reads CSV as spreadsheets save it, and writes CSV with formulas escaped.
 
 export const SEPARATORS = ["\t", ";", ",", "|"];
 

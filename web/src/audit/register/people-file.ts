@@ -19,7 +19,7 @@ export interface Person {
   weight: string | null;
 }
 
-/** The platform's names and addresses, by id. */
+/** Names and e-mail addresses from the platform, by id. */
 export type Names = ReadonlyMap<string, { name: string; email?: string }>;
 
 export const labelOf = ({ name, email, id }: Person): string => name || email || id;

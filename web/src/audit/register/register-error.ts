@@ -5,8 +5,8 @@ export type Fault =
 /** A list of people cannot be read. */
 export class RegisterError extends Error {
   /**
-   * @param line 0 if the fault is that of the whole file
-   * @param value the cell that has the fault
+   * @param line 0 if the fault concerns the whole file
+   * @param value the faulty cell
    */
   constructor(
     readonly fault: Fault,

@@ -8,7 +8,7 @@ export const STATUSES = ["voted", "represented", "not voted", "excluded"] as con
 export type Status = (typeof STATUSES)[number];
 
 export interface Voter {
-  /** For an invitee who has joined, that of the account. */
+  /** The voter id; for an invitee who has joined, the account id. */
   id: string;
   /** Empty unless it is a vote of token holders. */
   wallet: string;
@@ -97,7 +97,7 @@ async function statusesOf(archive: Archive): Promise<Map<string, Status>> {
   return statuses;
 }
 
-/** Empty if the platform has told no name. */
+/** The voter's name, or else the wallet address; empty if neither is known. */
 export const nameOf = ({ id, wallet }: Voter, names: Names): string => names.get(id)?.name ?? wallet;
 
 /** The lines of the file that `./dao verify --voters` writes too. */

@@ -1,8 +1,8 @@
-// Adds the thresholds of an election to its result, which has them only as a list of losers.
+// Adds an election's thresholds to its result, which only lists the candidates who missed them.
 import type { Schemas } from "../../api/types";
 import type { ResultDocument, Rules } from "../../count/model";
 
-/** Any other result stays as it is. The added thresholds have nothing that was measured. */
+/** Returns other results unchanged. The added thresholds have no measured value. */
 export function withElectionBars(result: ResultDocument, { approval, minimumApproval }: Rules): ResultDocument {
   const { election, cast, eligible } = result;
   if (!election) {

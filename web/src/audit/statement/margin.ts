@@ -12,7 +12,7 @@ export interface Share {
 
 /** If less than the margin is cast differently, added or taken away, the outcome stays the same. */
 export interface Margin {
-  /** Null if only the heads of a quorum matter. */
+  /** Null if only the head count of a quorum matters. */
   weight: bigint | null;
   /** Null unless the quorum counts heads. */
   members: bigint | null;
@@ -47,7 +47,7 @@ export function withEncrypted(margin: Margin | null, ballots: number, { leastBal
   return { ...margin, members: BigInt(Math.min(spare, Number(margin.members ?? spare))) };
 }
 
-/** Whether the outcome could be another if this share were not as it is shown. */
+/** Whether this share is large enough to change the outcome. */
 export function reaches({ weight, members }: Share, margin: Margin | null): boolean {
   return (
     weight > 0n &&
@@ -101,14 +101,14 @@ function ofOptions(result: ResultDocument, none: number | null): bigint[] {
   ];
 }
 
-/** A unit of weight moves the two sides by at most the denominator, until they are level. */
+/** The weight needed to flip a threshold. Each unit of weight changes the lead by at most the denominator. */
 function distance(bar: Bar, measured = BigInt(bar.measured)): bigint {
   const denominator = BigInt(bar.denominator);
   const lead = measured * denominator - BigInt(bar.right);
   return roundedUp(lead >= 0n && bar.comparison === "GE" ? lead + 1n : lead, denominator);
 }
 
-/** Without its sign, and at least 1. */
+/** Divides the absolute amount and rounds up; the result is at least 1. */
 function roundedUp(amount: bigint, divisor: bigint): bigint {
   return ((amount < 0n ? -amount : amount) + divisor - 1n) / divisor || 1n;
 }

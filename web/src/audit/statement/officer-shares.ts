@@ -1,4 +1,4 @@
-// Says how much of a meeting's vote rests on the platform, on the tellers and on the desk.
+// Computes how much of a meeting's vote depends on trusting the platform, the tellers and the attendance desk.
 import type { MeetingVote } from "../verify/meeting/attendance";
 import { textsOf } from "../verify/records";
 import type { Share } from "./margin";
@@ -40,7 +40,7 @@ export function statementInMeeting(vote: MeetingVote, desk: DeskMembers | null):
   const heads = BigInt(excluded.length) * 10n ** BigInt(records.scale.weightDecimals);
   const barred = rules.oneMemberOneVote || excluded.length === 0 ? heads : BigInt(String(excludedWeight ?? 0));
   const statement = statementOf(shown, records.scale, paperVoters.length);
-  // As a postal vote does, whose absent members could have written.
+  // A postal vote, for example, runs to its scheduled end, and absent members could have mailed a ballot.
   const hasRunOut = Date.parse(result.endsAt) >= Date.parse(result.scheduledEndsAt);
   if (
     rules.paper &&

@@ -1,4 +1,4 @@
-// The numbers of one vote in a verdict: on whose word its weight rests. `Statement` in `tally` says the same.
+// One vote's figures in a verdict: who must be trusted for how much weight. Matches `Statement` in `tally`.
 import type { ResultDocument, Rules } from "../../count/model";
 import type { WeightScale } from "../../i18n/weights";
 import { withElectionBars } from "./election-bars";
@@ -40,7 +40,7 @@ export interface Counted extends Share {
   ballots: number;
 }
 
-/** What rests on the lines that officers have entered for other members. */
+/** The shares that depend on journal lines which officers entered for other members. */
 export interface DeskShares {
   all: Share;
   parts: [name: "entered" | "carried" | "ended" | "lapsed" | "idle" | "out" | "undone", share: Share][];
@@ -52,7 +52,7 @@ export interface DeskShares {
 export interface DeskMembers {
   shares: DeskShares;
   all: ReadonlySet<string>;
-  /** The givers without a ballot whose holder was excluded. */
+  /** The proxy givers without a ballot whose proxy holder was excluded. */
   ofExcludedHolders: readonly string[];
   /** The members whose own entries, or those of their holder, count without an online ballot. */
   ofOwnEntries: readonly string[];
@@ -65,9 +65,9 @@ export interface OfficerShares {
   /** Null if the vote is checked without its meeting. */
   desk: DeskShares | null;
   together: Share;
-  /** The part of the platform's word that no online ballot has. */
+  /** The share that relies on the platform's record of members' own journal entries, without an online ballot. */
   ownEntries: Share;
-  /** With their givers. The weight is null if the log lacks it. */
+  /** Excluded members and their proxy givers. The weight is null if the log lacks it. */
   excluded: { members: number; weight: bigint | null };
 }
 
@@ -79,7 +79,7 @@ export interface Statement {
   margin: Margin | null;
   cast: Counted;
   platform: Counted;
-  /** The part of a token's vote that contracts have signed, if the archive was read. */
+  /** The part of a token vote that contract wallets signed; set only if the archive was read. */
   contracts?: Counted;
   /** Only in a meeting. */
   officers?: OfficerShares;
@@ -118,7 +118,7 @@ export function statementOf(
   };
 }
 
-/** The rules have such an amount without its decimals, unless they name a token. */
+/** Whether a rule has a fixed weight amount. Only rules with a token say how many decimals it has. */
 function hasFixedAmount(rules: Rules, result: ResultDocument): boolean {
   const { token, quorum, minimumApproval, defaultOption, delegation, ending } = rules;
   const ofWeight = [
@@ -131,7 +131,7 @@ function hasFixedAmount(rules: Rules, result: ResultDocument): boolean {
   return !token && (!!defaultOption?.quorum?.roots || ofWeight.some((rule) => (rule?.amount ?? "0") !== "0"));
 }
 
-/** Whether all have voted who were present or, outside a meeting, who could vote. */
+/** Whether every present member (outside a meeting: every eligible voter) has voted. */
 export const haveAllVoted = ({ eligible, cast }: ResultDocument): boolean =>
   (eligible.present ?? eligible).weight === cast.weight;
 

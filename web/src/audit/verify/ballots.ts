@@ -113,7 +113,7 @@ export async function checkBallots(
     await checkReplaced(archive, counted, context.numbers, context.records, findings);
   }
   const { castBy } = holders;
-  // A ballot that a holder has cast counts with its weight, and its giver as represented.
+  // A ballot cast by a proxy holder counts with its weight, and its giver counts as represented.
   const heads = { represented: represented + BigInt(castBy.size), proxyBallots: proxyBallots + castBy.size };
   return { counted, groups: [...groups.values()], secret, castBy, ...heads };
 }

@@ -81,14 +81,14 @@ export async function checkElectorate(
   return { weights, flows, total, size: leaves.length - proxies.size, proxies, admitted };
 }
 
-/** An electorate that was frozen without their number counts proxies as voters. */
+/** The proxy holders without a vote; empty if the log lacks their count, so that they count as voters. */
 function proxiesOf(withoutVote: readonly string[], records: Records, findings: Findings): Set<string> {
   const logged = records.of("ELECTORATE")[0]?.fields.proxies;
   findings.require(logged === undefined || String(logged) === String(withoutVote.length), "electorate");
   return new Set(logged === undefined ? [] : withoutVote);
 }
 
-/** An id has one spelling only. */
+/** Requires lower case, so that an id cannot appear twice in different spellings. */
 const isNew = (id: string, known: ReadonlyMap<string, bigint>) => id === id.toLowerCase() && !known.has(id);
 
 const inviteesOf = (records: Records) => Number(records.of("ELECTORATE")[0]?.fields.invitees ?? 0);

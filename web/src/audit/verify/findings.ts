@@ -1,4 +1,4 @@
-/** What can be wrong with a vote or a receipt. Each has a text `wrong.<kind>`. */
+/** The kinds of discrepancy in a vote or a receipt. Each has a text `wrong.<kind>`. */
 export type Kind =
   | "unreadable"
   | "unknown"
@@ -34,7 +34,7 @@ export type Kind =
   | "receipt-vote"
   | "receipt-uncounted";
 
-/** What the log of a vote, or a browser, cannot prove. Each has a text `limit.<name>`. */
+/** Facts that a vote's log, or a browser, cannot prove. Each has a text `limit.<name>`. */
 export type Limit = "replaced" | "invitees" | "decrypted" | "text" | "token" | "order";
 
 /** Collects the discrepancies that the checks find. */

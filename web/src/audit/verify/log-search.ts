@@ -9,7 +9,7 @@ import { leafHash } from "../merkle";
 import type { Entries } from "./entries";
 import type { Findings } from "./findings";
 
-/** 800 kB on each side. */
+/** The number of entries read on each side of the vote's own: about 800 kB. */
 const AROUND = 16_384;
 const NO_PROPOSAL = "00000000-0000-0000-0000-000000000000";
 
@@ -33,7 +33,7 @@ export async function searchLog(
   const isOfLog = hasItsKeys && (await compareCheckpoints(checkpoint, live)) === null;
   // A cache may have an older checkpoint than the archive.
   const newest = live.size < checkpoint.size ? checkpoint : live;
-  // Such a vote must be older than the entry that begins the second format.
+  // A vote that relies on format 1 must precede the entry that starts format 2, so the search starts at 0.
   const from = findings.reliesOnFormat1 ? 0 : Math.max(0, entries.span[0] - around);
   const to = Math.min(newest.size, entries.span[1] + around);
   if (findings.require(isOfLog, "not-in-log") && newest.size > 0) {
@@ -44,7 +44,7 @@ export async function searchLog(
   return from === 0 && to === newest.size;
 }
 
-/** A restore gives a key another name and id. */
+/** Strips a key's name and id, because a restore changes both. */
 const withoutName = (key: string) => key.split("+").slice(2).join("+");
 
 async function search(

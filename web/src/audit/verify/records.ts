@@ -16,14 +16,14 @@ export interface ShownVote {
   rules: Rules;
   outcome: string;
   result: ResultDocument;
-  /** How the page writes weights; missing if it takes that from the log. */
+  /** The scale in which the page shows weights; missing if the page takes it from the log. */
   scale?: WeightScale;
-  /** Set by a trustee's device, and never from an answer of the platform: `result` has only times and ids. */
+  /** Whether the vote is not decrypted yet: `result` has only times and ids. Only a trustee's device sets it. */
   isUnopened?: boolean;
 }
 
 export interface LoggedRecord {
-  /** Its place among the entries of the vote. */
+  /** Its index among the vote's log entries. */
   number: number;
   fields: Readonly<Record<string, unknown>>;
 }
@@ -50,7 +50,7 @@ export class Records {
   readonly isFormat2: boolean;
   readonly scale: { weightDecimals: number; weightUnit?: string };
   private readonly opened: number;
-  /** The place of the attendance, the totals or the result, whichever is first. */
+  /** The entry number of the attendance, the totals or the result, whichever is first. */
   readonly closed: number;
 
   /**
@@ -89,7 +89,7 @@ export class Records {
   }
 }
 
-/** Whether the rules are younger than the labels of ballots. */
+/** Whether the rules use a feature that was introduced after ballot labels (log format 2). */
 const needsFormat2 = (rules: Rules) =>
   !!rules.token ||
   rules.oneMemberOneVote === true ||
@@ -134,7 +134,7 @@ export async function checkRecords(
   return records;
 }
 
-/** A canceled vote has no archive. */
+/** The record kinds that this vote may have. CANCELED is missing, because a canceled vote has no archive. */
 function kindsOf(vote: ShownVote): unknown[] {
   return [
     ...["PUBLISHED", "ELECTORATE", "END_MOVED", "BALLOT"],

@@ -1,5 +1,5 @@
-// Checks that each entry without content is a ballot that its own voter has replaced. A label stands before its
-// ballot, so the log itself fixes which entries may stay unopened.
+// Checks that each undisclosed entry is a ballot that its own voter replaced. Each ballot follows its label record, so
+// the log itself determines which entries may stay undisclosed.
 import type { Schemas } from "../../api/types";
 import { hasValidHash } from "../receipt";
 import type { Archive } from "./files/archive";
@@ -45,7 +45,10 @@ export function checkRevisions(
   }
 }
 
-/** A voter's device trusts the proof of one record, so in a secret vote no record may hide behind a label. */
+/**
+ * Checks that every labelled entry of a secret vote is a ballot. A voter's device trusts a single inclusion proof, so
+ * no other record may hide behind a label.
+ */
 export async function checkReplaced(
   archive: Archive,
   counted: Counted,

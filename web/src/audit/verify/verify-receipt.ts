@@ -7,7 +7,7 @@ import { hasValidHash, type KeptReceipt, labelHash } from "../receipt";
 import type { Findings } from "./findings";
 import type { VerifiedVote } from "./verify-vote";
 
-/** Whether it is unchanged, of this vote, and signed by the platform if it has a signature. */
+/** Whether the receipt is unchanged, belongs to this vote, and has a valid signature if it has one. */
 export async function isGenuine(
   { receipt, receiptSignature }: KeptReceipt,
   vote: { id: string; rulesHash: string | null },
@@ -21,7 +21,7 @@ export async function isGenuine(
   );
 }
 
-/** Whether its ballot has counted, or a later one of the same voter. */
+/** Whether the receipt's ballot was counted, or replaced by a later one of the same voter. */
 export function placeInResult(
   { receipt, keyFingerprint }: KeptReceipt,
   { counted, entries, isLogged }: VerifiedVote,
@@ -34,7 +34,7 @@ export function placeInResult(
   return isReplaced ? "replaced" : "counted";
 }
 
-/** Whether the log has its ballot yet, and before it the label that says whose it is. */
+/** Whether the log has the receipt's ballot yet, preceded by the label that names its voter. */
 export async function placeInLog(
   { receipt }: KeptReceipt,
   findings: Findings,

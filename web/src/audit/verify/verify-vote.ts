@@ -51,7 +51,7 @@ export interface VerifiedVote extends Signed {
   ofMeeting: MeetingVote | null;
   /** Null without a result, and after a discrepancy. */
   statement: Statement | null;
-  /** Of a token's vote: who has signed each ballot, and the time of the balances. */
+  /** For a token vote: how each ballot was signed. `blockTime` is the time of the balances. */
   signings: ReadonlyMap<string, Signing> | undefined;
   blockTime: unknown;
 }
@@ -77,7 +77,7 @@ export async function verifyVote(
   return withLog(verified, vote.id, (part) => onProgress((1 + part) / 2), around);
 }
 
-/** Ties an archive to the log of the platform that serves this page. */
+/** Checks an archive against the public log of the platform that serves this page. */
 export async function withLog(
   verified: Verification,
   id: string,
@@ -91,7 +91,7 @@ export async function withLog(
   return { findings, read, anchor: (await searchLog(id, read, findings, onProgress, around)) ? "log" : "part-of-log" };
 }
 
-/** The vote as the archive itself shows it. Throws if that cannot be read. */
+/** Reads the vote from the archive itself. Throws if it is unreadable. */
 export async function readVote(source: ArchiveSource): Promise<ShownVote> {
   const archive = await Archive.open(source);
   const { format, title, body, choices, rules, outcome } = parseJson(await archive.text("vote.json"));

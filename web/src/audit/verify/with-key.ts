@@ -1,7 +1,7 @@
 import { Findings } from "./findings";
 import type { Signed, Verification } from "./verify-vote";
 
-/** Ties an archive to a fingerprint that its reader has from elsewhere. */
+/** Checks that the archive was signed by the key whose fingerprint the reader obtained elsewhere. */
 export function withKey<Read extends Signed>(verified: Verification<Read>, fingerprint: string): Verification<Read> {
   if (verified.read?.signer === fingerprint) {
     return { ...verified, anchor: verified.anchor ?? "key" };

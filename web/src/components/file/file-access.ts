@@ -1,4 +1,4 @@
-// The context that tells pictures and file links how to get their URLs, and whether the user may remove files.
+// The context that gives pictures and file links their URLs, and says whether the user may remove files.
 import { createContext } from "preact";
 import { useContext } from "preact/hooks";
 import { Store, useStore } from "../../store";
@@ -16,7 +16,7 @@ export const FileAccessContext = createContext<FileAccess>({});
 
 const OPEN = new Store<FileUrl | null>(null);
 
-/** The address of a file; null until it is known. */
+/** The URL of a file; null while its signed URL is loading. */
 export function useFileUrl(key: string, folder: "images" | "files"): FileUrl | null {
   const { addressOf } = useContext(FileAccessContext);
   const signed = useStore(addressOf?.(key) ?? OPEN);

@@ -30,12 +30,12 @@ export interface FileUrl {
   query: string;
 }
 
-/** The address of one width of a picture. The server chooses the format. */
+/** The URL of one width of a picture. The server chooses the format. */
 export function pictureUrl(width: (typeof WIDTHS)[number], { path, query }: FileUrl): string {
   return `${path}-${width}${query}`;
 }
 
-/** All widths for `srcset`. None is wider than the picture, so the last one says how wide it really is. */
+/** Builds the `srcset`. Pictures are never upscaled, so the last entry has the picture's real width. */
 export function srcsetOf(address: FileUrl, { width }: PictureShape): string {
   const needed = WIDTHS.filter((_, i) => i === 0 || (WIDTHS[i - 1] ?? 0) < width);
   return needed.map((one) => `${pictureUrl(one, address)} ${Math.min(one, width)}w`).join(", ");

@@ -32,7 +32,7 @@ export function writeDraft(key: string, value: unknown): void {
   write(storageKey(key), value);
 }
 
-/** Writes what `read` returns after a pause in typing, or when people leave the page before that. */
+/** Saves the result of `read` after a pause in typing, or earlier if the user leaves the page. */
 export function writeDraftDebounced(key: string, read: () => unknown): void {
   if (timer === undefined) {
     document.addEventListener("visibilitychange", flush);
@@ -53,7 +53,7 @@ function write(name: string, value: unknown): void {
   storageOf(name).setItem(name, JSON.stringify(value));
 }
 
-/** Removes a draft: only after the server has answered. */
+/** Removes a draft. Call it only after the server has responded. */
 export function removeDraft(key: string): void {
   pending.delete(storageKey(key));
   storageOf(storageKey(key)).removeItem(storageKey(key));

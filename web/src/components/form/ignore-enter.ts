@@ -1,4 +1,4 @@
-/** For forms that cannot be undone: browsers would send them on Enter in an input. */
+/** Stops Enter in an input from submitting the form. Use it for forms that cannot be undone. */
 export function ignoreEnter(event: KeyboardEvent): void {
   if (event.key === "Enter" && event.target instanceof HTMLInputElement) {
     event.preventDefault();

@@ -8,7 +8,7 @@ const text = messages<typeof import("../../i18n/common.en.json")>("common");
 const DEBOUNCE = 300;
 
 interface Props {
-  /** What is searched: "Search proposals". */
+  /** The accessible name and placeholder: "Search proposals". */
   label: string;
   value: string;
   /** Gets the text at each pause in typing. */

@@ -5,7 +5,7 @@ import { ActionButton } from "../form/action-button";
 import { Icon } from "../picture/icon";
 
 interface Props {
-  /** What has happened. */
+  /** The message that describes the change. */
   children: ComponentChildren;
   /** The label of the undo button. */
   undo?: string;

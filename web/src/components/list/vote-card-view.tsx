@@ -13,7 +13,7 @@ const ENDS_SOON = 24 * 3_600_000;
 export interface VoteCardProps {
   id: string;
   title: string | null;
-  /** The space, where the list has votes of several. */
+  /** The space's label, for lists with votes of several spaces. */
   space?: ComponentChildren;
   state: ApiState;
   /** The voting system, if the list has it. Otherwise it comes with the summary. */
@@ -54,7 +54,7 @@ export function VoteCardView({ summary, ...vote }: Props) {
   );
 }
 
-/** A vote without a ballot is no rejection, and only its summary tells. Until then it reads "Closed". */
+/** A defeated vote reads "Closed" until its summary shows ballots, because a vote without any is no rejection. */
 export function CardStateBadge({ state, system, summary }: Props) {
   const mayBeEmpty = state === "DEFEATED" && !summary?.standing?.ballots;
   return <StateBadge state={state} system={mayBeEmpty ? null : (system ?? summary?.system)} />;

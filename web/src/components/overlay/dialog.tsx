@@ -46,9 +46,9 @@ export function Dialog({ title, onClose, children }: Props) {
 
 interface Confirmation {
   title: string;
-  /** What happens then, and whether it can be undone. */
+  /** Explains the consequence, and whether it can be undone. */
   body?: ComponentChildren;
-  /** The word on the button: what happens, never "OK". */
+  /** The button's label: name the action, never "OK". */
   action: string;
   isDangerous?: boolean;
   answer(yes: boolean): void;

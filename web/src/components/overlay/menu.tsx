@@ -4,7 +4,7 @@ import { useEffect, useRef, useState } from "preact/hooks";
 import { useId } from "../form/use-id";
 
 interface Props {
-  /** What the button says to screen readers, if its content is a picture. */
+  /** The button's accessible name, if its content is a picture. */
   label?: string;
   button: ComponentChildren;
   /** Links and buttons, each an `li`. A function is called only while the menu is open. */

@@ -7,7 +7,7 @@ const text = messages<typeof import("../../i18n/common.en.json")>("common");
 interface Props {
   icon?: IconName;
   tone?: "info" | "good" | "danger";
-  /** The button or link that solves it. */
+  /** The button or link that fixes the problem. */
   remedy?: ComponentChildren;
   /** Folded below "Details". */
   details?: ComponentChildren;

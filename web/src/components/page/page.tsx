@@ -4,9 +4,9 @@ import { useEffect, useRef } from "preact/hooks";
 import { brand } from "../../brand";
 
 interface Props {
-  /** Blank until it is known: "\u00a0" holds its place. */
+  /** Pass "\u00a0" while the title is loading, to reserve its line. */
   title: string;
-  /** Above all of it, such as the cover of a space. */
+  /** Shown above the header, such as the cover of a space. */
   top?: ComponentChildren;
   /** Above the title, such as the space that the page belongs to. */
   above?: ComponentChildren;

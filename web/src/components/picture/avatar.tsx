@@ -41,7 +41,7 @@ export function Person({ id, name, picture, size = "small" }: Props) {
   );
 }
 
-/** "AO" of Ada Okafor; one letter where a script has no capitals to shorten by. */
+/** "AO" for Ada Okafor; only one letter in scripts without capitals. */
 export function initials(name: string): string {
   const names = name.trim().split(/\s+/);
   const letters = [names[0], names.length > 1 ? names.at(-1) : ""].map((part) => [...(part ?? "")][0] ?? "");
@@ -49,7 +49,7 @@ export function initials(name: string): string {
   return /^[\p{Script=Latin}\p{Script=Cyrillic}\p{Script=Greek}]+$/u.test(short) ? short : (letters[0] ?? "");
 }
 
-/** Two cells of a 5 × 5 pattern. Only the id of a wallet has version 8, and it is a hash of the whole address. */
+/** Draws two mirrored cells of a wallet's 5 × 5 pattern from one hex digit of its id, a hash of the address. */
 function mirroredCells(digit: string): string {
   const cell = Number(`0x${digit}`);
   return `M${4 - (cell % 3)} ${2 + (cell % 5)}h1m${(cell % 3) * 2 - 1} 0h1`;

@@ -2,7 +2,7 @@
 import { formatShare, shareOf } from "../../i18n/numbers";
 
 interface Props {
-  /** What it measures, for screen readers. */
+  /** The accessible name of the measured quantity. */
   label: string;
   part: bigint | string;
   whole: bigint | string;

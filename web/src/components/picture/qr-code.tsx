@@ -22,7 +22,7 @@ export function QrCode({ value, label }: { value: string; label: string }) {
   );
 }
 
-/** One path of all dark modules, those in a row as one. */
+/** One SVG path for all dark modules. Adjacent modules in a row are merged. */
 export function toSvgPath(modules: readonly (readonly boolean[])[]): string {
   return modules
     .flatMap((row, y) => {

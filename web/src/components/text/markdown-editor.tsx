@@ -48,7 +48,7 @@ export function MarkdownEditor({ value, onChange, rows = 10, ...field }: Props) 
         rows={rows}
         value={value}
         onInput={({ currentTarget }) => onChange(currentTarget.value)}
-        // The keyboard and links to errors lead back to writing.
+        // Leaves the preview when the keyboard or an error link focuses the text area.
         onFocus={() => setPreview(false)}
       />
       {isPreview && (

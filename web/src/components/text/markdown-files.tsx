@@ -39,7 +39,7 @@ interface FileProps {
   of: string;
   /** The link's title: "48213 bytes". */
   note: string | null | undefined;
-  /** What the link says. */
+  /** The link's text. */
   name: string;
   children: ComponentChildren;
 }

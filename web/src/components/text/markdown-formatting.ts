@@ -4,7 +4,7 @@ export type FormatKind = "heading" | "bold" | "list" | "link";
 
 export interface FormattedText {
   text: string;
-  /** What is selected afterwards, so that people can type over it. */
+  /** The selection afterwards, so that the user can type over it. */
   start: number;
   end: number;
 }

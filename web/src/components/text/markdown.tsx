@@ -161,7 +161,7 @@ function link({ href, title, text, tokens }: Tokens.Link) {
   );
 }
 
-/** Pictures come from this platform only: others would tell strangers who reads what. */
+/** Shows only pictures from this platform: external ones would let third parties track readers. */
 function image({ href, text }: Tokens.Image, Component = MarkdownPicture) {
   const key = fileKeyOf(href);
   return key ? <Component of={key} alt={decodeEntities(text)} /> : <span>{decodeEntities(text)}</span>;
@@ -169,7 +169,7 @@ function image({ href, text }: Tokens.Image, Component = MarkdownPicture) {
 
 const SAFE = new Set(["http:", "https:", "mailto:"]);
 
-/** The address if it leads to a page or to a mail; null for all others, such as scripts. */
+/** Returns the URL if it is http, https or mailto; null for all others, such as `javascript:`. */
 export function safeHref(href: string): string | null {
   try {
     return SAFE.has(new URL(href, "https://here.invalid").protocol) ? href : null;
@@ -180,7 +180,7 @@ export function safeHref(href: string): string | null {
 
 const NAMED: Record<string, string> = { amp: "&", lt: "<", gt: ">", quot: '"', nbsp: "\u00a0" };
 
-/** People write `&amp;` where Markdown wants it. */
+/** Decodes the HTML entities that Markdown allows, such as `&amp;`. */
 export function decodeEntities(text: string): string {
   return text.replace(/&(?:#(\d{1,6})|(\w+));/g, (whole, code, name) =>
     code ? String.fromCodePoint(Math.min(Number(code), 0x10ffff)) : (NAMED[name] ?? whole),

@@ -30,7 +30,7 @@ export function Time({ at, zone }: { at: string; zone?: string | null }) {
   );
 }
 
-/** "in 3 hours", kept true while it is shown. The exact moment is in the tooltip. */
+/** A relative time ("in 3 hours") that updates while it is shown. The exact time is in the tooltip. */
 export function RelativeTime({ at }: { at: string }) {
   const date = new Date(at);
   const now = useNow(at);

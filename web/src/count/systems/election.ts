@@ -39,7 +39,7 @@ export function fillSeats(
   };
 }
 
-/** Two candidates for each open seat, and those who are level with them. None if they would not compete. */
+/** The second round's candidates: the best two per open seat, plus ties. Empty if there is a seat for each. */
 function bestOf(candidates: readonly number[], open: number, votes: (candidate: number) => Ratio): number[] {
   const ahead = (one: number) => candidates.filter((other) => votes(other).compare(votes(one)) > 0).length;
   return candidates.length > open ? candidates.filter((one) => ahead(one) < 2 * open) : [];

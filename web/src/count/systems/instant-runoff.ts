@@ -6,7 +6,7 @@ import { type Round, RoundLog, TransferableBallots } from "./rounds";
 
 export interface RunoffResult {
   scores: Ratio[];
-  /** The winner, or those that share the lead. */
+  /** The winner, or the options that share the lead. */
   leaders: number[];
   rounds: Round[];
 }
@@ -66,7 +66,7 @@ function toResult(
   return { scores: optionNumbers(options).map((option) => scores.get(option) ?? Ratio.ZERO), leaders: sharing, rounds };
 }
 
-/** The winner of this round, or those that share the lead for good; none if another round is needed. */
+/** The winner, or the options in a final tie for the lead; empty if another round is needed. */
 function leadersOf(standing: RoundWeights, { method }: Rules): number[] {
   const continuing = sumRatios(standing.values());
   if (continuing.numerator === 0n) {

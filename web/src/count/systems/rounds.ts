@@ -1,4 +1,4 @@
-// What instant runoff and STV share: ballots that transfer to their next preference, and the log of rounds.
+// Shared by instant runoff and STV: ballots that transfer to their next preference, and the log of rounds.
 import { type ResultDocument, type Rules, ranksOf } from "../model";
 import { Ratio, sumRatios } from "../ratio";
 import type { RoundWeights, TieBreaker } from "../tie-breaker";

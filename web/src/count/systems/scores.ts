@@ -40,7 +40,7 @@ export function weightedScores(groups: readonly BallotGroup[], options: number):
 
 const SCALE = 10n ** 36n;
 
-/** The square of the sum of the roots of what each ballot gives. Roots are rounded down to 18 decimals. */
+/** Each score is the squared sum of the square roots of the ballots' shares. Roots are rounded down to 18 decimals. */
 export function quadraticScores(groups: readonly BallotGroup[], options: number, rules: Rules): Ratio[] {
   const sums = new Array<bigint>(options).fill(0n);
   for (const { choice, weight, ballots } of groups) {
@@ -61,7 +61,7 @@ export function normalizeScores(scores: readonly Ratio[], groups: readonly Ballo
   return all.numerator === 0n ? [...scores] : scores.map((score) => score.times(cast).dividedBy(all));
 }
 
-/** Points by rank: of n options the first gets n, and each after it one less. Those that share a rank share its points. */
+/** Of n options, the first gets n points and each later one a point less. Tied options share their points equally. */
 export function bordaScores(groups: readonly BallotGroup[], options: number, rules: Rules): Ratio[] {
   const halves = new Array<bigint>(options).fill(0n);
   for (const group of groups) {

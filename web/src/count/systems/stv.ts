@@ -93,7 +93,7 @@ export class StvCount {
     return false;
   }
 
-  /** Those that reach the quota, the highest weight first; without a quota all that have any weight. */
+  /** The options that reach the quota, highest weight first. Without a quota: all that have weight or are unopposed. */
   private reaching(standing: RoundWeights, quota: Ratio | null): number[] {
     const enough = this.rules.method?.quota === "HAGENBACH_BISCHOFF" ? 1 : 0;
     return [...standing]
@@ -137,7 +137,7 @@ export class StvCount {
     }
   }
 
-  /** Eliminates the last option. If it is tied for the last seat, the count ends instead. */
+  /** Eliminates the weakest option. If it is tied for the last seat, ends the count instead and returns true. */
   private eliminate(shown: RoundWeights, elected: number[]): boolean {
     const standing = this.standing();
     const last = lowestOptions(standing);

@@ -86,7 +86,7 @@ async function shrink(file: File, kind: MediaType | null, limits: SizeLimits): P
   }
   const { from, width, height } = cropAndScale(picture.width, picture.height, limits);
   const canvas = draw(picture, from, width, height);
-  // The server takes neither other kinds nor more pixels.
+  // The server rejects other formats and larger pictures.
   const mustChange = kind === null || picture.width * picture.height > MAX_PIXELS;
   picture.close();
   const isOpaque = kind === "image/jpeg" || !hasTransparency(canvas);

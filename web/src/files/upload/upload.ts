@@ -14,7 +14,7 @@ const MAX_BACKOFF = 15_000;
 
 interface UploadListener {
   signal: AbortSignal;
-  /** The share that has arrived, between 0 and 1. */
+  /** The uploaded fraction, between 0 and 1. */
   onProgress(share: number): void;
   /** Whether the upload is waiting for the connection to return. */
   onWaiting(isWaiting: boolean): void;
@@ -26,7 +26,7 @@ interface UploadTarget {
   name: string;
 }
 
-/** Sends a file. What has arrived stays there: after a lost connection, and if `run` is called again. */
+/** Uploads a file in chunks. The server keeps received chunks, so a retry or another `run` resumes. */
 export class Upload {
   /** Where to send further chunks; null until the first has arrived. */
   private uploadUrl: string | null = null;

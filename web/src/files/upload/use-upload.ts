@@ -6,7 +6,7 @@ import { prepareUpload, type SizeLimits } from "./shrink";
 import { Upload } from "./upload";
 
 export interface UploadState {
-  /** The share that has arrived, between 0 and 1. */
+  /** The uploaded fraction, between 0 and 1. */
   share: number;
   /** Whether the connection is lost. The upload resumes by itself. */
   isWaiting: boolean;

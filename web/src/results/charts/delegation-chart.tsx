@@ -8,7 +8,7 @@ import { isRightToLeft } from "./geometry";
 const text = messages<typeof import("../../i18n/result.en.json")>("result");
 
 interface Props {
-  /** Who may vote with the weight of others. */
+  /** The member who votes with the delegated weight. */
   delegateId: string;
   delegateAddress?: string | null | undefined;
   flows: readonly Schemas["Flow"][];

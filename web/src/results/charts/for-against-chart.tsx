@@ -10,7 +10,7 @@ import { percent, textScale, xPercent } from "./geometry";
 
 const text = messages<typeof import("../../i18n/result.en.json")>("result");
 
-/** By the numbers of the options. The legend has a sign for each, beside the colour. */
+/** Indexed by option. The legend adds an icon to each colour. */
 const TONES: readonly Side[] = ["for", "against", "abstain", "veto"];
 const HEIGHT = 32;
 

@@ -5,11 +5,11 @@ import type { Round } from "../../count/systems/rounds";
 /** More lanes cannot be told apart. The weakest options share the last one. */
 const MAX_LANES = 8;
 
-/** An option through all rounds, or those that share a lane. */
+/** One option across all rounds, or several weak options that share a lane. */
 export interface Lane {
   /** Empty for ballots that no longer count. */
   choices: number[];
-  /** What it has in each round. */
+  /** The lane's weight in each round. */
   weights: number[];
   /** The round in which it won or left, from 0; -1 if it did neither. */
   elected: number;
@@ -65,7 +65,7 @@ function groupsOf(rounds: readonly Round[], options: number): number[][] {
   return [...own.map((choice) => [choice]), ...(rest.length > 0 ? [rest] : [])];
 }
 
-/** What leaves a lane after a round goes to those that have more in the next one. */
+/** Distributes the weight that leaves lanes after a round to the lanes that gain in the next one. */
 function flowsAfterRound(lanes: readonly Lane[], rounds: readonly Round[], round: number): RoundFlow[] {
   const { eliminated = [], transfer, standing = [] } = rounds[round] ?? {};
   const leaving = lanes.map(({ choices }) => {

@@ -17,7 +17,7 @@ const BLOCK = 16;
 const HEIGHT = 250;
 /** Room for text of the usual size: above the lanes, below a block, and for two lines of a name. */
 const [HEAD, CAPTION, NAME] = [26, 28, 36];
-/** The least width of the names, of the last column, and of each other one. */
+/** Minimum widths: of the names column, of the last round, and of every other round. */
 const [NAMES, LAST, STEP] = [92, 68, 76];
 
 export function RoundsChart({ result, scale: weights }: { result: ResultDocument; scale: WeightScale }) {
@@ -146,7 +146,7 @@ function formatShort(weight: number): string {
   }).format(weight);
 }
 
-/** Drawn around their middle. */
+/** SVG paths, centred on the origin. */
 const MARKS = { won: "m-5 0 3.5 4L5-4.5", out: "m-4-4 8 8m0-8-8 8" };
 const SIGNS = { won: <Icon name="check" />, out: <Icon name="close" /> };
 
@@ -167,7 +167,7 @@ interface Layout {
   lanes: readonly Lane[];
 }
 
-/** A band between two blocks. What stays lies at the bottom, what moves on top of it. */
+/** The SVG path of a band between two blocks. Weight that stays is at the bottom, transfers are on top. */
 function bandOf(flow: RoundFlow, { flows, bases, scale, at }: Layout): string {
   const { round, from, to, weight } = flow;
   const order = (one: RoundFlow) => (one.from === one.to ? -1 : one.from * 1000 + one.to);
@@ -190,7 +190,7 @@ function half(weight: string): Ratio {
   return Ratio.parse(weight).dividedBy(Ratio.of(2n));
 }
 
-/** The width that there is for a picture. */
+/** The container's current width. */
 function useWidth(container: { current: HTMLElement | null }): number {
   const [width, setWidth] = useState(300);
   useLayoutEffect(() => {

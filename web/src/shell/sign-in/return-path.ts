@@ -2,7 +2,7 @@
 import { deviceStorage } from "../../storage";
 
 const KEY = "after-sign-in";
-/** As long as a link to sign in works. */
+/** Matches the lifetime of a sign-in link. */
 const LIFETIME = 15 * 60_000;
 /** Pages that are of no use to people who are signed in. */
 const GUEST_PAGES = ["/link", "/register", "/forgot-password", "/signing-in"];

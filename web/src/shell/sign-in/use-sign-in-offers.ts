@@ -2,7 +2,7 @@ import { useGet } from "../../api/queries";
 
 export type SignInOffers = NonNullable<ReturnType<typeof useSignInOffers>>;
 
-/** The provider and the chains to sign in with. Null until all answers are there, so that no button comes late. */
+/** The OIDC provider and wallet chains to sign in with. Null until all have loaded, so no button appears late. */
 export function useSignInOffers() {
   const { data: oidc, problem } = useGet("/api/v1/auth/oidc");
   const chains = useGet(oidc?.wallets ? "/api/v1/chains" : null);

@@ -5,7 +5,7 @@ import type { SignInOffers } from "./use-sign-in-offers";
 
 const text = messages<typeof import("../../i18n/sign-in.en.json")>("sign-in");
 
-/** A button to sign in for each chain, because an address has another account on each. */
+/** One sign-in button per chain, because a wallet address has a separate account on each chain. */
 export function WalletButtons({ chains }: SignInOffers) {
   return (
     <Await of={chains} fallback={null}>

@@ -9,7 +9,7 @@ export function connectSafe(origin: string): Provider["request"] {
   const methods = methodsOf(new SafeAppsSDK({ allowedDomains: [new RegExp(`^${origin.replaceAll(".", "\\.")}$`)] }));
   return async ({ method, params = [] }) => {
     const run = methods[method] ?? (() => Promise.reject(new Error(`A Safe has no method ${method}`)));
-    // Safe's errors have no codes.
+    // Safe's errors have no codes, so a rejection is recognised by its text and mapped to 4001.
     return run(...(params as never[])).catch((failure) =>
       Promise.reject(/rejected/i.test(`${failure}`) ? { code: 4001 } : failure),
     );

@@ -26,7 +26,7 @@ export async function isPageOf(page: string, { title, body, result }: ShownVote,
   );
 }
 
-/** The page of a meeting, which says which file has which vote. */
+/** Builds a meeting's page, which lists the archive file of each vote. */
 export function pageOfMeeting(title: string, decided: readonly ShownVote[]): string {
   const name = escaped(title);
   const rows = decided

@@ -16,7 +16,7 @@ export type ArchiveSource = Blob | readonly File[];
 
 const countStrings = (json: string) => json.replace(/\\./g, "").split('"').length;
 
-/** Refuses a name that an object has twice, and numbers such as 1.0, because programs differ in what they make of them. */
+/** Parses JSON, but rejects duplicate keys and numbers such as 1.0, because parsers disagree on them. */
 export function parseJson(json: string): ReturnType<typeof JSON.parse> {
   const value = JSON.parse(json);
   if (countStrings(JSON.stringify(value)) !== countStrings(json)) {
@@ -28,7 +28,7 @@ export function parseJson(json: string): ReturnType<typeof JSON.parse> {
   return value;
 }
 
-/** What cannot be read throws. */
+/** The files of an archive. Methods throw if a file is missing or unreadable. */
 export class Archive {
   private readonly files = new Map<string, PackedFile>();
   /** The files that no check reads. */
@@ -40,7 +40,7 @@ export class Archive {
     this.isOfMeeting = names.includes("meeting.json") && !names.includes("vote.json");
     for (const file of all) {
       const name = baseName(file.name);
-      // Programs that unpack differ in which of two files they keep.
+      // Rejects duplicate names, because unzip tools differ in which file they keep.
       if (this.files.has(name)) {
         throw new SyntaxError(`There are two files ${name}`);
       }

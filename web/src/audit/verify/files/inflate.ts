@@ -2,7 +2,7 @@
 // broken streams that other browsers and Java refuse.
 import { Inflate } from "pako";
 
-/** Packed bytes for one step. They unpack to at most 1,032 times as many. */
+/** Compressed bytes per step. They inflate to at most 1,032 times that size. */
 const STEP = 16_384;
 
 /**

@@ -1,8 +1,8 @@
-// Lists the files of a ZIP file, and unpacks each on demand. What cannot be read throws.
+// Lists the files of a ZIP file, and unpacks each on demand. Throws on unreadable input.
 
 export interface PackedFile {
   name: string;
-  /** Unpacked, as the ZIP file states it. */
+  /** The uncompressed size that the ZIP file declares. */
   size: number;
   open(): Promise<ReadableStream<Uint8Array>>;
 }

@@ -12,11 +12,11 @@ export interface MeetingVote {
   /** Each voter's own weight. */
   own: ReadonlyMap<string, bigint>;
   flows: Electorate["flows"];
-  /** All who have a ballot. */
+  /** The ids of all members who have a ballot. */
   voters: readonly string[];
-  /** Those of them who have cast it themselves. */
+  /** The voters who cast their ballot themselves. */
   ownVoters: readonly string[];
-  /** All who have cast a ballot: their own, or that of a giver. */
+  /** The members who cast a ballot: their own, or a proxy giver's. */
   senders: readonly string[];
   present: { voters: string; weight: string };
   excluded: readonly string[];
@@ -26,7 +26,7 @@ export interface MeetingVote {
   notes: Set<Remark>;
 }
 
-/** Null for an ordinary vote, which may then have nothing of a meeting. */
+/** Returns null for a vote outside a meeting, after checking that it has no meeting rules or records. */
 export function checkAttendance(
   {
     vote,

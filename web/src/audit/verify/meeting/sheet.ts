@@ -37,7 +37,7 @@ export class Sheet {
     return this.has(voterId) && "totals" in this.record.fields;
   }
 
-  /** Takes each ballot, of paper or not, with its place among the entries and its final weight. */
+  /** Checks a ballot, paper or online, against the sheet. Takes its entry number and its final weight. */
   add(
     { voterId, choice, castAt, reasonHash }: Schemas["Receipt"],
     isFirstOwn: boolean,
@@ -53,7 +53,7 @@ export class Sheet {
     this.cast = addCast(this.cast, { weight, ballots: weight > 0n ? 1n : 0n });
   }
 
-  /** Returns the urn, if there is one and its totals fit. */
+  /** Checks that the sheet is complete. Returns the urn's totals; null if there are none or they do not fit. */
   finish(voters: ReadonlyMap<string, unknown>, castBy: ReadonlyMap<string, string>): Sums | null {
     const { setAside, totals, blank } = this.record.fields;
     const isWhole =

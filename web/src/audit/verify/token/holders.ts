@@ -1,5 +1,5 @@
-// Checks the ballots that proxy holders have cast for givers: each follows a whole flow, and stands before every
-// ballot of the giver's own.
+// Checks the ballots that proxy holders cast for givers: each needs a delegation of the giver's whole weight, and must
+// precede the giver's own ballots.
 import type { Schemas } from "../../../api/types";
 import type { Rules } from "../../../count/model";
 import type { Electorate } from "../electorate";
@@ -38,7 +38,7 @@ export class Holders {
       const flow = whole.get(giver);
       const isEntitled = isOfMeeting && !rules.secret && cast.every(({ castBy }) => castBy === flow?.target);
       findings.require(isEntitled, "proxies", giver);
-      // No revision comes twice, so the holder's are the first ones if none is beyond their number.
+      // Revisions are unique, so the holder's ballots are the first ones if no revision exceeds their count.
       const isBeforeOwn = cast.every(({ revision }) => revision <= cast.length);
       findings.require(isBeforeOwn && (cast.length === 1 || !this.isFinal), "invalid", giver);
       if (flow) {
@@ -47,7 +47,7 @@ export class Holders {
     }
   }
 
-  /** Takes the receipt of a ballot that counts. */
+  /** Checks and records the receipt of a counted ballot. */
   add({ voterId, revision, weight, castBy }: Schemas["Receipt"]): void {
     const cast = this.byGiver.get(voterId) ?? [];
     const logged = revision <= cast.length ? cast[0]?.castBy : undefined;

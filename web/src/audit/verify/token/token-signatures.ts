@@ -1,4 +1,4 @@
-// Checks that a holder's key has signed each ballot, as `SignatureCheck` does in Java. A contract's needs a node.
+// Checks each ballot's wallet signature, like `SignatureCheck` in Java. Contract signatures would need an RPC node.
 import { fromHex, sha256Hex } from "../../../crypto/sha256";
 import {
   type BallotContent,
@@ -13,18 +13,17 @@ import { hashOf, recoverAddress } from "./token-keys";
 
 type KeySigning = "KEY" | "KEY_WITHOUT_TIME";
 
-/** Who has signed a ballot, and whether the wallet has shown the time of the balances. */
+/** How a ballot was signed: by a key, with or without the time of the balances, or by a contract. */
 export type Signing = KeySigning | "CONTRACT_UNCHECKED";
 
 const MAX_SIGNATURE_BYTES = 8192;
 
-/** The number of a block has only one spelling. */
+/** Accepts only the canonical spelling of a block number. */
 export const isBlockNumber = (field: unknown): field is string =>
   typeof field === "string" && /^(0|[1-9]\d{0,17})$/.test(field);
 
 /**
- * Returns the signing of each ballot by the id of its voter, without those that are false.
- *
+ * Returns how each ballot was signed, by voter id. Omits invalid signatures.
  * @param frozenAt the block of the electorate
  */
 export async function checkSignatures(
@@ -52,7 +51,7 @@ export async function checkSignatures(
     const { voterId, signature, reason, receipt } = JSON.parse(line);
     const voter = holders.get(voterId)?.address;
     const bytes = bytesOf(signature);
-    // Half of a surrogate pair has the UTF-8 of another character.
+    // Rejects lone surrogates, because they encode to the same UTF-8 as another character.
     const isIntact = bytes && (await sha256Hex(bytes)) === receipt?.signatureHash && !/\p{Cs}/u.test(reason);
     const signing =
       voter &&

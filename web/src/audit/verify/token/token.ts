@@ -1,4 +1,4 @@
-// The checks of a token's vote that need no node. `./dao verify --rpc` does the rest.
+// The checks of a token vote that need no RPC node. `./dao verify --rpc` does the rest.
 import type { Rules } from "../../../count/model";
 import { contentHashOf } from "../../../wallet/typed-ballot";
 import { walletId } from "../../../wallet/wallet-id";
@@ -16,7 +16,7 @@ interface Holder {
   ownWeight: bigint;
 }
 
-/** Adds to a statement what the signatures leave open. */
+/** Adds the signatures' caveats to a statement: an unsigned balance time, and unchecked contract signatures. */
 export async function addSignings(
   statement: Statement,
   archive: Archive,
@@ -37,7 +37,7 @@ export async function addSignings(
   statement.contracts = { weight, ballots: weights.length, members: weights.length };
 }
 
-/** Returns the signing of each ballot by the id of its voter. */
+/** Returns how each ballot was signed, by voter id. */
 export async function checkToken(
   archive: Archive,
   token: Token,
@@ -76,13 +76,13 @@ export async function checkToken(
   return checkSignatures(archive, { vote: signed, frozenAt }, holders, findings);
 }
 
-/** `Date` also reads other zones, and days that do not exist. */
+/** Whether it is a UTC timestamp. `Date` alone also accepts other zones, and days that do not exist. */
 function isTime(field: unknown): field is string {
   const whole = (time: string | null) => time?.replace(/\.\d+Z$/, "Z");
   return typeof field === "string" && whole(new Date(field).toJSON()) === whole(field);
 }
 
-/** Returns the holders by their ids. */
+/** Returns the token holders by id. */
 async function checkHolders(archive: Archive, token: Token, findings: Findings): Promise<Map<string, Holder>> {
   const holders = new Map<string, Holder>();
   for await (const line of archive.lines("electorate.jsonl")) {
