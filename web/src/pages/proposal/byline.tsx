@@ -16,8 +16,8 @@ interface Props {
 }
 
 /**
- * The line below a proposal's title: state, time left, author and labels.
- * The mark of an admin stands before the picture, where no name can imitate it.
+ * The line below a proposal's title: state, time left, author and labels. The admin badge comes before the picture, so
+ * that a display name cannot imitate it.
  */
 export function ProposalByline({ proposal, admins }: Props) {
   const { labels, authorId } = proposal;
@@ -50,7 +50,10 @@ export function ProposalByline({ proposal, admins }: Props) {
   );
 }
 
-/** A vote without a ballot is no rejection, and only its result tells. The page's result takes the same answer. */
+/**
+ * A defeated vote without ballots is not shown as rejected. Prefetches the result to find out; the result section
+ * reuses that response.
+ */
 function ProposalState({ proposal: { id, state, system } }: { proposal: Schemas["Proposal"] }) {
   const [isEmpty, setEmpty] = useState<boolean>();
   useEffect(() => {

@@ -99,7 +99,7 @@ interface ContentProps {
 }
 
 function ProposalContent({ proposal: loaded, overview, reload, moveEnd }: ContentProps) {
-  // The server shows a candidate's withdrawal only after a moment, so the page applies it at once.
+  // The server's reads lag behind a candidate's withdrawal, so the page applies it locally at once.
   const [withdrawn, setWithdrawn] = useState<number[]>([]);
   const proposal = withdrawn.length > (loaded.withdrawn?.length ?? 0) ? { ...loaded, withdrawn } : loaded;
   const [quorum, setQuorum] = useState<CountedQuorum>();
@@ -150,7 +150,7 @@ function ProposalGrid({ children }: { children: ComponentChildren }) {
   return <div class={useHasScrolledPast() ? "proposal past" : "proposal"}>{children}</div>;
 }
 
-/** The server shows a new end only after a moment, so the page applies it at once. */
+/** The server's reads lag behind a change of the end time, so the page applies it locally at once. */
 function useMovedEnd(loaded: Schemas["Proposal"] | null) {
   const [moved, setMoved] = useState<{ from: string | undefined; to: string }>();
   const proposal = useMemo(

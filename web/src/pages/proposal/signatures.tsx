@@ -61,7 +61,7 @@ interface SignProps {
   onChange(): void;
 }
 
-/** The button, or why there is none. */
+/** The button to sign or unsign, or the reason why the user cannot sign. */
 function SignButton({ id, minRole, context, hasSigned, onChange }: SignProps) {
   const path = { id };
   if (hasSigned) {

@@ -8,7 +8,7 @@ interface Props {
   onChange(): void;
 }
 
-/** The buttons that stop a proposal. Most readers have none, and do not load their forms. */
+/** The buttons that stop a proposal. Loaded lazily, because most users have none. */
 export default function StopButtons({ stopActions, proposal, onChange }: Props) {
   return stopActions.map((stopAction) => (
     <StopButton key={stopAction} stopAction={stopAction} proposal={proposal} onChange={onChange} />

@@ -41,7 +41,7 @@ export function isVotingOver({ state }: Pick<Proposal, "state">): boolean {
   return !(["DRAFT", "SIGNING", "PENDING", "ACTIVE"] as Proposal["state"][]).includes(state);
 }
 
-/** Null if the change is more than a day away or needs a person. */
+/** Milliseconds until the next reload. Null if the next change is over a day away or needs a user's action. */
 export function millisUntilStateChange({ state, startsAt, endsAt }: Proposal, now = new Date()): number | null {
   if (state === "TALLYING") {
     return POLL_INTERVAL;

@@ -8,7 +8,7 @@ import { useStore } from "../../store";
 
 const text = messages<typeof import("../../i18n/proposal.en.json")>("proposal");
 
-/** What a link in a mail leads to: the ballot, a trustee's button, or the result. */
+/** The target named by the URL's fragment: the ballot, a trustee's button, or the result. */
 const purpose = () => (["vote", "open-result", "result"] as const).find((name) => location.hash === `#${name}`);
 
 export const isLinkToVote = (): boolean => purpose() !== undefined;
@@ -51,7 +51,7 @@ export function VoteAnchor({ title, followsText, children }: Props) {
   );
 }
 
-/** For a guest whom a link brings to a vote that only members can see. */
+/** The sign-in prompt for a guest who follows a link to a members-only vote. */
 export function SignInToVote() {
   const name = purpose();
   if (name === undefined) {

@@ -17,7 +17,7 @@ interface Props {
   onChange(value: AgendaValues): void;
 }
 
-/** The agenda as lines, those of them that are no items, and the settings of each item. */
+/** The agenda's text area, the lines that were not read as items, and the settings of each item. */
 export function AgendaFields({ value, register, onChange }: Props) {
   const facts = useSpaceFacts();
   const { lines, taken, items } = value;

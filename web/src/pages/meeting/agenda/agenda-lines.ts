@@ -23,7 +23,7 @@ export function parseAgenda(pasted: string): string[] {
   return readAgenda(pasted).entries.map(({ title }) => title);
 }
 
-/** `taken` has the lines that are items, however they look. */
+/** Parses a pasted agenda. Lines in `taken` always become items, whatever they look like. */
 export function readAgenda(pasted: string, taken: readonly string[] = []): Agenda {
   const all = linesOf(pasted);
   const { lines, roles } = readList(all.slice(0, MAX_LINES));
@@ -54,7 +54,7 @@ export function readAgenda(pasted: string, taken: readonly string[] = []): Agend
   return { ...agenda, entries: numbered(titled) };
 }
 
-/** The lines with their marks and roles. Numbers of pages have no text there. All down to a caption is the letter. */
+/** Finds each line's mark and role. Blanks page numbers, and leaves out the cover letter above a caption. */
 function readList(pasted: readonly Line[]): { lines: MarkedLine[]; roles: Role[] } {
   const lines = withMarks(pasted.map((line) => (PAGE_NUMBER.test(line.text) ? { ...line, text: "" } : line)));
   const caption = lines.findIndex(
@@ -69,7 +69,7 @@ function readList(pasted: readonly Line[]): { lines: MarkedLine[]; roles: Role[]
   return { lines: [...letter, ...items], roles: [...letter.map((): Role => "out"), ...roles] };
 }
 
-/** A text with these titles and numbers. It has numbers only if it needs them, because plain lines are easier to edit. */
+/** Formats titles as agenda text. Adds numbers only if needed, because plain lines are easier to edit. */
 export function agendaText(titles: readonly string[], numbers: readonly (string | null)[] = []): string {
   const plain = titles.join("\n");
   const label = (i: number) => (/^(?:\d\d?(?:\.\d\d?)*|\d\d?[a-z])$/.test(numbers[i] ?? "") ? numbers[i] : i + 1);
@@ -87,7 +87,7 @@ const tidy = (title: string) =>
       .trim(),
   );
 
-/** A hyphen at the end of a line goes, unless it belongs to the word: "Covid-Hilfe", "Kassen- und Prüfbericht". */
+/** Joins a wrapped line. Drops a trailing hyphen, except in "Covid-Hilfe" or "Kassen- und Prüfbericht". */
 function join(above: string, line: string): string {
   if (!/\p{L}[-\u00ad]$/u.test(above) || /^(?:und|oder|bzw\.|and|or) /.test(line)) {
     return `${above} ${line}`;

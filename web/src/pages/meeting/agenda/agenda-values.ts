@@ -9,10 +9,10 @@ import type { AgendaEntry } from "./reading/agenda-numbers";
 export const MAX_ITEMS = 50;
 
 export interface AgendaItem extends ItemValues {
-  /** Tells it from the others while the lines move. */
+  /** Identifies the item when its line moves. */
   key: number;
   number: string;
-  /** What its line read as last. A stored title or number stays until its line reads differently. */
+  /** The last parse of the item's line. A stored title or number is kept until this changes. */
   line: Pick<AgendaEntry, "title" | "number">;
 }
 
@@ -54,7 +54,7 @@ export function agendaRequest({ items }: AgendaValues, facts: SpaceFacts): ItemR
   });
 }
 
-/** A line keeps the item of the same title. A line that was edited keeps the item of its place, or of a similar title. */
+/** Applies new text. Matches lines to items by title, and edited lines by position or similar title. */
 export function withLines(old: AgendaValues, lines: string, { settings }: SpaceFacts): AgendaValues {
   const { entries } = readAgenda(lines, old.taken);
   const free = new Set([...old.items, ...old.removed]);

@@ -1,7 +1,7 @@
 import { api } from "../../../api/client";
 import { withDistinctNames } from "../register/people-search";
 
-/** Searches the members of a space by name. Only those with an address can sign in. */
+/** Searches the members of a space by name. "signing-in" omits members without a mail address. */
 export async function findMembers(spaceId: string, q: string, among: "all" | "signing-in") {
   const { data } = await api.get("/api/v1/spaces/{idOrSlug}/members", {
     path: { idOrSlug: spaceId },

@@ -18,7 +18,7 @@ interface Props<T> {
   /** The label of the menu. */
   label: string;
   item: T;
-  /** With it, people who are only invited can be excluded too. */
+  /** With the meeting's register, people who are only invited can be excluded too. */
   register?: Register | undefined;
   onChange(item: T): void;
 }

@@ -5,7 +5,7 @@ import { type ItemValues, itemRules, type SpaceFacts } from "./item-values";
 const text = messages<typeof import("../../../i18n/meeting-plan.en.json")>("meeting-plan");
 const writeText = messages<typeof import("../../../i18n/write.en.json")>("write");
 
-/** What an item has beyond its kind, in a few words each. */
+/** Short labels for an item's documents and special settings. */
 export function itemMarks(item: ItemValues, facts: SpaceFacts): string[] {
   const { secret, oneMemberOneVote } = itemRules(item, facts).rules;
   const files = item.body.match(/\]\(\/(?:files|images)\//g)?.length ?? 0;

@@ -56,7 +56,7 @@ export function itemValuesOf(stored: ItemRequest, { settings }: SpaceFacts): Ite
   const { oneMemberOneVote = false, leastBallots = "1" } = effectiveRules(rules, settings);
   return {
     ...motion,
-    // A secret vote has decided these, and must not get the defaults of a new one.
+    // A stored secret vote keeps these values instead of getting the defaults of a new vote.
     rules: { ...motion.rules, ...(motion.secret && { oneMemberOneVote, leastBallots }) },
     isHeading: heading,
     excluded,
@@ -86,7 +86,7 @@ function built(item: ItemValues, facts: SpaceFacts): ItemRequest {
   return { ...motion, rules, excluded: item.excluded };
 }
 
-/** Of a stored item, it changes only what was edited. */
+/** Builds the item's request. For a stored item, only the edited fields change. */
 export function itemRequest(item: ItemValues, facts: SpaceFacts): ItemRequest {
   const edited = built(item, facts);
   const { stored } = item;
@@ -102,7 +102,7 @@ export function itemRequest(item: ItemValues, facts: SpaceFacts): ItemRequest {
   return { ...keepStored(stored, untouched, edited), ...(rules && { rules }) };
 }
 
-/** The field that shows an error in this part of an item's request. */
+/** Maps a field of an item's request to the form field that shows its error. */
 export function itemField(field: string): string {
   return field
     .replace(/(?:\brules\b|choices$|number$|\bid$).*/, "kind")

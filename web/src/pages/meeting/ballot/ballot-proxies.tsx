@@ -1,4 +1,4 @@
-// Says on a ballot whose weight it carries, and lets a holder cast a separate ballot for each giver.
+// Shows whose weight a ballot carries, and lets a proxy holder cast a separate ballot for each giver.
 import { useDraft } from "../../../components/form/drafts";
 import { messages } from "../../../i18n/messages";
 import { formatList } from "../../../i18n/numbers";
@@ -14,7 +14,10 @@ import type { Ballot } from "./use-ballot";
 
 const text = messages<typeof import("../../../i18n/meeting.en.json")>("meeting");
 
-/** The givers by the vote's electorate, and by the desk's list until that is read. Of others only the ids are known. */
+/**
+ * The proxy givers whose weight a ballot carries: from the vote's electorate once loaded, else from the desk's list.
+ * `others` has the ids of givers who are not on that list.
+ */
 export function carriedBy({ voter }: Pick<Ballot, "voter">, seat: Seat, terms: VoteTerms) {
   if (voter === undefined) {
     return { givers: giversOf(seat, terms), others: [] };
@@ -52,7 +55,7 @@ export function BallotProxies({ ballot, seat, terms, set, isReview = false }: Pr
     names.push(text("proxy.others", { count: unnamed }));
   }
   const isOutsider = seat.weight === "0";
-  // An outsider's own ballot is that of the last giver.
+  // A proxy holder without own weight casts the last giver's vote with their own ballot.
   const canDiffer = !isReview && !isSettled && together.length > 0 && (!isOutsider || together.length + unnamed > 1);
   const late = giversOf(seat, terms).filter(({ id }) => !givers.some((giver) => giver.id === id));
   return (

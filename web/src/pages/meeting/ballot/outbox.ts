@@ -1,5 +1,5 @@
-// A member's ballots in one meeting. The outbox outlives the forms, so a ballot is retried, and its fate is shown,
-// also after the chair has moved on.
+// Sends a member's ballots in one meeting. The outbox outlives the forms, so it retries a ballot and shows the outcome
+// even after the chair has moved on.
 import { api } from "../../../api/client";
 import { pause } from "../../../api/http/stream";
 import { withTimeout } from "../../../api/http/timeout";
@@ -36,14 +36,14 @@ export interface BallotState {
   voter?: Schemas["VoterView"] | null;
 }
 
-/** The `id` that its methods take is that of {@link slotOf}. */
+/** Sends ballots and tracks their state. Each `id` parameter is a slot from {@link slotOf}. */
 export class Outbox {
   readonly ballots = new Store<Readonly<Record<string, BallotState>>>({});
   private readonly stopped = new AbortController();
   /** The server limits the concurrent ballots of one account, so they are sent in turn. */
   private queue: Promise<unknown> = Promise.resolve();
   private readonly loaded = new Set<string>();
-  /** For each vote, the end of the deliveries for givers. */
+  /** By vote id: a promise that resolves when all ballots for proxy givers have been sent. */
   private readonly forGivers = new Map<string, Promise<unknown>>();
 
   constructor(private readonly voter: { id: string; hasOnlyLink: boolean }) {}
@@ -53,7 +53,7 @@ export class Outbox {
     this.stopped.abort();
   }
 
-  /** Sends the ballot under its one key until the server answers. */
+  /** Sends the ballot, and retries with the same idempotency key until the server answers. */
   async cast(id: string, pending: PendingBallot): Promise<void> {
     if (this.stateOf(id).pending) {
       return;
@@ -68,7 +68,7 @@ export class Outbox {
     return readPendingBallot(this.nameOf(id)) !== null;
   }
 
-  /** Reads the stored ballot, and settles one that an earlier visit has left. */
+  /** Loads the stored ballot. Resends or resolves a ballot that an earlier visit left pending. */
   async load(id: string): Promise<void> {
     this.loaded.add(id);
     if (this.stateOf(id).pending) {
@@ -100,7 +100,7 @@ export class Outbox {
     this.update(id, { refusal: null });
   }
 
-  /** The own ballot waits for those of givers. Before them it would cast their weight, perhaps for good. */
+  /** Sends the givers' ballots first. Otherwise the member's own would cast their weight, perhaps for good. */
   private async deliver(id: string, ballot: PendingBallot): Promise<void> {
     const { voteId, giverId } = partsOf(id);
     const before = this.forGivers.get(voteId);
@@ -149,7 +149,7 @@ export class Outbox {
     return giverId ? (forGivers?.find(({ voterId }) => voterId === giverId) ?? null) : ballot;
   }
 
-  /** A slow answer must not hide a ballot that was cast meanwhile. */
+  /** Applies a loaded state unless it is stale: a slow response must not hide a newer ballot. */
   private show(id: string, read: BallotState): void {
     if ((read.stored?.receipt.revision ?? 0) >= (this.stateOf(id).stored?.receipt.revision ?? 0)) {
       this.update(id, read);
@@ -183,7 +183,7 @@ export class Outbox {
     }
   }
 
-  /** After `stop`, a request could go out in the name of the next user of the browser. */
+  /** Runs a request with a timeout. Rejects after `stop`, when another user may be signed in. */
   private limited<T>(request: (signal: AbortSignal) => Promise<T>): Promise<T> {
     const { signal } = this.stopped;
     return signal.aborted ? Promise.reject(new Error("stopped")) : withTimeout(ANSWER_TIMEOUT, signal, request);
@@ -208,5 +208,5 @@ export class Outbox {
   }
 }
 
-/** A refused change names the revision that stands. This refusal does not, as it is the giver's. */
+/** Whether the giver has voted in person. Unlike a refused change, that refusal has no `revision`. */
 const isAfterGiversOwn = ({ code, extensions }: Problem) => code === "already-voted" && !("revision" in extensions);

@@ -38,7 +38,7 @@ export default function PostalBallots({ votes, seat }: { votes: PostalVote[]; se
   const form = useRef<HTMLFormElement>(null);
   const states = useStore(seat.outbox.ballots);
   const counted = proposals.filter(({ id }) => states[id]?.stored && !states[id].pending).length;
-  // A separate ballot cannot be skipped: the own one would cast its weight.
+  // A giver's ballot cannot be skipped: the member's own ballot would then cast the giver's weight.
   const chosen = () => set.editable().filter(({ choice, giverId }) => choice !== null || giverId);
   const isBusy = isReview && chosen().some((one) => one.isChecking || one.isEncrypting);
 

@@ -1,4 +1,4 @@
-// The state of one ballot's form. Key its component by the vote, so that no event of the floor clears a choice.
+// The state of one ballot's form. Key its component by the vote, so that floor events never clear a choice.
 import { useEffect, useState } from "preact/hooks";
 import { choiceToSend, isSameChoice, validateBallot, withoutWithdrawn } from "../../../ballots/kinds";
 import { useDraft } from "../../../components/form/drafts";

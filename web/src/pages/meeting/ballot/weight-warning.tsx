@@ -1,4 +1,4 @@
-// Warns before a secret ballot that unequal weights can give a choice away.
+// Warns before a secret ballot that unequal weights can reveal a choice.
 import { useGet } from "../../../api/queries";
 import { Icon } from "../../../components/picture/icon";
 import { messages } from "../../../i18n/messages";
@@ -13,7 +13,7 @@ export interface Totals {
   members: number;
 }
 
-/** Whether ballots can differ in weight. Without the totals, they can. */
+/** Whether ballots can differ in weight. Assumes so if the totals are unknown. */
 export function isWeighted(
   proposal: BallotProposal,
   { weight, holds }: Pick<Seat, "weight" | "holds">,

@@ -20,7 +20,7 @@ interface Props extends OfficerProps {
   call?(subjectId: string): Promise<void>;
 }
 
-/** The amendments of an item with the chair's decisions. Those that clash with an adopted one stay in sight. */
+/** An item's amendments with the chair's decisions, including those that conflict with an adopted one. */
 export function AmendmentList(props: Props) {
   const { item, register, call } = props;
   return (

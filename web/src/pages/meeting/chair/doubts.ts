@@ -1,4 +1,4 @@
-// Decides what the chair is asked before a vote opens or closes. The ordinary way has no doubts, and asks nothing.
+// Decides which warnings ("doubts") the chair must confirm before a vote opens or closes. Usually none.
 
 import type { Rules } from "../../../count/model";
 import { countsForNothing } from "../core/subject/subjects";
@@ -27,16 +27,19 @@ export function openingDoubts({ kind, startsAt, now, floor: { vote, waiting }, o
   return (Object.keys(doubts) as OpeningDoubt[]).filter((one) => doubts[one]);
 }
 
-/** After a second round that counts for nothing, "again" opens that round, and repeats no result. */
+/** Whether the last vote was a void second round. "Again" then reopens that round and replaces no result. */
 export const isSecondRoundAnew = (last: FloorVote | null) => last?.kind === "SECOND_ROUND" && countsForNothing(last);
 
-/** Whether the chair is only trying the buttons, for all that the page can tell. */
+/** Whether the warnings suggest that the chair is only trying out the buttons. */
 export const suggestsRehearsal = (doubts: readonly OpeningDoubt[], { origin }: Pick<Meeting, "origin">) =>
   origin?.kind !== "REHEARSAL" && doubts.some((one) => one === "early" || one === "nobody" || one === "no-quorum");
 
 export type ClosingDoubt = "no-ballots" | "missing" | "turnout" | "few-online";
 
-/** Those who have not voted are no doubt if the tellers come next. Silence is how an optimistic vote passes. */
+/**
+ * The warnings before a close. Missing voters cause none if paper ballots are counted next, and an optimistic vote
+ * needs no ballots.
+ */
 export function closingDoubts(
   { voted, of, tooFewOnline }: Pick<FloorVote, "voted" | "of" | "tooFewOnline">,
   { system, quorum }: Rules,
@@ -53,8 +56,8 @@ export function closingDoubts(
 }
 
 /**
- * The way to a secret vote by heads, if unequal weights can give its ballots away: a correction of the notice while
- * the meeting has not voted, and afterwards a new item.
+ * How to switch a secret vote to one vote per member if unequal weights could reveal its ballots: correct the notice if
+ * the meeting has not voted yet, otherwise add a new item. Null if there is no risk.
  */
 export function secrecyRemedy(
   rules: Rules,

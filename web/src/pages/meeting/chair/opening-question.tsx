@@ -24,7 +24,7 @@ interface Props {
   onClose(): void;
 }
 
-/** Says what speaks against opening a vote now, and offers a rehearsal to a chair who is only trying it out. */
+/** Lists the warnings before a vote opens, and offers a rehearsal if the chair seems to be trying it out. */
 export function OpeningQuestion({ live: { meeting, floor }, doubts, outlook, scale, onOpen, onClose }: Props) {
   const keyOf = useIdempotencyKey();
   const { startsAt } = meeting.details;

@@ -9,11 +9,11 @@ export const isUndecided = ({ state }: Amendment) => ["PROPOSED", "ADMITTED", "V
 
 export const isRunning = ({ phase }: VoteState | FloorVote) => phase === "ACTIVE" || phase === "PENDING";
 
-/** Whether it has no result yet, and so can be canceled. A count that waits for no one takes only a moment. */
+/** Whether a vote has no result yet and can be canceled. During the tally, only if it `mayWait`. */
 export const isCancelable = (phase: string, mayWait: boolean) =>
   ["ACTIVE", "PAPER", "HELD"].includes(phase) || (phase === "TALLYING" && mayWait);
 
-/** Whether the text of a subject is fixed. A vote that counts for nothing leaves it open to amendments. */
+/** Whether a subject has been voted on, which fixes its text. Canceled and empty votes do not count. */
 export function isVotedOn(subjectId: string, floor: Floor): boolean {
   const vote = standingVoteOn(subjectId, floor);
   return vote !== undefined && !countsForNothing(vote);

@@ -14,7 +14,7 @@ export interface VoteOutlook {
   lostWeight: bigint;
   /** The proxies that do not count, because their holder is excluded. */
   lostProxies: { memberId: string; holderId: string }[];
-  /** Null if the vote reaches its quorum when all of them vote. */
+  /** How far the vote would miss its quorum even if all `voters` vote; null if it can reach it. */
   shortfall: { measure: Measure; has: bigint; least: bigint } | null;
   hasUnequalWeights: boolean;
 }

@@ -70,7 +70,7 @@ interface QuestionProps extends Props {
   onClose(): void;
 }
 
-/** Says what a close would leave out. It follows the ballots that arrive meanwhile. */
+/** Asks the chair to confirm a close, and shows the warnings. Updates as ballots arrive. */
 function ClosingQuestion({ live, vote, rules, paper, close, onClose }: QuestionProps) {
   const doubts = closingDoubts(vote, rules, paper);
   const offersPaper = live.meeting.details.paper && !paper && vote.voted < vote.of;

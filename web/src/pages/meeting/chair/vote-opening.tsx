@@ -31,7 +31,7 @@ interface Props extends OfficerProps {
   kinds: readonly VoteKind[];
 }
 
-/** The buttons that open a vote, with its exclusions and what they cost. Key it by the item, to which those belong. */
+/** The buttons that open a vote, with the exclusions and their effect. Key it by item: they are per item. */
 export function VoteOpening({ live, register, floor, subject, kinds }: Props) {
   const { meeting } = live;
   const desk = useDesk(live);

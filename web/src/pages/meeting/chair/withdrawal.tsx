@@ -2,7 +2,7 @@ import { useGet } from "../../../api/queries";
 import WithdrawCandidate from "../../proposal/withdraw-candidate";
 import type { FloorVote } from "../core/types";
 
-/** Withdraws a candidate from the open vote. It loads that vote, because a second round has fewer than its item. */
+/** Withdraws a candidate from the open vote. Loads the vote, because a second round has fewer candidates. */
 export default function Withdrawal({ vote, onWithdrawn }: { vote: FloorVote; onWithdrawn(): void }) {
   const { data } = useGet("/api/v1/proposals/{id}", { path: { id: vote.proposalId } });
   return (

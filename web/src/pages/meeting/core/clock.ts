@@ -1,9 +1,9 @@
-// The server's clock. It ends a vote, so countdowns must not follow that of a phone.
+// The server's time minus this device's, in milliseconds. Countdowns follow the server, which ends votes.
 import { useEffect, useState } from "preact/hooks";
 
 let offset = 0;
 
-/** A delayed event understates the offset, so the largest one of a connection counts. */
+/** Updates the offset. A delayed event understates it, so the largest value per connection is kept. */
 export function syncClock(serverTime: string, isNewConnection: boolean): void {
   const seen = Date.parse(serverTime) - Date.now();
   offset = isNewConnection ? seen : Math.max(offset, seen);

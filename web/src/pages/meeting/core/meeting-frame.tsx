@@ -26,7 +26,7 @@ interface Props {
   page: MeetingPage;
   /** Whether to limit the width for reading. Beside the tabs, only the agenda and the form keep that limit. */
   narrow?: boolean;
-  /** For the holder of a link, who cannot load the space. */
+  /** Shown to users with only a voting link, who cannot load the space. */
   spaceName?: string | undefined;
   children(live: LiveMeeting): ComponentChildren;
 }

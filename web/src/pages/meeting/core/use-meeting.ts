@@ -19,17 +19,20 @@ export interface LiveMeeting {
   /** Null for a draft. */
   floor: Floor | null;
   isConnected: boolean;
-  /** Null for the holder of a link. */
+  /** Null for users with only a voting link. */
   space: Schemas["Space"] | null;
   scale: WeightScale;
   offices: ReturnType<typeof officesOf>;
   reload(): void;
-  /** These two show the answer to a write before the stream has it. */
+  /** `apply` and `applyFloor` show the response to a write before the event stream delivers it. */
   apply(meeting: Meeting): void;
   applyFloor(floor: Floor): void;
 }
 
-/** Phones follow only the texts, so that opening a vote makes none of them ask. Key its component by the user. */
+/**
+ * With "texts", the meeting is reloaded only when texts change, so opening a vote causes no requests from members'
+ * phones. Key the calling component by the user.
+ */
 export function useMeeting(id: string, follows: "texts" | "all"): Loaded<LiveMeeting> {
   const [version, setVersion] = useState<number>();
   const [applied, apply] = useState<Meeting | null>(null);

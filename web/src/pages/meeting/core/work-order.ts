@@ -1,4 +1,4 @@
-// The pages of a meeting in the order of the officers' work, and who is offered which.
+// The officers' pages of a meeting in the order of their work, and which officer sees which.
 import type { LiveMeeting } from "./use-meeting";
 
 const STAGES = [

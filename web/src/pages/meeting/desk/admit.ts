@@ -3,10 +3,10 @@ import { api } from "../../../api/client";
 import type { Meeting } from "../core/types";
 import type { RegisterEntry } from "../register/use-register";
 
-/** The register knows only the beginning of this invitee's address. */
+/** Whether an invitee has no name, so that the register shows only the start of their mail address. */
 export const lacksName = ({ invited, name }: RegisterEntry) => invited && name.endsWith("@…");
 
-/** The id of the person as a member. An invitee becomes one first; asking again gives the same id. */
+/** Returns the person's member id. Admits an invitee to the space first; that request is idempotent. */
 export async function memberIdOf(
   meeting: Meeting,
   { id, invited }: Pick<RegisterEntry, "id" | "invited">,

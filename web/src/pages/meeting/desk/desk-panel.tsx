@@ -72,17 +72,17 @@ function LoadedDesk({ live, register, desk, onChange, onNewMember }: Props) {
     [search, typed, filter, standingOf],
   );
   const ownWaiting = desk.proxies.filter(({ confirmed, enteredBy }) => !confirmed && enteredBy === account.value?.id);
-  // Another desk has added a member, or an invitee has accepted.
+  // Ids missing from the register: another desk has added a member, or an invitee has accepted.
   const unknown = [...desk.present, ...desk.proxies.flatMap(({ memberId, holderId }) => [memberId, holderId])]
     .filter((one) => !register.byId.has(one))
     .join();
   useEffect(() => (unknown ? onNewMember() : undefined), [unknown, onNewMember]);
 
-  // An invitee who accepts at the door changes no number of the floor.
+  // Polling is needed because the floor's counters do not change when an invitee accepts.
   const isWorthPolling = found.length === 1 || register.people.length <= SHORT_REGISTER;
   usePolling(onNewMember, isWorthPolling && found.some(({ invited }) => invited));
 
-  // The stream throttles its counts, and the bar must agree with the list.
+  // The stream's counts are throttled, so the desk's are used when newer: the bar must match the list.
   const floor =
     live.floor && desk.journal > live.floor.journal ? { ...live.floor, attendance: desk.attendance } : live.floor;
   const isPostal = details.form === "POSTAL";

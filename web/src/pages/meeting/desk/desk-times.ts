@@ -3,7 +3,7 @@ import type { Meeting } from "../core/types";
 
 const MINUTE = 60_000;
 
-/** Doors open earlier than that only by mistake. */
+/** A check-in this long before the start is probably a mistake. */
 const LONG_BEFORE = 180 * MINUTE;
 
 type Timed = Pick<Meeting, "details" | "steps" | "origin">;
@@ -14,7 +14,7 @@ export function isLongBefore(meeting: Timed, now: number): boolean {
   return !isRehearsal(meeting) && Date.parse(meeting.details.startsAt) - now > LONG_BEFORE;
 }
 
-/** The notice or the last postponement. No one can have come before it. */
+/** The earliest valid check-in time: when the notice or the last postponement was sent. */
 function earliestOf({ steps, details }: Timed): string {
   const moves = steps.filter(({ kind, correction }) => kind === "NOTICE" || correction?.parts.includes("START"));
   return moves.at(-1)?.at ?? details.startsAt;
@@ -25,7 +25,7 @@ export function presetTime(meeting: Timed, now: number): Date {
   return new Date(Math.max(Math.min(Date.parse(meeting.details.startsAt), now), Date.parse(earliestOf(meeting))));
 }
 
-/** The field has no seconds, so its minute can begin just before the earliest time. */
+/** The field has no seconds, so a time less than a minute too early is rounded up to the earliest one. */
 export function acceptedTime(meeting: Timed, typed: string): string {
   const earliest = earliestOf(meeting);
   const lead = Date.parse(earliest) - Date.parse(typed);

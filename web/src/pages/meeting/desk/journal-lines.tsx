@@ -27,7 +27,7 @@ interface Props extends OfficerProps {
   onChange(desk: Desk): void;
 }
 
-/** No other officer takes back a member's own word. */
+/** An unconfirmed entry that members made about themselves cannot be undone by another officer. */
 const mayUndo = ({ undone, by, memberId, confirmedBy }: Line) =>
   !undone && (by !== memberId || confirmedBy !== null || by === account.value?.id);
 

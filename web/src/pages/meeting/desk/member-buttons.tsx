@@ -1,4 +1,4 @@
-// The buttons by which the desk enters a line about one person.
+// The desk's buttons that add a journal entry about one person.
 import { useEffect, useState } from "preact/hooks";
 import { fieldProblem } from "../../../api/problem";
 import type { Schemas } from "../../../api/types";
@@ -25,14 +25,14 @@ export interface MemberProps extends OfficerProps {
   person: RegisterEntry;
   standing: Standing;
   isAfterwards: boolean;
-  /** False if the officer has changed their mind. */
+  /** Asks for confirmation if needed. Resolves to false if the officer cancels. */
   mayCheckIn(): Promise<boolean>;
   enter(line: Schemas["JournalRequest"]): Promise<void>;
-  /** Gets the name if it is a new one. */
+  /** Called after an invitee has become a member, with the name if the officer has entered one. */
   onNewMember(name?: string): void;
 }
 
-/** For an earlier time, the row's state does not tell which buttons fit, so it has all. */
+/** Backdated entries get all buttons, because the current state does not say which ones applied then. */
 export function MemberButtons(props: MemberProps) {
   const { live, register, person, standing, isAfterwards } = props;
   const { meeting } = live;

@@ -11,7 +11,7 @@ import { isLongBefore } from "./desk-times";
 
 const text = messages<typeof import("../../../i18n/meeting-desk.en.json")>("meeting-desk");
 
-/** An entry accepts the invitations of the people in it. Undo cannot take that back, so it asks first. */
+/** Asks before an entry that admits invitees to the space, which undo cannot reverse. False if canceled. */
 export async function mayAdmit(people: RegisterEntry[]): Promise<boolean> {
   const names = people.filter(({ invited }) => invited).map(({ name }) => name);
   return names.length === 0 || confirm({ title: formatList(names), body: text("admit.hint"), action: text("admit") });

@@ -47,7 +47,7 @@ export function confirmableBy(officerId: string | undefined, { proxies }: Desk):
   return proxies.filter(({ confirmed, enteredBy }) => !confirmed && enteredBy !== officerId);
 }
 
-/** Answers can overtake each other, and the longer journal is the newer one. */
+/** Responses can arrive out of order, so this keeps the desk state with the longer journal. */
 export function newerDesk(old: Desk | null, next: Desk): Desk {
   return old && old.journal > next.journal ? old : next;
 }

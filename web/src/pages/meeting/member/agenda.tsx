@@ -28,7 +28,10 @@ interface Props {
   seat: Seat | null;
 }
 
-/** The items, each folded with its text, amendments, results and receipts. `without` has those on a postal ballot. */
+/**
+ * The agenda items, each folded with its text, amendments, results and receipts. `without` lists the ids that the
+ * postal ballot already shows.
+ */
 export function Agenda({ without, ...props }: Props & { without: string[] }) {
   const { items } = props.live.meeting;
   return items.length === without.length ? null : (

@@ -79,7 +79,7 @@ function FoldedText({ body }: { body: string }) {
   return body.length > LONG_TEXT ? <Disclosure title={text("read")}>{() => whole}</Disclosure> : whole;
 }
 
-/** The stream has the outcome at once. The numbers need a request. */
+/** Shows the outcome from the stream at once. Loads the numbers after a random delay, to spread the load. */
 function SpreadResult({ vote, proposal }: { vote: FloorVote; proposal: BallotProposal }) {
   const [isDue, setDue] = useState(false);
   useEffect(() => {

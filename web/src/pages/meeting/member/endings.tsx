@@ -1,4 +1,4 @@
-// How a vote has ended, where the floor alone does not tell: its winners, and why it was canceled.
+// Loads and shows what the floor omits about an ended vote: its winners, or why it was canceled.
 import { useEffect, useState } from "preact/hooks";
 import { useGet } from "../../../api/queries";
 import { messages } from "../../../i18n/messages";
@@ -30,7 +30,7 @@ export function lacksEndings(meeting: Meeting, { version, votes }: Floor): boole
   );
 }
 
-/** Loads the meeting again if it lacks an ending. Other results cost a phone no such request. */
+/** Reloads the meeting after a random delay if it lacks winners or a cancellation. */
 export function useEndings({ meeting, apply }: LiveMeeting, floor: Floor): void {
   const wanted = lacksEndings(meeting, floor) ? floor.version : undefined;
   const members = floor.attendance?.people ?? 0;

@@ -14,7 +14,7 @@ const linkText = messages<typeof import("../../../i18n/link.en.json")>("link");
 
 const PRESENCE = "/api/v1/meetings/{id}/floor/me/presence";
 
-/** In whose name the page votes, and whether they are present. */
+/** Shows who is voting on this page and whether they are present, with buttons to join and leave. */
 export function Presence({
   live: { meeting, floor, scale },
   seat,

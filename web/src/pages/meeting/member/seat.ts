@@ -1,4 +1,4 @@
-// The reader's part in a meeting: presence, weight, proxies and ballots.
+// The current user's part in a meeting: presence, weight, proxies and ballots.
 import { useEffect, useState } from "preact/hooks";
 import type { Problem } from "../../../api/problem";
 import { useGet } from "../../../api/queries";
@@ -15,11 +15,11 @@ type MyFloor = Schemas["MyFloor"];
 export interface Seat extends MyFloor {
   id: string;
   outbox: Outbox;
-  /** Shows the answer to a write. */
+  /** Shows the response to a write. */
   apply(answer: { data: MyFloor }): void;
 }
 
-/** The journal's last line that may concern this member, if they have not seen it. Most check-ins do not. */
+/** The number of the last journal line that may affect this member; null if it is already loaded. */
 export function unseenLine({ marks }: Floor, { mark, journal }: MyFloor): number | null {
   const line = marks[mark] ?? 0;
   return line > journal ? line : null;
@@ -70,7 +70,7 @@ export function useSeat(floor: Floor, id: string | null, hasOnlyLink: boolean): 
     }
     return () => outbox.stop();
   }, []);
-  // A vote keeps the proxies of its opening. If they change while it is open, only its electorate tells them.
+  // A vote uses the proxies from its opening. If they change while it is open, load them from its electorate.
   const proxies = JSON.stringify([mine?.proxy, mine?.holds]);
   // biome-ignore lint/correctness/useExhaustiveDependencies: the opening of a vote must cost no request
   useEffect(() => {

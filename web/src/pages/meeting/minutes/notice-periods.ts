@@ -6,7 +6,7 @@ import type { Meeting } from "../core/types";
 const text = messages<typeof import("../../../i18n/meeting-minutes.en.json")>("meeting-minutes");
 
 const DAY = 86_400_000;
-/** The form of the notice warns below the same number. */
+/** The usual notice period. The notice form warns below the same number of days. */
 export const USUAL_DAYS = 21;
 
 /** The notice and its corrections, each with the date for which it calls. A new date has a period of its own. */

@@ -11,14 +11,14 @@ import { contextOf, loadResult, MINUTES_AREAS, saveDocument } from "../../minute
 import type { Meeting } from "../core/types";
 import { meetingDocuments } from "./document/meeting-document";
 
-// An auditor's link words the same minutes. It loads them through this file, so that the build does not split it.
+// The auditor's page imports these through this file, so that the bundler keeps them in one chunk.
 export { minutesDocument } from "../../minutes/minutes-document";
 export { participantsOf } from "../../minutes/participants";
 export { meetingDocuments };
 
 const shared = messages<typeof import("../../../i18n/minutes.en.json")>("minutes");
 
-/** It asks only for what the link of a mail or a letter may read too, apart from the archive. */
+/** Apart from the archive, it requests only data that a voting link from a mail or letter may read too. */
 export async function saveMeetingMinutes(
   { meeting, slug }: { meeting: Meeting; slug: string | undefined },
   format: Schemas["DocumentFormat"],
@@ -35,7 +35,7 @@ export async function saveMeetingMinutes(
   const { record, firstMeetingAt, space } = facts;
   const names = new Map(facts.names.map(({ id, name }) => [id, name]));
   const nameOf = (id: string) => names.get(id) ?? shared("closed-account");
-  // A link gets forwarded, so it does not open the archive, which has the open ballots.
+  // Links get forwarded, so they give no access to the archive, which contains the non-secret ballots.
   const lacksArchive = isRehearsal || linkAccess.value !== null;
   const statements = record.minutes && !lacksArchive && canHash() ? await loadStatements(meeting.id) : null;
   const votes = new Map<string, DecidedVote>();

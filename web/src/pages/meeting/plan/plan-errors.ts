@@ -26,7 +26,7 @@ export function planField(field: string): string {
     .replace(/^(?:officers\.)?(chairId|secretaryId|tellerIds).*/, "officers.$1");
 }
 
-/** The `errorText` of all that writes a meeting. Errors of fields that the page lacks name their item or office. */
+/** The `errorText` for all writes to a meeting. Prefixes field errors with their item or office. */
 export function explainRefusal(meeting?: Meeting): (problem: DisplayError) => string | null {
   const subject = (field: string) =>
     meeting?.items[indexIn("items", field)]?.text.title ??

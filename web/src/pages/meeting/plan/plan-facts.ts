@@ -1,4 +1,4 @@
-// What follows from a meeting's details and votes: the fields that it needs, and the changes that it still allows.
+// Derives from a meeting's details and votes which fields it needs and which changes it still allows.
 
 import type { Item, Meeting } from "../core/types";
 

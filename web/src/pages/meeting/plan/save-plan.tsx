@@ -1,4 +1,4 @@
-// Replaces the plan of a draft or a notice, and tells what a correction entails.
+// Saves the plan of a draft or a sent notice, and shows the consequences of a correction.
 
 import { api } from "../../../api/client";
 import { toast } from "../../../components/overlay/toast";
@@ -12,7 +12,7 @@ import type { Plan } from "./stored-plan";
 
 const text = messages<typeof import("../../../i18n/meeting-plan.en.json")>("meeting-plan");
 
-/** After a refusal the meeting is loaded again, so that the page shows why. */
+/** Returns a catch handler that reloads the meeting and rethrows, so that the page shows the cause. */
 export function reloading({ reload }: LiveMeeting): (problem: unknown) => never {
   return (problem) => {
     reload();
@@ -20,7 +20,7 @@ export function reloading({ reload }: LiveMeeting): (problem: unknown) => never 
   };
 }
 
-/** Fails unless the server still has the meeting as `live` has it. */
+/** Saves a draft or sends a correction. Fails if the meeting has changed since `live` was loaded. */
 export async function savePlan(live: LiveMeeting, plan: Plan, reason = ""): Promise<Meeting> {
   const { id, state, items } = live.meeting;
   const request = { path: { id }, ifMatch: live.etag };
@@ -58,7 +58,7 @@ export function Consequences({ newStart, ...props }: Props & { newStart: string 
   );
 }
 
-/** Leads to the letters if some must be printed again. */
+/** Confirms a correction with a toast, and opens the letters page if some must be printed again. */
 export async function announceCorrection(meeting: Meeting, register: Register | undefined): Promise<void> {
   const hasLetters = lettersOf({ meeting, register }) > 0;
   toast(text(hasLetters ? "correct.print" : "correct.done"));

@@ -1,4 +1,4 @@
-// The request that writes a meeting again as it is. Forms, postponing and remedies change single fields of it.
+// Builds the request that would save a meeting unchanged. Forms and buttons then change single fields.
 
 import type { Schemas } from "../../../api/types";
 import { rescaled } from "../../write/draft/rescaled";
@@ -41,8 +41,8 @@ function storedItem(
 }
 
 /**
- * Complete rules repeat the meeting's quorum, which would then not follow a change. And they leave out what is switched
- * off, which the defaults of the space would switch on.
+ * Turns an item's complete rules back into overrides. Drops a quorum equal to the meeting's, so that it follows later
+ * changes, and adds `false` for options that the space's defaults would switch on.
  */
 function ownPart({ quorum, ...rules }: Rules, usual: Rules["quorum"], defaults: Rules): Rules {
   return {

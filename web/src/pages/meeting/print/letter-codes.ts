@@ -15,7 +15,7 @@ export interface Addressee {
   code: string | undefined;
 }
 
-/** Null if the officer would rather keep the old codes, or leave the invitations open. */
+/** Admits invitees and issues letter codes. Null if the officer cancels one of the confirmations. */
 export async function withCodes(meeting: Meeting, people: readonly Person[]): Promise<Addressee[] | null> {
   if (isRehearsal(meeting)) {
     return people.map((person) => ({ person, code: undefined }));
@@ -43,7 +43,7 @@ export async function withCodes(meeting: Meeting, people: readonly Person[]): Pr
   const path = { idOrSlug: meeting.spaceId, meetingId: meeting.id };
   const members: Person[] = [];
   for (const person of people) {
-    // An invitee gets the same letter as a member, and loses nothing by that.
+    // Invitees are admitted first, so that they get the same letter as members.
     const admitted =
       invitees.includes(person) &&
       (await api.post(`${MEETING}/admissions`, { path, body: { invitationId: person.id } }));

@@ -26,7 +26,7 @@ interface Props {
   person: Person;
   /** Only members who cannot sign in have one. */
   code: string | undefined;
-  /** Its code is loaded only for a meeting that allows paper. */
+  /** Undefined unless the meeting allows paper: only then is this component loaded. */
   Ballots: typeof PaperBallots | undefined;
 }
 
@@ -58,7 +58,7 @@ export function Letter(props: Props) {
   );
 }
 
-/** Tells of the last correction, and of the date that the meeting had before. */
+/** Mentions the last correction, and the meeting's previous date. */
 function Corrections({ meeting: { steps, details }, zone }: { meeting: Meeting; zone: string }) {
   const all = steps.filter(({ correction }) => correction);
   const last = all.at(-1);

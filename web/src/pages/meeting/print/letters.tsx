@@ -1,4 +1,4 @@
-// The page that prints letters for those whom the notice has not reached by mail.
+// The page that prints letters for people whom the notice has not reached by mail.
 
 import "../../chunks/register";
 import type { ComponentChildren } from "preact";

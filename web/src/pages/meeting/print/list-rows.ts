@@ -7,9 +7,9 @@ export interface ListRow {
   isPresent: boolean;
   /** The proxy that this member has given. */
   given: { name: string; confirmed: boolean } | null;
-  /** The names of those whose confirmed proxies this member holds. */
+  /** The names of the members whose confirmed proxies this member holds. */
   holds: string[];
-  /** The own weight and theirs. */
+  /** The member's own weight plus that of the proxies held. */
   total: bigint;
 }
 
@@ -23,7 +23,7 @@ export function listRows(people: readonly Person[], desk: Pick<Schemas["Desk"], 
   );
   for (const { memberId, holderId, confirmed } of desk.proxies) {
     const [giver, holder] = [rows.get(memberId), rows.get(holderId)];
-    // A proxy stays in force while its replacement waits.
+    // A confirmed proxy stays in force until its replacement is confirmed.
     if (giver && holder && !giver.given?.confirmed) {
       giver.given = { name: holder.person.name, confirmed };
       if (confirmed) {

@@ -1,4 +1,4 @@
-// The printed list with which a hall goes on when its network fails.
+// The printed member list, with which a meeting can continue if the network fails.
 import "../../chunks/register";
 import { Await } from "../../../components/loading/await";
 import { lazy } from "../../../components/loading/lazy";

@@ -1,4 +1,4 @@
-// The ballots of a letter. Open ones carry the name. Secret ones are slips without it, on a sheet of their own.
+// The paper ballots in a letter. Non-secret ones carry the name; secret ones are separate, anonymous slips.
 import "../../chunks/ballot";
 import type { Schemas } from "../../../api/types";
 import { BALLOT_KINDS } from "../../../ballots/kinds";

@@ -5,7 +5,7 @@ export type Person = Schemas["RegisterEntry"];
 type Steps = Schemas["Meeting"]["steps"];
 type Reason = Exclude<Schemas["NoticeState"], "SENT">;
 
-/** A browser lays out so many letters in a few seconds. */
+/** The most letters per print run. A browser lays out this many in a few seconds. */
 export const MAX_LETTERS = 200;
 
 /** Why the notice has not reached people by mail, by their ids. */
@@ -25,7 +25,7 @@ export function isOutdated({ codeIssuedAt }: Person, steps: Steps): boolean {
   );
 }
 
-/** A second letter ends the code of the first, so it is chosen only if the first is outdated. */
+/** Whether to preselect a person. A reprint invalidates the first letter's code, so it needs a correction. */
 export function needsLetter(person: Person, reason: Reason | undefined, withWaiting: boolean, steps: Steps): boolean {
   return (
     (person.codeIssuedAt === null || isOutdated(person, steps)) &&
@@ -37,5 +37,5 @@ export function needsLetter(person: Person, reason: Reason | undefined, withWait
 /** A rehearsal changes nothing outside itself, so its letters have no codes. */
 export const isRehearsal = ({ origin }: Schemas["Meeting"]): boolean => origin?.kind === "REHEARSAL";
 
-/** An invitation without a name is listed by the first part of its address. */
+/** Whether an invitee has no name, and is listed by the first part of their mail address. */
 export const isNameless = ({ invited, name }: Person): boolean => invited && name.endsWith("@…");

@@ -7,7 +7,7 @@ import { fromZonedInput, toInstant } from "../../write/time/time-zone";
 
 const text = messages<typeof import("../../../i18n/meeting-officers.en.json")>("meeting-officers");
 
-/** The instant of a `datetime-local` input. */
+/** Parses a `datetime-local` input into an instant. Throws a field error if it is missing. */
 export function requireTime(field: string, typed: string, zone: string): string {
   if (!/^[1-9]\d{3}-/.test(typed)) {
     throw fieldProblem(field, text("time.missing"));

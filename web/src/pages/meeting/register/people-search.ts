@@ -1,4 +1,4 @@
-// Finds people by name or member number in the browser, so that the desk needs no request for each letter.
+// Finds people by name or member number in the browser, so that a keystroke needs no request.
 
 import { foldName } from "../../../i18n/names";
 

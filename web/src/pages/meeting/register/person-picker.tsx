@@ -24,7 +24,7 @@ interface Props {
   onChange(ids: string[]): void;
 }
 
-/** Chooses people by name. A name that was typed but not chosen stops the form, so that it is not lost unseen. */
+/** Picks people by name. A name that is typed but not picked blocks the form, so it is not silently lost. */
 export function PersonPicker({ name, label, register, find, value, multiple = false, onChange }: Props) {
   const describeError = useDescribeError();
   const [typed, setTyped] = useState("");

@@ -51,7 +51,7 @@ function registerOf(entries: readonly RegisterEntry[]): Register {
   };
 }
 
-/** Loads it again when the floor counts other members or weights. */
+/** Loads the register, and reloads it when the floor's member count or total weight changes. */
 export function useRegister({ meeting: { id, spaceId }, floor }: LiveMeeting): Loaded<Register> {
   const [data, setData] = useState<Register | null>(null);
   const [problem, setProblem] = useState<Error | null>(null);

@@ -27,7 +27,7 @@ export function WithRegister({
   );
 }
 
-/** Asks for the name of a person whom the register lacks, such as a former member. */
+/** Shows a member's name. Fetches it if the register lacks the person, such as a former member. */
 export function MemberName({ id, register }: { id: string; register?: Register | undefined }) {
   const known = register?.byId.get(id)?.name;
   const asked = usePerson(known === undefined ? id : null);

@@ -16,7 +16,7 @@ import { FittedText, useProjector } from "./projector";
 const text = messages<typeof import("../../../i18n/meeting-officers.en.json")>("meeting-officers");
 const meetingText = messages<typeof import("../../../i18n/meeting.en.json")>("meeting");
 
-/** What the hall sees: text, countdown, turnout, quorum and result. It has no controls and no running tally. */
+/** The projector's view: text, countdown, turnout, quorum and result. It has no controls and no live tally. */
 export default function Wall({ live }: { live: LiveMeeting }) {
   const { meeting, floor } = live;
   const isOn = floor?.state === "NOTICED";

@@ -8,7 +8,7 @@ import type { LiveMeeting } from "../core/use-meeting";
 
 const text = messages<typeof import("../../../i18n/meeting-officers.en.json")>("meeting-officers");
 
-/** Warns of a secret postal item with too few online ballots. Once it is counted, the chair can repeat it on paper. */
+/** Warns of a secret postal item with too few online ballots. After the count, the chair can repeat it on paper. */
 export function FewOnline({ live, item, vote }: { live: LiveMeeting; item: Item; vote: VoteState }) {
   const { id, details } = live.meeting;
   const sheet = useGet("/api/v1/meetings/{id}/floor/sheets/{proposalId}", {

@@ -13,7 +13,7 @@ import { sheetDraftKey } from "./use-sheet-input";
 
 const text = messages<typeof import("../../../i18n/meeting-officers.en.json")>("meeting-officers");
 
-/** Shows a teller the ticks of a vote that has ended before they were handed over, until the teller discards them. */
+/** Shows a teller's unsent entries for a vote that has ended meanwhile, until the teller discards them. */
 export function LostInput({ vote, register }: { vote: PaperVote; register: Register }) {
   const [typed, setTyped] = useState(() => readDraft<SheetValues>(sheetDraftKey(vote.id)));
   if (!typed || takingPart(typed).length === 0) {

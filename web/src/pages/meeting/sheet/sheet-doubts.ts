@@ -1,4 +1,4 @@
-// Decides what tellers and the chair are told before a sheet is handed over, replaced, confirmed or waived.
+// The checks behind the warnings shown before a sheet is handed over, replaced, confirmed or waived.
 
 import type { Rules } from "../../../count/model";
 import type { WeightScale } from "../../../i18n/weights";
@@ -13,19 +13,19 @@ export function uncountedVoters({ missing, rows }: Pick<Sheet, "missing" | "rows
   );
 }
 
-/** Whether another officer has stored entries that this input does not build on. To begin a sheet stores none. */
+/** Whether another officer has stored entries since this input began. An empty sheet does not count. */
 export function isOutdated({ version }: SheetValues, sheet: Sheet): boolean {
   return version !== sheet.version && (sheet.rows.length > 0 || sheet.corrections.length > 0);
 }
 
-/** The entries of two tellers together. Null for totals, and if they have a voter with different choices. */
+/** Merges two tellers' entries. Null if either has urn totals, or if they disagree about a voter. */
 export function mergedValues(mine: SheetValues, stored: SheetValues): SheetValues | null {
   const choices = { ...mine.choices, ...stored.choices };
   const agree = Object.entries(mine.choices).every(([id, one]) => JSON.stringify(one) === JSON.stringify(choices[id]));
   return agree && !mine.isUrn && !stored.isUrn ? { ...stored, hands: mine.hands && stored.hands, choices } : null;
 }
 
-/** What a count without paper would throw away. Ticks stay on a teller's device until they are handed over. */
+/** The entries that counting without paper would discard, including those still only on this device. */
 export function waiverLosses(sheet: Sheet, typed: SheetValues | null, officerId: string | undefined) {
   return {
     ballots: Math.max(sheet.rows.length, typed ? takingPart(typed).length : 0),
@@ -61,7 +61,7 @@ function typedUrn(values: SheetValues, options: number, scale: WeightScale) {
   try {
     return sheetRequest(values, options, scale).urn;
   } catch {
-    // "Hand over" names the field.
+    // The invalid field is reported when the teller presses "Hand over".
     return undefined;
   }
 }

@@ -10,7 +10,10 @@ import type { Sheet } from "./sheet-values";
 
 const text = messages<typeof import("../../../i18n/meeting-officers.en.json")>("meeting-officers");
 
-/** Asks nothing if all have voted, or if the sheet is a request to count without paper, which its page explains. */
+/**
+ * Asks before confirming a sheet that omits voters; false if canceled. An empty sheet (a request to count without
+ * paper) needs no question, because its page explains it.
+ */
 export async function mayConfirm(sheet: Sheet, register: Register): Promise<boolean> {
   const left = sheet.rows.length === 0 ? [] : uncountedVoters(sheet);
   const body = (

@@ -51,7 +51,7 @@ export function withAllOthers(values: SheetValues, { missing }: Sheet, choice: C
   };
 }
 
-/** The weight of each missing voter if these take part: a giver who takes part takes the proxy back. */
+/** The weight of each missing voter if `voters` take part. A giver who votes takes the proxy back. */
 export function weightsWith(voters: readonly string[], { missing }: Sheet): Map<string, bigint> {
   const taking = new Set(voters);
   const weights = new Map(missing.map(({ voterId, weight }) => [voterId, BigInt(weight)]));

@@ -6,9 +6,9 @@ import type { Sheet, SheetValues } from "./sheet-values";
 export const sheetDraftKey = (proposalId: string) => `sheet/${proposalId}`;
 
 /**
- * A teller's input, which outlasts a reload and can be undone step by step. Its ticks stay on the device, because the
- * log names every stored row that is removed again. The server only learns that the teller has begun, so that the
- * chair is warned before counting without paper.
+ * A teller's input, which survives a reload and supports undo. Entries stay on the device until the hand-over, because
+ * the log records every stored row that is later removed. The server is only told that the teller has begun, so that
+ * the chair is warned before counting without paper.
  */
 export function useSheetInput(meetingId: string, { proposalId, version }: Sheet, onWritten: (sheet: Sheet) => void) {
   const [typed, setTyped, clear] = useDraft<SheetValues | null>(sheetDraftKey(proposalId), null);

@@ -32,7 +32,7 @@ export function VoteSheet(props: Props) {
     path: { id: props.live.meeting.id, proposalId: props.vote.id },
   });
   const [written, setWritten] = useState<Sheet | null>(null);
-  // The stream does not tell of a hand-over. The pause starts after an answer, so that a slow one is not cut off.
+  // Polls, because the stream has no event for a hand-over. Waits for each response, so a slow one is not cut off.
   useEffect(() => {
     const timer = loaded.data || loaded.problem ? setTimeout(loaded.reload, 2000) : undefined;
     return () => clearTimeout(timer);

@@ -30,7 +30,7 @@ interface Props {
 
 export default function ActionsSection({ proposal, context, onChange }: Props) {
   const { state, actions, timelock } = proposal;
-  // The rules of the space say who can stop it.
+  // Wait for the space's settings, which say who can veto.
   if (context.zone === undefined) {
     return <ReservedSpace />;
   }

@@ -39,7 +39,7 @@ export function Discrepancies({ verdict, findings: { wrong } }: { verdict: strin
   );
 }
 
-/** The warning returns on each check until the person has saved the evidence. */
+/** Saves the remembered checkpoint as evidence. Until then, every check shows the warning again. */
 export function EarlierCheckpoint({ onForgotten }: { onForgotten?(): void }) {
   const [note] = useState(rememberedNote);
   if (note === null) {

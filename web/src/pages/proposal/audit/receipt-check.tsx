@@ -32,7 +32,7 @@ interface Props {
 interface Checked {
   receipt: Schemas["Receipt"];
   findings: Findings;
-  /** Null if it could not be looked for. */
+  /** The ballot's status in the log or the result. Null if it could not be looked up. */
   place: "counted" | "replaced" | "outdated" | "logged" | "unlabelled" | "unlogged" | null;
 }
 
@@ -120,7 +120,7 @@ async function placeOf(kept: KeptReceipt, verifier: Verifier | null, findings: F
   return read && placeInResult(kept, read, findings);
 }
 
-/** The log does not say whose a ballot is, so until the result only the voter can learn of a later one. */
+/** Whether the user has cast a later ballot. The log names no voters, so others cannot tell before the result. */
 async function isOutdated({ proposalId, voterId, revision }: Schemas["Receipt"]): Promise<boolean> {
   if (account.value?.id !== voterId) {
     return false;

@@ -39,7 +39,7 @@ export function countRows(statement: Statement): Row[] {
   );
 }
 
-/** The margin, and on whose word the weight rests. */
+/** The margin, and how much weight must be taken on trust from the platform, officers or contracts. */
 export function trustRows(statement: Statement): Row[] {
   const { margin, rules, scale, cast, platform, contracts, officers } = statement;
   const keys = {
@@ -65,7 +65,7 @@ export function trustRows(statement: Statement): Row[] {
   );
 }
 
-/** The officers who have left paper out. The archive has only their ids. */
+/** The officers who decided to count without paper. The archive has only their ids. */
 export function waiverRows({ officers, remarks }: Statement, names?: ReadonlyMap<string, string>): Row[] {
   const all = (officers?.waivedBy ?? []).map((id) => names?.get(id) ?? id);
   return rows(remarks.has("waived") && all.length > 0 && row(text("waived-by"), all.join("; ")));

@@ -9,7 +9,7 @@ const text = messages<typeof import("../../../i18n/verdict.en.json")>("verdict")
 export const formatMoment = (time: unknown): string =>
   intlFormatter("DateTimeFormat", { dateStyle: "medium", timeStyle: "long" }).format(new Date(String(time)));
 
-/** The numbers of a verified vote, and on whose word its weight rests. */
+/** The numbers of a verified vote, and how much of its weight must be taken on trust. */
 export default function StatementView({ statement, blockTime }: { statement: Statement; blockTime?: unknown }) {
   const { title, result, platform } = statement;
   const [from = "", to = "", block] = [result.startsAt, result.endsAt, blockTime].map((time) =>

@@ -7,7 +7,7 @@ export interface Verifier {
   /** From 0 to 100 while it runs. */
   percent: number | null;
   outcome: Verification | null;
-  /** Downloads and verifies the archive, unless that was done. */
+  /** Downloads and verifies the archive, or returns the earlier outcome. */
   run(): Promise<Verification>;
 }
 

@@ -12,7 +12,7 @@ const text = messages<typeof import("../../../i18n/check.en.json")>("check");
 
 const StatementView = lazy(() => import("./statement-view"), ["verdict"], null, "at-once");
 
-/** The one verdict on a result, what it rests on, and what it leaves open. */
+/** The overall verdict on a result, with the checks that passed and their limits. */
 export function Verdict({ result, findings, read, anchor }: Verification & { result: ResultDocument }) {
   if (read === null || findings.wrong.size > 0) {
     return <Discrepancies verdict={text("failed")} findings={findings} />;

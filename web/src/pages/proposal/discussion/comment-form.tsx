@@ -24,7 +24,7 @@ interface Props {
   onCancel?(): void;
 }
 
-/** Writes a comment or a reply. What was typed stays on this device until it is sent. */
+/** The form for a comment or a reply. The draft stays on this device until it is sent. */
 export function CommentForm({ id, parent, onSent, onCancel }: Props) {
   // A new key empties the form after each comment.
   const [formKey, setFormKey] = useState(0);

@@ -1,4 +1,4 @@
-// Chooses the kind of a vote. No other ordinary file of a proposal's page imports meeting/ or token/.
+// Chooses the kind of a vote. Of the page's common files, only this one imports meeting/ or token/.
 import type { Schemas } from "../../../api/types";
 import { meetingVote } from "../meeting/meeting-vote";
 import { tokenSpaceParts, tokenVote } from "../token/token-vote";

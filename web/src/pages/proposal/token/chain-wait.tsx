@@ -26,7 +26,7 @@ export function WaitNotice({ electorate }: { electorate: Electorate | null }) {
   );
 }
 
-/** Says why the vote of a token has not opened at its start. */
+/** Explains why a token vote has not opened although its start time has passed. */
 export default function ChainWait({ proposal: { id, startsAt, endsAt } }: { proposal: Schemas["Proposal"] }) {
   const start = startsAt ?? endsAt;
   const isDue = useNow(start) >= new Date(start);

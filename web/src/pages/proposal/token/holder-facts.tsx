@@ -1,4 +1,4 @@
-// What a holder reads before signing: their weight, or why they have none, and what a wallet must know.
+// Shown to a token holder before signing: their weight or why they have none, and facts about signing.
 
 import { useGet } from "../../../api/queries";
 import type { Schemas } from "../../../api/types";

@@ -7,7 +7,7 @@ import { announcedCount, installedWallets } from "../../../wallet/discovery";
 
 const text = messages<typeof import("../../../i18n/token-vote.en.json")>("token-vote");
 
-/** Says before a choice is made that this browser cannot sign it. A wallet that announces itself late ends that. */
+/** Warns before a choice that this browser has no wallet. Disappears if a wallet announces itself later. */
 export function NoWalletNotice({ proposalId }: { proposalId: string }) {
   useStore(announcedCount);
   return installedWallets().length > 0 ? null : (

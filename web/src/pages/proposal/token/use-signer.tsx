@@ -16,7 +16,7 @@ import { SigningFacts } from "./holder-facts";
 
 const text = messages<typeof import("../../../i18n/token-vote.en.json")>("token-vote");
 
-/** Carries a secret choice over the sign-in, after which the page is built anew. It is never stored. */
+/** Keeps a secret choice in memory across the sign-in, which remounts the page. It is never stored. */
 let interrupted: { shown: string; voterId: string; choice: Choice } | null = null;
 
 export const hasVote = ({ weight }: Schemas["HolderStanding"]): boolean => weight !== "0";

@@ -4,14 +4,14 @@ export interface DiffPiece {
   text: string;
 }
 
-/** With more changes than this, texts have so little in common that people read the new one faster. */
+/** With more changes than this, the diff shows a full replacement, which is easier to read. */
 const MAX_CHANGES = 600;
 
 /** Scripts without spaces between words are compared letter by letter. */
 const WORDS =
   /[\p{Script=Han}\p{Script=Hiragana}\p{Script=Katakana}\p{Script=Thai}]|[\p{L}\p{M}\p{N}]+|\s+|[^\p{L}\p{M}\p{N}\s]/gu;
 
-/** Each with its line break. */
+/** Matches each line together with its line break. */
 const LINES = /[^\n]*\n|[^\n]+/g;
 
 export function diffWords(before: string, after: string): DiffPiece[] {

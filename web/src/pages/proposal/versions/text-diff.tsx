@@ -26,7 +26,7 @@ export function stripMarkdown(markdown: string): string {
       .replace(/^#{1,6} +/gm, "")
       .replace(/^[-*] +/gm, "• ")
       .replace(/\*\*(.+?)\*\*/g, "$1")
-      // Of pictures and files, the address tells people nothing.
+      // Drop the URLs of pictures and files, which mean nothing to readers.
       .replace(/!\[([^\]]*)\]\([^)]*\)/g, "[$1]")
       .replace(/\[([^\]]*)\]\(\/files\/[^)]*\)/g, "$1")
       .replace(/\[([^\]]*)\]\(([^)\s]*)\)/g, "$1 ($2)")

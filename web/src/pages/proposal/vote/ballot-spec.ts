@@ -32,7 +32,7 @@ export function ballotSpecOf({ system: drafted, rules, choices, body, withdrawn 
   return { system: system as VotingSystem, rules: rules ?? {}, choices: choices.map(choiceName), profiles, withdrawn };
 }
 
-/** Only the ballots of a tellers' sheet are stored after the end. */
+/** Whether a ballot was cast on paper: only those from a tellers' sheet are stored after the end. */
 export function isOnPaper({ rules, endsAt }: BallotProposal, { castAt }: { castAt: string }): boolean {
   return !!rules?.paper && Date.parse(castAt) >= Date.parse(endsAt);
 }

@@ -19,7 +19,7 @@ const text = messages<typeof import("../../../i18n/vote.en.json")>("vote");
 const resultText = messages<typeof import("../../../i18n/result.en.json")>("result");
 /** Announce changes at most this often. */
 const ANNOUNCE_INTERVAL = 30_000;
-/** An older tally says how old it is. */
+/** A tally older than this is shown with its age. */
 const STALE_AFTER = 120_000;
 
 interface Props {

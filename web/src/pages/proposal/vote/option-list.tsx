@@ -43,7 +43,7 @@ export function OptionList({ proposal, label }: { proposal: Motion; label?: stri
   );
 }
 
-/** Lists the options if the count is hidden. Beside a count, only the candidates' profiles are missing. */
+/** Lists the options if the tally is hidden. Otherwise the tally lists them, so this adds only the profiles. */
 export function SealedOptions({ proposal }: Props) {
   return isSealed(proposal) || proposal.rules?.secret ? (
     <OptionList proposal={proposal} label={text("options")} />

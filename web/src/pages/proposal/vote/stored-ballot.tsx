@@ -133,7 +133,7 @@ function KeyFingerprint({ id, known }: { id: string; known: string | null | unde
   ) : null;
 }
 
-/** Whether the rules no longer allow another vote. */
+/** Whether the rules no longer allow changing a ballot. */
 export function useIsFinal({ rules, endsAt }: BallotProposal): boolean {
   const last = new Date(new Date(endsAt).getTime() - Number(rules?.finalMinutes ?? 0) * 60_000);
   const now = useNow(last.toISOString());

@@ -40,7 +40,7 @@ export default function VoteOutcome({ proposal, kind, onQuorum }: Props) {
   const me = useStore(account);
   const isCounting = useIsCounting(proposal);
   const result = useGet(isCounting === false ? "/api/v1/proposals/{id}/result" : null, { path: { id } });
-  // A list has usually told whether there is a ballot. It is then loaded when its fold is opened.
+  // A cached list usually says whether the user has voted. The ballot then loads only when it is unfolded.
   const [voted] = useState(() => hasVoted(id, true));
   const isAsked = me !== null && voted === undefined;
   const status = useGet(isAsked ? "/api/v1/proposals/{id}/ballot/status" : null, { path: { id } });

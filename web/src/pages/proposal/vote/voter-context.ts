@@ -14,7 +14,10 @@ export interface Voter {
   id: string | null;
   /** Null until it is known. A link does not tell the slug. */
   space: (LinkVoter["space"] & { slug?: string }) | null;
-  /** A link's token only reads this proposal, its tally and the voter's entry, and casts the ballot. Ask for nothing else. */
+  /**
+   * Whether the voter has only a link. Its access token can only read this proposal, its tally and the voter's entry,
+   * and cast the ballot, so make no other requests.
+   */
   hasOnlyLink: boolean;
   /** In a meeting, the holder of the voter's proxy. A link cannot look up names. */
   holder?: { id: string; name: string } | null | undefined;
@@ -24,7 +27,7 @@ export const VoterContext = createContext<Voter>({ id: null, space: null, hasOnl
 
 export const useVoter = (): Voter => useContext(VoterContext);
 
-/** Names one voter's ballot in the browser's storage. Drafts are kept by account, which the holder of a link does not have. */
+/** The storage key of a voter's ballot. Drafts are stored per account, so link voters add their own id. */
 export function useBallotStorageKey(proposalId: string): string {
   return ballotStorageKey(proposalId, useVoter());
 }

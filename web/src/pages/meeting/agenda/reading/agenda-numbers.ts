@@ -27,7 +27,7 @@ export function numbered(items: readonly Outlined[]): AgendaEntry[] {
 
 function count(items: readonly Outlined[], keepsOwn: boolean): AgendaEntry[] {
   const entries: AgendaEntry[] = [];
-  /** The last item of each level that is open, from the main one. */
+  /** The most recent item at each open nesting level, outermost first. */
   let open: { level: string | null; at: number; count: number }[] = [];
   for (const [at, { title, mark, ...item }] of items.entries()) {
     const own = (keepsOwn && mark?.number) || null;

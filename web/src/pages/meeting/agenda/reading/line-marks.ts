@@ -9,7 +9,7 @@ export interface Mark {
   style: string;
   /** The number as the agenda shows it, such as "2a" or "IV". Empty for bullets and times. */
   number: string;
-  /** The place in its count, from 1. Of "2.3" it is 3. */
+  /** The mark's position in its sequence, from 1. For "2.3" it is 3. */
   count: number;
   /** False if a title can begin like it, as "2. Vorsitzender", "50 years" and "A. Smith" do. */
   isCertain: boolean;

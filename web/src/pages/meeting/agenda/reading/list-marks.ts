@@ -67,7 +67,7 @@ function letters(marks: readonly Candidate[], lines: readonly Line[]): Candidate
   });
 }
 
-/** Numbers without a point count only if they begin with 1 and 2, and are the list's usual form. */
+/** Numbers without punctuation count as marks only if they include 1 and 2 and are the majority. */
 function digitsAmong(pointed: readonly Candidate[], bare: readonly Candidate[], lines: number): Candidate[] {
   const has = (marks: readonly Mark[], wanted: number) => marks.some(({ count }) => count === wanted);
   const onlyBare = bare.filter(({ at }) => !pointed.some((one) => one.at === at));
@@ -111,8 +111,8 @@ function ordinals(marks: readonly Candidate[], lines: number): Candidate[] {
 }
 
 /**
- * Tells the list's own count from one that begins anew inside an item, and drops numbers that belong to neither, such
- * as a wrapped date. Gaps, moved lines and repeated numbers are usual after editing, so they stay in the count.
+ * Separates the main numbering from one that restarts inside an item, and drops numbers that belong to neither, such as
+ * a wrapped date. Gaps, moved lines and repeats are common after editing, so they are kept.
  */
 function splitCounts(digits: readonly Candidate[], lines: readonly MarkedLine[]) {
   const labels = lines.flatMap(({ mark, level }, at) => (mark && level === NUMBERED ? { ...mark, at } : []));

@@ -89,7 +89,7 @@ function otherRole(around: Surroundings, items: readonly MarkedLine[]): Role {
     return "out";
   }
   if (isAfterList && depth <= 0) {
-    // Two numbers are too few to make a third line a stranger.
+    // After at most two marked items, an unmarked line can still be an item.
     return items.length > 2 || hasSibling(around) || /\p{N}/u.test(text) ? "out" : "item";
   }
   if (beginsList(around) || depth >= TAB || roles.at(-1) === "sub-item" || above.text.endsWith(":")) {

@@ -10,7 +10,7 @@ export function mainLevel(lines: readonly MarkedLine[]): string | null {
   if (!first || !last) {
     return null;
   }
-  // Bullets above a numbered list belong to the letter, unless they go on below it.
+  // Bullets above a numbered list belong to the cover letter, unless they continue below the list.
   const counted = marked.find(({ mark, indent, level }) => mark?.number && indent <= first.indent && level !== INNER);
   const main = first.level === last.level || !counted ? first : counted;
   const titles = unmarkedTitles(lines, lines.indexOf(first), lines.indexOf(last));
@@ -72,7 +72,7 @@ export function plainRoles(lines: readonly MarkedLine[]): Role[] {
   });
 }
 
-/** It names the agenda, or it stands apart with a year, a colon or in capitals. */
+/** Whether the first line is a title: it names the agenda, or stands apart with a year, colon or capitals. */
 function hasTitleLine([first, ...rest]: readonly MarkedLine[]): boolean {
   const { text = "", mark } = first ?? {};
   const standsApart = rest.length > 1 && rest.every(({ followsGap }, i) => followsGap === (i === 0));

@@ -35,7 +35,7 @@ export function AmendmentButton({
 }: Props) {
   const keyOf = useIdempotencyKey();
   const current = { baseHash: item.text.hash, ...(amendment && { replacesHash: amendment.text.hash }) };
-  /** The texts that the author has seen when the form opened. Null once a refusal has told of newer ones. */
+  /** The hashes of the texts when the form opened. Null after the server has reported newer texts. */
   const seen = useRef<typeof current | null>(null);
   const { id } = live.meeting;
   const send = async ({ title = "", body = "", choices, moverId }: FormValues) => {
@@ -84,7 +84,7 @@ export function AmendmentButton({
   );
 }
 
-/** The same words after a withdrawal are a new amendment, and no retry. */
+/** Part of the idempotency key: the same wording after a withdrawal is a new amendment, not a retry. */
 const withdrawals = ({ amendments }: Item) => amendments.filter(({ state }) => state === "WITHDRAWN").length;
 
 interface FieldsProps {

@@ -13,14 +13,14 @@ interface Props {
   vote: FloorVote | null;
 }
 
-/** What the chair and the wall show of a subject: its text, or its result with the text that it has adopted. */
+/** A subject as the chair and the projector show it: its text, or its result with the adopted text. */
 export function HallSubject({ meeting, subject, vote }: Props) {
   const { item, amendment } = subject;
   const proposal = vote && proposalOf(meeting, vote);
   const isCounted = vote?.phase === "CLOSED";
   const isAdopted = vote?.outcome === "SUCCEEDED" && (amendment !== null || !hasOwnOptions(item));
   const hasText = vote === null || countsForNothing(vote) || (proposal !== null && (!isCounted || isAdopted));
-  // Candidates' photos and statements would push their names off the wall.
+  // Only the intro is shown: candidates' photos and statements would push their names off the screen.
   const shown = proposal ?? { ...item.text, system: "", rules: null, ...item.voting };
   return (
     <>

@@ -12,7 +12,7 @@ export function NotInNotice() {
   return <Badge tone="accent">{text("not-in-notice")}</Badge>;
 }
 
-/** A vote that counts for nothing is no rejection. */
+/** The outcome of a vote. A canceled or empty vote gets its own badge, so it does not look rejected. */
 export function OutcomeBadge({
   vote,
   system,
@@ -25,7 +25,7 @@ export function OutcomeBadge({
     return <Badge>{text(noBallots ? "void.empty" : "void.canceled")}</Badge>;
   }
   const state = phase === "ACTIVE" || phase === "PENDING" ? phase : ((outcome as ApiState | null) ?? "TALLYING");
-  // A secret vote with too few ballots ends so too, even if the meeting has its quorum.
+  // A secret vote with too few ballots also ends as NO_QUORUM, even if the meeting has its quorum.
   return state === "NO_QUORUM" ? <Badge>{text("few-voters")}</Badge> : <StateBadge state={state} system={system} />;
 }
 

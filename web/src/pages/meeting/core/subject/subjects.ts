@@ -27,12 +27,12 @@ interface VoteEnding {
   noBallots?: boolean;
 }
 
-/** Whether a vote was canceled or has ended without a ballot. It is then no rejection, and its item is as before. */
+/** Whether a vote is void: canceled, or ended without a ballot. A void vote leaves its item undecided. */
 export function countsForNothing({ outcome, phase, noBallots = false }: VoteEnding): boolean {
   return noBallots || outcome === "CANCELED" || phase === "CANCELED";
 }
 
-/** The vote that speaks for a subject: its last one, unless that counts for nothing and an earlier one counts. */
+/** The vote that decides a subject: the last one that is not void, or else the last one. */
 export function standingVoteOn(subjectId: string, { votes }: Pick<Floor, "votes">): VoteState | undefined {
   const own = votes.filter(({ itemId, amendmentId }) => (amendmentId ?? itemId) === subjectId);
   return own.findLast((vote) => !countsForNothing(vote)) ?? own.at(-1);
@@ -76,7 +76,7 @@ export function hasOwnOptions({ voting }: Item): boolean {
 
 const SIDES = ["For", "Against", "Abstain"];
 
-/** The text and rules of a subject's last vote. Null if this copy of the meeting is too old to tell. */
+/** The text and rules of a subject's last vote. Null if this copy of the meeting is outdated. */
 function motionOf({ text, voting, votes }: Subject, vote: VoteState | FloorVote): Schemas["MeetingMotion"] | null {
   const isSecondRound = "kind" in vote && vote.kind === "SECOND_ROUND";
   const motion = isSecondRound

@@ -9,7 +9,7 @@ import { ResultView } from "../../../../results/result-view";
 
 interface Props {
   id: string;
-  /** Saves the request for the proposal. */
+  /** The proposal's data, if the caller has it. Avoids a request. */
   known?: (WeightScale & { rules: Rules | null; voted?: number }) | null;
 }
 

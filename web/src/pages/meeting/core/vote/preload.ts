@@ -2,7 +2,7 @@ import { language } from "../../../../i18n/language";
 import { loadMessages } from "../../../../i18n/messages";
 import type { Meeting } from "../types";
 
-/** Loads the code that the votes will need, so that a whole hall does not ask for it in the same second. */
+/** Preloads the code for votes, so that all phones in a hall do not request it in the same second. */
 export function preloadCode({ state, items }: Meeting): void {
   if (state === "NOTICED") {
     const hasSecret = items.some(({ voting }) => voting?.rules?.secret);

@@ -5,7 +5,7 @@ import type { FloorVote } from "../types";
 
 const text = messages<typeof import("../../../../i18n/meeting.en.json")>("meeting");
 
-/** The end two hours after the opening is a safety net, and shown only this many seconds ahead. */
+/** A vote ends automatically after two hours. Its countdown appears only this many seconds before. */
 const COUNTDOWN = 120;
 
 /** The turnout and countdown of an open vote, or what an ended one waits for. Never its tally. */

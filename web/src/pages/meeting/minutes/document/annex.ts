@@ -1,4 +1,4 @@
-// The annex of a meeting's minutes: the proof of notice, the rules, on whose word each result rests, and the hashes.
+// The annex of the minutes: the proof of notice, the rules, what each result takes on trust, and the hashes.
 import { messages } from "../../../../i18n/messages";
 import { formatList } from "../../../../i18n/numbers";
 import { type Block, fitted, paragraphs, together } from "../../../minutes/blocks";
@@ -60,7 +60,7 @@ function proofOfNotice({ delivery, codes, context: { zone } }: MeetingRecords): 
   ];
 }
 
-/** Each rule once, after the items that have it. */
+/** Lists each rule once, prefixed by the items to which it applies. */
 function rules(votes: readonly CountedVote[]): string[] {
   const own = votes.map(({ decided }) => rulesOf(decided));
   const groups = new Map<string, string[]>();
@@ -90,7 +90,7 @@ function account({ item, vote, label, isRepeated, decided }: CountedVote, record
     rows.map(([name = "", value = ""]) => (name && value ? named(name, value) : name + value));
   const trust = records.lacksArchive ? [] : records.context.trust(decided).filter(({ type }) => type !== "HEADING");
   const statement = inWords(trust.flatMap(({ rows }) => rows ?? []));
-  // The statement weighs the tellers' word too.
+  // The verifier's statement already covers the tellers' count.
   const facts = meetingFacts(proposal, result, names, !isRepeated).filter(
     ([name]) => statement.length === 0 || name !== shared("paper"),
   );
@@ -107,7 +107,7 @@ function account({ item, vote, label, isRepeated, decided }: CountedVote, record
   ]);
 }
 
-/** A draft and a rehearsal have no archive to check. */
+/** The hashes and the link to verify them. Empty for drafts and rehearsals, which have no archive. */
 function seal({ meeting: { id, origin }, record: { minutes }, context }: MeetingRecords): Block[] {
   if (!minutes || origin?.kind === "REHEARSAL") {
     return [];

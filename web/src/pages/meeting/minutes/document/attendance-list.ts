@@ -1,4 +1,4 @@
-// Words the journal of a meeting: who was present, who was represented by whom, and how many they were.
+// Builds the attendance list from the journal: who was present, who was represented by whom, and the totals.
 import { language } from "../../../../i18n/language";
 import { messages } from "../../../../i18n/messages";
 import { formatNumber } from "../../../../i18n/numbers";
@@ -16,7 +16,7 @@ const ROWS_PER_TABLE = 500;
 interface Attendee {
   id: string;
   how: string;
-  /** "absent" has left before the opening, or has a holder who did not come. A "guest" has no vote of their own. */
+  /** "absent": left before the opening, or their proxy holder did not come. "guest": has no own vote. */
   standing: "present" | "represented" | "absent" | "guest";
 }
 
@@ -80,7 +80,7 @@ function attendeesOf(records: MeetingRecords, weights: ReadonlyMap<string, bigin
   });
 }
 
-/** Words the times of a period, unless it covers the whole meeting. */
+/** Returns a formatter for a period's times. It omits them if the period covers the whole meeting. */
 function describer(records: MeetingRecords): (period: Period) => string {
   const clock = clockOf(records);
   const opened = Date.parse(openingOf(records));
@@ -96,7 +96,7 @@ function describer(records: MeetingRecords): (period: Period) => string {
   };
 }
 
-/** Only a vote knows all members and their weight, and only if it has excluded none. */
+/** The attendance totals. The numbers of all members come from votes without exclusions, the only source. */
 function totals(people: Attendee[], weights: ReadonlyMap<string, bigint> | null, records: MeetingRecords): string {
   const there = people.filter(({ standing }) => standing === "present" || standing === "represented");
   const represented = there.filter(({ standing }) => standing === "represented").length;

@@ -1,4 +1,4 @@
-// Words what an amendment changes, as its mover would: these words in place of those.
+// Describes an amendment's changes in sentences, such as "replace these words with those".
 import { messages } from "../../../../i18n/messages";
 import type { MinutesContext } from "../../../minutes/minutes-document";
 import type { DiffPiece } from "../../../proposal/versions/diff";

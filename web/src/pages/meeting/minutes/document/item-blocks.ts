@@ -1,4 +1,4 @@
-// The minutes of one item: its wording and documents, its amendments, and every vote beside its question.
+// The minutes of one item: its wording and documents, its amendments, and each vote with its question.
 import { splitProfiles } from "../../../../ballots/candidates";
 import { fillsSeats } from "../../../../count/model";
 import { messages } from "../../../../i18n/messages";
@@ -113,7 +113,7 @@ function beside(question: Block[], results: Block[][], reminder: Block[]): Block
   if (linesOf(all) <= MAX_LINES_TOGETHER || results.flat().length === 0) {
     return whole(all);
   }
-  // The lines of votes that have decided nothing stay with the first result that has.
+  // The one-line entries of void votes stay on the page of the first real result.
   const lead = results.findIndex(({ length }) => length > 1) + 1 || results.length;
   const first = results.slice(0, lead).flat();
   const start =

@@ -1,4 +1,4 @@
-// Words the minutes of a whole meeting in the reader's language: what a secretary writes, and then the annex.
+// Builds the minutes of a whole meeting in the reader's language: the main text, then the annex.
 import type { Schemas } from "../../../../api/types";
 import { language } from "../../../../i18n/language";
 import { messages } from "../../../../i18n/messages";

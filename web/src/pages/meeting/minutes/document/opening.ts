@@ -1,4 +1,4 @@
-// Words how a meeting was called and opened, and whether it had its quorum. It claims only what the records show.
+// Describes how a meeting was called and opened, and whether it had its quorum, from the records alone.
 import { formatDate } from "../../../../i18n/dates";
 import { messages } from "../../../../i18n/messages";
 import { formatList } from "../../../../i18n/numbers";
@@ -104,7 +104,10 @@ function secondMeeting({ meeting: { origin }, firstMeetingAt, journal, context: 
   );
 }
 
-/** Each vote has measured its own quorum. One without a ballot tells only of presence, and may be a mistake. */
+/**
+ * Summarizes the quorums of all votes. Votes without ballots may be mistakes, so they are used only if there are no
+ * others, and only for a quorum of presence.
+ */
 function quorum(records: MeetingRecords): string {
   const all = countedVotes(records).map(({ number, decided, isRepeated }) => ({
     isRepeated,

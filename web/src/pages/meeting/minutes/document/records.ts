@@ -1,4 +1,4 @@
-// All that the minutes of a meeting are written from, and what several of their parts read from it.
+// The records from which a meeting's minutes are built, and helpers that several sections share.
 import type { Schemas } from "../../../../api/types";
 import { formatClock, formatDate } from "../../../../i18n/dates";
 import { intlFormatter } from "../../../../i18n/intl-cache";
@@ -24,7 +24,7 @@ export interface MeetingRecords {
   nameOf(id: string): string;
   /** Whether the weights of single members are stated. */
   withWeights: boolean;
-  /** Whether the reader may not have the archive, which says on whose word the results rest. */
+  /** True if the reader cannot get the archive, which shows what the results take on trust. */
   lacksArchive?: boolean;
   context: MinutesContext;
 }
@@ -47,7 +47,7 @@ export function countedVotes({ meeting, votes }: MeetingRecords): CountedVote[] 
     .sort((one, other) => Date.parse(heldAt(one.vote)) - Date.parse(heldAt(other.vote)));
 }
 
-/** Leaves out the lines that were taken back, and those that take them back. */
+/** Omits the journal lines that were undone, and the undo lines themselves. */
 export const linesInForce = (journal: readonly JournalLine[]): JournalLine[] => journal.filter(({ undone }) => !undone);
 
 export const isDecisive = ({ result }: DecidedVote): boolean => !decidesNothing(result.result);

@@ -1,4 +1,4 @@
-// Words one vote of a meeting: how it was held, who could not take part, its numbers, and the chair's declaration.
+// Describes one vote: how it was held, who was excluded, its numbers, and the chair's declaration.
 import type { Schemas } from "../../../../api/types";
 import { isElection } from "../../../../count/model";
 import { Ratio } from "../../../../count/ratio";

@@ -1,4 +1,4 @@
-// The unsaved edits of the notes. Each remembers the text that it replaces, so that it overwrites no other.
+// Unsaved edits of the notes. Each records the text that it replaces, so that conflicts are detected.
 import type { Meeting } from "../../core/types";
 
 export interface Edit {
@@ -50,7 +50,7 @@ export function notesRequest(edits: Edits) {
   return { ...texts("typed"), replaces: texts("read") };
 }
 
-/** After `sent` was stored: what was typed meanwhile stays, and now replaces the stored text. */
+/** The edits left after `sent` was saved: text typed in the meantime, rebased on the saved text. */
 export function afterSaving(current: Edits, sent: Edits, saved: Meeting): Edits {
   const stored = storedTexts(saved);
   return Object.fromEntries(

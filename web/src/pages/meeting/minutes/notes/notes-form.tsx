@@ -44,7 +44,7 @@ interface FieldProps {
   name: string;
   label: string;
   rows?: number;
-  /** Stands in the minutes unless another text is stored. */
+  /** The default text, which the minutes use unless another is saved. */
   proposed?: string;
   notes: Notes;
 }
@@ -94,7 +94,7 @@ function NoteField({ name, label, rows = 1, proposed = "", notes }: FieldProps) 
   );
 }
 
-/** Only votes record a quorum. A meeting that holds none for lack of it has to note that. */
+/** Offers to note a missed quorum if the meeting held no vote, because only votes record the quorum. */
 function MissedQuorum({ live: { meeting, floor }, notes }: { live: LiveMeeting; notes: Notes }) {
   const there = floor?.attendance;
   const hasVoted = meeting.items.some((item) => labelledVotes(item).some(({ vote }) => !countsForNothing(vote)));

@@ -13,8 +13,8 @@ export interface Notes {
   hasConflict: boolean;
   edit(name: string, edit: Edit): void;
   /**
-   * Stores `defaultNotes` too, if the general notes are empty. False if another officer has changed one of the texts.
-   * The form then shows both.
+   * Saves the edits, and `defaultNotes` if the general notes are empty. Resolves to false if another officer has
+   * changed one of the texts; the form then shows both versions.
    */
   save(defaultNotes?: string): Promise<boolean>;
 }

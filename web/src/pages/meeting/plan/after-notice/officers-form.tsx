@@ -18,7 +18,7 @@ const text = messages<typeof import("../../../../i18n/meeting-plan.en.json")>("m
 
 const CHANGED_MEANWHILE = new Error("The officers were changed meanwhile.");
 
-/** Changes the officers after the notice. If another has changed them meanwhile, it shows theirs instead of saving. */
+/** Changes the officers after the notice. On a concurrent change, it shows the new officers and does not save. */
 export function OfficersForm({ live }: { live: LiveMeeting }) {
   const { meeting, etag, offices } = live;
   const [edit, setEdit] = useState<{ read: Officers; officers: Officers } | null>(null);

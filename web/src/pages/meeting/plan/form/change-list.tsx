@@ -26,7 +26,7 @@ interface Props {
   register: Register | undefined;
 }
 
-/** What one plan changes in another, with the old values struck out. */
+/** The differences between two plans, with the old values struck out. */
 export default function ChangeList({ before, after, facts, scale, register }: Props) {
   const { details, items, isReordered, hasOtherOfficers } = changesOf(before, after);
   const names = (ids: readonly (string | null | undefined)[]) =>
@@ -81,7 +81,7 @@ export default function ChangeList({ before, after, facts, scale, register }: Pr
   );
 }
 
-/** The meeting decides these for all items, so they are no change of one. */
+/** The meeting sets these rules for all items, so they are never listed as a change of one item. */
 const OF_ALL_ITEMS = {
   visibility: "HIDDEN_UNTIL_CLOSE",
   inviteesEligible: true,

@@ -32,7 +32,7 @@ export interface PlanChanges {
 export function changesOf(before: Plan, after: Plan): PlanChanges {
   const lengthOf = ({ startsAt, endsAt }: Plan) =>
     endsAt ? Date.parse(endsAt) - Date.parse(startsAt ?? "") : USUAL_LENGTH;
-  // An end that moves with the start is no news.
+  // Compares durations, so an end that moves with the start does not count as a change.
   const compared = (plan: Plan, name: Detail) =>
     name === "endsAt" ? lengthOf(plan) : name === "startsAt" ? Date.parse(plan.startsAt ?? "") : plan[name];
   const within = ({ items }: Plan, item: ItemRequest) => items.find(({ id }) => id !== undefined && id === item.id);

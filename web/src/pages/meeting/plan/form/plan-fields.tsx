@@ -32,7 +32,7 @@ interface Props {
 
 type TextName = "title" | "convener" | "message" | "startsAt" | "endsAt" | "place" | "joining" | "proxyLimit";
 
-/** The fields of a notice. Once a postal vote is sent, only its wording and its address can change. */
+/** The fields of a notice. Once a postal vote is sent, only its wording and return address can change. */
 export function PlanFields({ values, sent, register, change }: Props) {
   const facts = useSpaceFacts();
   const bound = (name: TextName) => ({
@@ -74,7 +74,7 @@ export function PlanFields({ values, sent, register, change }: Props) {
     />
   );
   const end = <Field {...bound("endsAt")} {...time} label={writeText("end")} required={isPostal} />;
-  // The start of a live meeting would stay behind as the late start of a postal one.
+  // A live meeting's start becomes a postal vote's end, and back. Otherwise postal voting would start late.
   const chooseForm = (form: PlanValues["form"]) =>
     change({
       form,
@@ -132,7 +132,7 @@ export function PlanFields({ values, sent, register, change }: Props) {
   );
 }
 
-/** A program can store a place of several lines, which an input would run together. */
+/** An API client can store a place of several lines, which a single-line input would join. */
 function PlaceField(field: {
   name: string;
   value: string;

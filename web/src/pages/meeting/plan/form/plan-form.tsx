@@ -154,7 +154,7 @@ function withIdsOf(read: Plan | null, plan: Plan): Plan {
   return { ...plan, items };
 }
 
-/** It looks at the first members only. The check of the draft looks at all of them. */
+/** Whether one of the first 100 members has no mail address. The draft's review checks all members. */
 function useHasAddressless(spaceId: string, isNeeded: boolean): boolean {
   const members = useGet(isNeeded ? "/api/v1/spaces/{idOrSlug}/members" : null, {
     path: { idOrSlug: spaceId },

@@ -26,7 +26,7 @@ export interface PlanValues {
   place: string;
   joining: string;
   proxyLimit: string;
-  /** Null leaves it to the form, the officers and the members. */
+  /** Whether paper ballots are allowed. Null means the default of `allowsPaper`. */
   paper: boolean | null;
   /** Null for the quorum of the space. */
   quorum: NonNullable<Rules["quorum"]> | null;
@@ -38,7 +38,7 @@ export interface PlanValues {
   stored: Plan | null;
 }
 
-/** An online meeting needs paper only for members without an address. */
+/** By default, paper needs two officers, and in an online meeting also members without a mail address. */
 export const allowsPaper = ({ paper, form, officers }: PlanValues, hasAddressless = false) =>
   paper ?? ((form !== "ONLINE" || hasAddressless) && hasTwoOfficers(officers));
 
@@ -121,7 +121,7 @@ function detailsOf(values: PlanValues, { settings }: SpaceFacts): Plan {
   };
 }
 
-/** Of a stored plan, it changes only what was edited. */
+/** Builds the request. For a stored plan, only the edited fields change. */
 export function planRequest(values: PlanValues, facts: SpaceFacts): Plan {
   const { stored, agenda } = values;
   const edited = detailsOf(values, facts);

@@ -38,7 +38,7 @@ export function validatePlan(values: PlanValues): (FieldProblem | null)[] {
   ];
 }
 
-/** A correction keeps the proxies that members have given, and the items that have a history. */
+/** A correction must not lower the proxy limit or remove items that have votes or amendments. */
 export function validateCorrection(
   { proxyLimit, agenda }: PlanValues,
   { details, items }: Meeting,

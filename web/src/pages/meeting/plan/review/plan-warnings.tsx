@@ -22,7 +22,7 @@ interface Props {
   onEdit(): void;
 }
 
-/** One notice with all that should be mended before sending, each with its remedy. */
+/** One notice that lists the problems to fix before sending, each with a button that fixes it. */
 export function PlanWarnings({ live, hasLetters, onEdit }: Props) {
   const facts = useSpaceFacts();
   const { meeting, space } = live;

@@ -7,7 +7,7 @@ import { AuditorLinks } from "./auditor-links";
 
 const text = messages<typeof import("../../../../i18n/auditor.en.json")>("auditor");
 
-/** Lets an admin make and end the link by which an auditor reads a vote or a meeting. Others see nothing. */
+/** Lets an admin create and revoke an auditor's link to a vote or a meeting. Others see nothing. */
 export default function AuditorLink({ spaceId, scope }: { spaceId: string; scope: Schemas["AuditScope"] }) {
   const overview = useRecentSpaceOverview(spaceId).data;
   if (!overview || !canManage(overview.membership?.role)) {

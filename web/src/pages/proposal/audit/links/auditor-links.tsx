@@ -19,11 +19,11 @@ const ROUTE = "/api/v1/spaces/{spaceId}/auditor-links";
 interface Props {
   spaceId: string;
   zone: string | null | undefined;
-  /** A vote or a meeting has one link, and shows only that. With a period or null, all links are listed. */
+  /** A vote or a meeting has one link, and only that is listed. A period or null lists all links. */
   scope: Schemas["AuditScope"] | null;
 }
 
-/** Shows what a link would reveal, makes it, and lists and ends those that exist. */
+/** Previews and creates an auditor's link, and lists and revokes the existing ones. */
 export function AuditorLinks({ spaceId, zone, scope }: Props) {
   const path = { spaceId };
   const subjectId = scope?.voteId ?? scope?.meetingId;

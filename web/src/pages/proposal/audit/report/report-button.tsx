@@ -10,7 +10,7 @@ import { saveReport } from "./save-report";
 const text = messages<typeof import("../../../../i18n/check.en.json")>("check");
 
 interface Props {
-  /** The part of the page that the report has, except for what is marked `data-no-report`. */
+  /** The part of the page to save. Elements marked `data-no-report` are left out. */
   of: RefObject<HTMLElement>;
   title: string;
   /** The name of the space, or else its id. */
@@ -20,7 +20,7 @@ interface Props {
 export function ReportButton({ of, title, spaceOf }: Props) {
   const save = async () => {
     const space = await spaceOf();
-    // The numbers of a verdict are loaded after it.
+    // Wait for the verdict's numbers, which load lazily.
     while (of.current?.querySelector("[data-lazy=true]")) {
       await new Promise((done) => setTimeout(done, 50));
     }
@@ -38,7 +38,7 @@ export function ReportButton({ of, title, spaceOf }: Props) {
   );
 }
 
-/** The value of `data-facts` for the element around a verdict: what ties it to the platform. */
+/** The `data-facts` value for a verdict: the file, anchor, key and checkpoint that it was checked against. */
 export function reportFacts({ read, anchor }: Verification<Signed>, source?: ArchiveSource): string {
   return JSON.stringify([
     [text("report.file"), source instanceof File ? source.name : null],

@@ -4,7 +4,7 @@ import { saveFile } from "../../../../components/file/save-file";
 const LEFT_OUT = "[data-no-report], form, button, progress";
 const POLICY = "default-src 'none'; style-src 'unsafe-inline'";
 
-/** A copy for readers: without controls, and without links, which can have the secret of an auditor. */
+/** A copy without controls, and without links, whose URLs can contain an auditor's secret. */
 export function copyOf(part: Element): Element {
   const copy = part.cloneNode(true) as Element;
   for (const control of copy.querySelectorAll(LEFT_OUT)) {
@@ -39,7 +39,7 @@ export function savePage(title: string, ...parts: Element[]): void {
   saveFile(new File(html, `${name}.html`, { type: "text/html" }));
 }
 
-/** Texts stay texts. */
+/** Creates an element. Strings become text nodes and are never parsed as HTML. */
 export function element(name: string, ...children: (string | Element)[]): HTMLElement {
   const made = document.createElement(name);
   made.append(...children);

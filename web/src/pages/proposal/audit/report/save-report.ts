@@ -1,4 +1,4 @@
-// Makes the report of a check from what the page shows, so that no verdict is worded twice.
+// Builds the report of a check from the rendered page, so that both have the same wording.
 import { intlFormatter } from "../../../../i18n/intl-cache";
 import { messages } from "../../../../i18n/messages";
 import { copyOf, element, savePage } from "./save-page";

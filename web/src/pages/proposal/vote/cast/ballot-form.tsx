@@ -34,7 +34,7 @@ interface Props {
   proposal: Schemas["Proposal"];
   /** The stored ballot that this one would replace. */
   ballot: Pick<Schemas["MyBallot"], "choice" | "reason"> | null;
-  /** Called before a wallet is connected, whose earlier ballot must not take the place of the form. */
+  /** Called before a wallet connects, so that the wallet's earlier ballot does not replace the form. */
   onConnect(): void;
   onStored(receipt: Schemas["Receipt"], reason: string | null): void;
   onCancel: (() => void) | null;
@@ -105,7 +105,7 @@ export function BallotForm({ proposal, ballot, onConnect, onStored, onCancel, si
       cast(ready);
     }
   };
-  // A wallet has signed in for this ballot. It is asked to sign once the page shows who holds the key.
+  // Resumes a ballot after the wallet's sign-in: asks for the signature once the election key is checked.
   useEffect(() => {
     if (!isChecking && signer?.takeResumed()) {
       whileLoading(send());

@@ -3,7 +3,7 @@ import type { Choice } from "../../../../count/model";
 import type { DisplayError } from "../../../../i18n/errors";
 import type { PendingBallot } from "./send-ballot";
 
-/** The part of a wallet in casting a ballot. Only the votes of tokens load its code. */
+/** The wallet's steps in casting a ballot. Only token votes load the implementation. */
 export interface BallotSigner {
   /** The label of the form's button. */
   action: string;
@@ -19,9 +19,9 @@ export interface BallotSigner {
   takeResumed(): boolean;
   /** Whether the wallet has signed a later ballot than the stored one. The platform could still count it. */
   hasUnconfirmed(): boolean;
-  /** Returns null if this form does not go on: the wallet has no vote, or had to sign in. */
+  /** Connects the wallet. Returns null if casting stops here, e.g. it has no vote or had to sign in first. */
   connect(choice: Choice): Promise<Sign | null>;
 }
 
-/** `refusal` is the answer to the last attempt, which can name the revision to sign. Null if the voter cancels. */
+/** `refusal` is the last attempt's error, which can name the revision to sign. Resolves to null on cancel. */
 type Sign = (ballot: PendingBallot, refusal: DisplayError | null) => Promise<PendingBallot | null>;

@@ -1,5 +1,5 @@
 import type { KeyHolders } from "../../../../audit/election-key";
 import { Store } from "../../../../store";
 
-/** The holders of the keys that this device has checked, by vote; without `holders`, the server alone. */
+/** The election keys that this device has checked, by vote id. Null `holders`: only the server has the key. */
 export const checkedKeys = new Store<Record<string, { holders: KeyHolders | null } | null>>({});

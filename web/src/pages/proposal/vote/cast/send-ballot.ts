@@ -13,13 +13,13 @@ export interface PendingBallot {
   key: string;
   choice: Schemas["Choice"];
   reason: string | null;
-  /** The text of a secret ballot. Then `choice` has only its hash. */
+  /** The ciphertext of a secret ballot. `choice` then has only its hash. */
   encrypted?: string;
   /** Present if a wallet has signed it. It then needs no sign-in. */
   signed?: { voter: string; revision: number; signature: string };
   /** The giver of a proxy, if it is a separate ballot for them. */
   onBehalfOf?: string;
-  /** The account of that wallet. */
+  /** The account id of the signing wallet. */
   voterId?: string;
 }
 
@@ -52,7 +52,7 @@ export function newPendingBallot(choice: Schemas["Choice"], reason: string): Pen
   return { key: newIdempotencyKey(), choice, reason: reason.trim() || null };
 }
 
-/** If it throws and `isOutcomeUnknown`, send the same ballot again. */
+/** Sends a ballot and checks its receipt. If it throws and `isOutcomeUnknown`, send the same ballot again. */
 export async function sendBallot(
   proposalId: string,
   sent: PendingBallot,
@@ -102,7 +102,7 @@ export async function sendBallot(
   }
 }
 
-/** The choice of an open ballot is not compared, because its receipt shows it. */
+/** Whether a receipt belongs to the sent ballot. A non-secret choice is not compared: the receipt shows it. */
 export async function isReceiptOf(
   receipt: Schemas["Receipt"],
   proposalId: string,
@@ -120,7 +120,7 @@ export async function isReceiptOf(
   );
 }
 
-/** Whether an error leaves open if the ballot was stored. After 424, the signatures of a contract's owners are kept too. */
+/** Whether the ballot may be stored despite the error. 424 counts too, to keep a contract wallet's signatures. */
 export function isOutcomeUnknown({ isTransient, status }: Problem): boolean {
   return isTransient || status === 424 || status === 500 || status === undefined;
 }

@@ -13,7 +13,7 @@ const RETRY_DELAYS = [3, 5, 10, 20, 30];
 export type CastState =
   | { name: "idle" }
   | { name: "sending" }
-  /** It may be stored or not. The same is sent again, so that it counts once. */
+  /** The ballot may or may not be stored. Retries send the same request, so it counts once. */
   | { name: "unsure"; wait: number; isRetrying: boolean; problem?: DisplayError }
   | { name: "refused"; problem: DisplayError };
 

@@ -17,7 +17,7 @@ async function prepare({ id, title, body, rules, choices, endsAt }: BallotPropos
 
 interface Encryption {
   isChecking: boolean;
-  /** Null until the page shows who holds the key. */
+  /** Null until the election key has been checked. */
   encrypt: Encrypt | null;
   /** Checks the key again, after a check has failed. */
   check(): Promise<void>;
@@ -46,7 +46,7 @@ export function useEncryption(proposal: BallotProposal, isSignedIn = true): Encr
   useEffect(() => {
     let isCurrent = true;
     if (canCheck) {
-      // If it fails, the press on the button tries again and shows why.
+      // After a failure, pressing the button retries the check and shows the error.
       check(() => isCurrent).catch(() => isCurrent && setChecked({ shown, encrypt: null }));
     }
     return () => {

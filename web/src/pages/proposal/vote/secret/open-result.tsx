@@ -16,7 +16,7 @@ import { EarlierCheckpoint } from "../../audit/discrepancies";
 
 const text = messages<typeof import("../../../../i18n/secret.en.json")>("secret");
 
-/** With more, checking takes a phone too long. */
+/** With more ballots, the check is too slow on a phone, so the page suggests the command line. */
 const MAX_BALLOTS_FOR_PHONES = 2000;
 
 interface Props {

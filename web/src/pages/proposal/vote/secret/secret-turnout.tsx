@@ -5,7 +5,7 @@ import { messages } from "../../../../i18n/messages";
 
 const text = messages<typeof import("../../../../i18n/secret.en.json")>("secret");
 
-/** All that can be known of a secret vote while it is open. */
+/** The turnout of an open secret vote, which has no live tally. */
 export default function SecretTurnout({ id, children }: { id: string; children: ComponentChildren }) {
   const { data } = useGet("/api/v1/proposals/{id}/secret", { path: { id } });
   const sentence = data && text("turnout", { ballots: data.ballots, voters: data.voters });
