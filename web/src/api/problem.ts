@@ -17,7 +17,7 @@ export class Problem extends Error {
     readonly fields: readonly FieldProblem[] = [],
     /** In how many seconds to try again; null if the server did not say. */
     readonly retryAfter: number | null = null,
-    /** Finds the request in the logs of the operators. */
+    /** The id by which operators find the request in their logs. */
     readonly traceId: string | null = null,
     /** The whole body, including the extension members that some errors have. */
     readonly extensions: Readonly<Record<string, unknown>> = {},

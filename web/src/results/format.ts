@@ -42,7 +42,7 @@ export function formatMajority({ approval }: Rules): string | null {
     : (text.find(`majority.${name}`) ?? text("majority", { share: formatRatioShare(share, Ratio.of(1n)) }));
 }
 
-/** Shortens large amounts if the kind of vote does so, unless a score would then equal another, or a threshold. */
+/** Abbreviates large amounts in token votes, unless different scores or thresholds would then look equal. */
 export function withShortAmounts(model: TallyViewModel): TallyViewModel {
   const shorten = (scale: WeightScale) => ({ ...scale, short: true });
   const isLarge = (value: Ratio) =>

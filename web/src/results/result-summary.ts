@@ -22,7 +22,7 @@ export interface ResultSummary {
 /** More winners are summarized as a count. */
 const MAX_NAMES = 6;
 
-/** A vote without a ballot is no rejection. An optimistic one passes so. */
+/** Whether the vote decided nothing because no ballots were cast. An optimistic vote passes in that case. */
 export const decidesNothing = ({ outcome, cast }: ResultDocument) => cast.ballots === "0" && outcome !== "SUCCEEDED";
 
 export function summarizeResult(
@@ -43,7 +43,7 @@ function whyTooFew({ rules }: TallyViewModel): string {
   return text.find(`${key}.${resultKindOf(rules).wording}`, values) ?? text(key, values);
 }
 
-/** A sealed result has no chart or table that would name its options. */
+/** Says that the result is sealed and lists its options, because no chart or table shows them. */
 function sealedOf(result: ResultDocument, { scores, rules, withdrawn = [] }: TallyViewModel): string {
   const options = scores.filter(({ choice }) => choice !== noneOption(rules, scores.length));
   return [
@@ -154,7 +154,7 @@ const shortfallsOf = (result: ResultDocument, { rules }: TallyViewModel) =>
     .map(({ rule, options }) => text(`short.${rule}`, { names: namesOf(result, options) }))
     .join(" ");
 
-/** Why seats went as they did, and which stay empty. */
+/** Explains how many seats were filled, and why the others stay empty. */
 function seatsOf(result: ResultDocument, model: TallyViewModel): string {
   const { winners, tied, drawn, election, eligible } = result;
   const seats = election?.seats ?? Number(model.rules.method?.seats ?? 1);

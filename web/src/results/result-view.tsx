@@ -31,7 +31,7 @@ interface Props {
 
 export function ResultView({ result, rules, decidedBy, scale = {}, paper, hall }: Props) {
   const model = modelOfResult(result, rules, scale);
-  // The table has the exact amounts. Rounds can turn on differences that the final scores do not show.
+  // Abbreviate amounts, except where small differences matter, as in rounds. The table has the exact ones.
   const shown = result.pairs || result.rounds || result.sealed ? model : withShortAmounts(model);
   const { headline, why } = summarizeResult(result, decidedBy, shown);
   const turnout = describeTurnout(result, shown, paper, hall);

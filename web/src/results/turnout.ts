@@ -14,9 +14,9 @@ export interface Turnout {
   details: string;
 }
 
-/** Marks the vote of a live meeting. By post, only those who have voted count as present. */
+/** Marks a vote of an in-person meeting. In a postal vote, only those who voted count as present. */
 export interface InHall {
-  /** The members who have voted in person or by proxy, which a result does not always tell. */
+  /** How many members voted in person or by proxy. The result alone does not always give this number. */
   voted?: number | undefined;
 }
 
@@ -61,7 +61,7 @@ function ofAllVoters({ cast, eligible }: ResultDocument, { scale, rules }: Tally
   return text.find(`turnout.${resultKindOf(rules).wording}`, values) ?? text(key, values);
 }
 
-/** A member who is represented counts as having voted. If their number is unknown, it gives the weight instead. */
+/** The turnout among those present, including represented members. Uses weights if the headcount is unknown. */
 function ofThosePresent({ cast, eligible }: ResultDocument, { scale, rules }: TallyViewModel, known?: number): string {
   const { voters = "0", weight = "0" } = eligible.present ?? {};
   const isOneEach = rules.oneMemberOneVote || (!scale.weightDecimals && weight === voters);

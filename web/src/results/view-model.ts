@@ -40,7 +40,7 @@ export interface ThresholdStatus {
   measured: Ratio;
   /** What is needed, on the same scale: at least this (GE), or more than this (GT). */
   needed: bigint;
-  /** The same before rounding, for drawing: half of 3 is 1.5. */
+  /** The threshold before rounding, for drawing: half of 3 is 1.5. */
   boundary: Ratio;
   comparison: Schemas["Comparison"];
   holds: boolean;

@@ -39,7 +39,7 @@ export interface VerifiedMeeting extends Signed {
   canceled: CanceledVote[];
   /** The titles of the notice's items that have no result. */
   undecided: string[];
-  /** The files that no check has read. */
+  /** The archive's files that no check has read. */
   others: string[];
 }
 
@@ -157,7 +157,7 @@ async function replayRecords(
     if (isCorrection(step)) {
       read.corrections.push(checkCorrection(notice, step, findings));
       notice = step;
-      // In a hall, a correction comes before any decision, so the agenda is read anew.
+      // At an in-person meeting, corrections come before any decision, so the agenda can be rebuilt.
       items = step.form === "POSTAL" ? items : agendaOf(step, findings);
       continue;
     }

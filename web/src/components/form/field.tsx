@@ -9,7 +9,7 @@ export const FieldErrors = createContext<ReadonlyMap<string, string>>(new Map())
 interface FieldProps {
   name: string;
   label: string;
-  /** What to write, with an example. */
+  /** Tells the user what to enter, with an example. */
   hint?: ComponentChildren;
 }
 
@@ -37,7 +37,7 @@ export function VerbatimField(props: InputProps) {
 
 type TextAreaProps = FieldProps & Omit<JSX.TextareaHTMLAttributes<HTMLTextAreaElement>, keyof FieldProps | "id">;
 
-/** It grows with its text in browsers that support that. */
+/** A multi-line input. It grows with its text in browsers that support that. */
 export function TextArea({ label, hint, ...area }: TextAreaProps) {
   const { id, described, invalid } = useField(area.name);
   return (
@@ -49,7 +49,7 @@ export function TextArea({ label, hint, ...area }: TextAreaProps) {
 
 type SelectProps = FieldProps & Omit<JSX.SelectHTMLAttributes<HTMLSelectElement>, keyof FieldProps | "id">;
 
-/** Its children are `option`s. For up to five, use `ChoiceGroup`. */
+/** A drop-down whose children are `option`s. For up to five options, use `ChoiceGroup` instead. */
 export function Select({ label, hint, children, ...select }: SelectProps) {
   const { id, described, invalid } = useField(select.name);
   return (
@@ -96,7 +96,7 @@ export function ChoiceGroup({
   options: readonly Option[];
   multiple?: boolean;
   value?: readonly string[];
-  /** For forms that show other fields after a choice. */
+  /** Called with the chosen value, for forms that show other fields after a choice. */
   onChoose?(value: string): void;
 }) {
   const { id, described } = useField(name);

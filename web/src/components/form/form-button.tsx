@@ -4,7 +4,7 @@ import type { FormDialogProps } from "./form-dialog";
 
 interface Props extends Omit<FormDialogProps, "action" | "onClose"> {
   label: string;
-  /** Classes beside `button`: "small danger". */
+  /** CSS classes in addition to `button`, such as "small danger". */
   kind?: string;
   /** Distinguishes buttons with the same label: "Remove Ada". */
   ariaLabel?: string;

@@ -11,7 +11,7 @@ export interface FormDialogProps {
   isDangerous?: boolean;
   /** The key of a draft, which keeps the input if the dialog is closed by mistake. */
   draft?: string | undefined;
-  /** The dialog closes when it resolves. */
+  /** Submits the form. The dialog closes when the promise resolves. */
   onSubmit(values: FormValues, all: FormData): Promise<unknown>;
   onClose(): void;
   errorText?: ((problem: DisplayError) => string | null) | undefined;

@@ -15,15 +15,15 @@ export type FormValues = Record<string, string>;
 interface Props {
   /** The label of the submit button, such as "Publish". */
   action: string;
-  /** An error that it throws is shown above the fields, and the input stays. */
+  /** If this throws, the error is shown above the fields and the input is kept. */
   onSubmit(values: FormValues, all: FormData): Promise<unknown>;
   /** The key of a draft, such as `comment/{id}`, which keeps the input until it is submitted. */
   draft?: string;
-  /** Whether it is hard to undo. */
+  /** Styles the submit button as a warning, for actions that are hard to undo. */
   isDangerous?: boolean;
   /** Shown next to the submit button. */
   secondaryAction?: ComponentChildren;
-  /** Whether its first empty field takes the focus, because the form replaces another. */
+  /** Focuses the first empty field on mount. Use it when the form replaces another. */
   takesFocus?: boolean;
   /** A more exact message for an error that no field shows; null uses the general one. */
   errorText?: ((problem: DisplayError) => string | null) | undefined;
@@ -187,7 +187,7 @@ function toValues(data: FormData): FormValues {
   return Object.fromEntries([...data].filter((entry): entry is [string, string] => typeof entry[1] === "string"));
 }
 
-/** Includes passwords that are revealed as text. */
+/** Whether the control holds a password, even one that is revealed as text. */
 function isSecret(control: Control): boolean {
   return control.type === "password" || /password$/.test(control.getAttribute("autocomplete") ?? "");
 }

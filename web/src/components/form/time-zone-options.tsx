@@ -16,7 +16,7 @@ export function TimeZoneOptions({ chosen }: { chosen: string | null }) {
   );
 }
 
-/** Browsers leave out some names that others use, such as UTC. */
+/** The browser's time zones, plus UTC and the chosen zone, which some browsers do not list. */
 function allZones(chosen: string): string[] {
   const known = Intl.supportedValuesOf?.("timeZone") ?? [];
   return [...new Set([...known, "UTC", chosen])].sort();
@@ -31,7 +31,7 @@ export function byContinent(zones: readonly string[]): Map<string, string[]> {
   return found;
 }
 
-/** "Buenos Aires (Argentina)" of America/Argentina/Buenos_Aires. */
+/** Formats a zone for display: America/Argentina/Buenos_Aires becomes "Buenos Aires (Argentina)". */
 export function cityOf(zone: string): string {
   const [city = zone, region] = zone.replaceAll("_", " ").split("/").slice(1).reverse();
   return region === undefined ? city : `${city} (${region})`;

@@ -12,11 +12,11 @@ interface Props<T> {
   of: LoadedList<T>;
   /** Shown if the list is empty. */
   empty: ComponentChildren;
-  /** The lines of a row, for a skeleton of the same height. */
+  /** The number of text lines in a row, so that the loading skeleton has the same height. */
   lines?: 1 | 2 | 3;
   /** Whether to leave out the styles of cards, for items such as sections. */
   isPlain?: boolean;
-  /** Wraps the items instead of a list, such as rows in a `PeopleTable`. */
+  /** Replaces the default `ul` around the items, for example with a `PeopleTable`. */
   frame?(items: ComponentChildren): ComponentChildren;
   children(item: T): ComponentChildren;
 }

@@ -16,12 +16,12 @@ export interface CardTally {
   quorum: { base: string; comparison: string; measured: string; left: string; right: string; reached: boolean };
   leading: string | null;
   winners: string[];
-  /** In thousandths. An older service sends none. */
+  /** Each option's share, in thousandths. Older versions of the service omit it. */
   shares?: number[];
 }
 
 interface Props {
-  /** Null until it is known. */
+  /** Null until the summary has loaded. */
   summary: { voted: boolean; hidden: boolean; standing: CardTally | null; system?: string | null } | null;
   state: string;
   saysNotVoted?: boolean;
@@ -31,7 +31,7 @@ export function VoteCardTally({ summary, state, saysNotVoted }: Props) {
   const standing = summary?.standing;
   const isOver = state !== "ACTIVE";
   const hasSides = summary?.system === "basic" || summary?.system === "optimistic";
-  // The badge has the outcome of a yes/no vote that was decided.
+  // A defeated yes/no vote needs no outcome text, because the badge already shows it.
   const outcome = summary && !(hasSides && state === "DEFEATED") && text.find(`card.${state}`);
   return (
     <>
@@ -59,7 +59,7 @@ export function VoteCardTally({ summary, state, saysNotVoted }: Props) {
   );
 }
 
-/** For, against and abstain keep their order. Of other options the largest comes first. A void count is grey. */
+/** A stacked bar: for, against and abstain in that order, or other options by size. Grey if `isVoid`. */
 function CountBar({ shares, hasSides, isVoid }: { shares: number[]; hasSides: boolean; isVoid: boolean }) {
   let end = 0;
   return (
@@ -77,12 +77,12 @@ function CountBar({ shares, hasSides, isVoid }: { shares: number[]; hasSides: bo
   );
 }
 
-/** How many have voted, and how much of the quorum that is while it is missed. */
+/** Shows how many have voted and, until the quorum is reached, the progress towards it. */
 function Turnout({ ballots, voters, quorum: bar, isOver }: CardTally & { isOver: boolean }) {
   const { base, reached } = bar;
   const [left, right] = inWholeVotes(bar);
   const turnout = text("card.turnout", { ballots, voters });
-  // A threshold of votes against stops a proposal; it is no goal.
+  // A threshold of votes against blocks the proposal, so it is not shown as a quorum to reach.
   const hasQuorum = right !== "0" && base !== "AGAINST";
   // Rounded down, so that a missed quorum never reads as 100 %.
   const percent = Math.min(99, Math.floor(shareOf(left, right) * 100 + 1e-6));
@@ -98,7 +98,7 @@ function Turnout({ ballots, voters, quorum: bar, isOver }: CardTally & { isOver:
   );
 }
 
-/** The votes cast and the whole votes that reach the quorum. A quorum of 1.5 needs two, so one vote is 50 %. */
+/** Returns [votes cast, whole votes needed]. A quorum of 1.5 needs two votes, so one vote is 50 %. */
 function inWholeVotes({ comparison, measured, left, right }: CardTally["quorum"]): [string, string] {
   if (!/^[1-9]\d*$/.test(measured) || right === "0" || left === "0") {
     return [left, right];

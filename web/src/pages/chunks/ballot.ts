@@ -1,4 +1,4 @@
-// Keeps the modules that show and send a ballot in one file: see "The build" in web/README.md.
+// Bundles the modules that show and send a ballot into one chunk: see "The build" in web/README.md.
 import "../../ballots/candidate-row";
 import "../../ballots/choice-summary";
 import "../proposal/vote/cast/send-ballot";

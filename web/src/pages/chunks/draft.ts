@@ -1,4 +1,4 @@
-// Keeps the modules that hold and check the values of a draft in one file: see "The build" in web/README.md.
+// Bundles the modules that store and validate a draft into one chunk: see "The build" in web/README.md.
 import "../write/draft/draft-values";
 import "../write/draft/rescaled";
 import "../write/publish/electorate-rules";

@@ -1,4 +1,4 @@
-// Keeps the modules that hold the values of a meeting's item in one file: see "The build" in web/README.md.
+// Bundles the modules for an agenda item's values into one chunk: see "The build" in web/README.md.
 import "./draft";
 import "./register";
 import "../meeting/agenda/find-members";

@@ -1,4 +1,4 @@
-// Keeps the modules that read and save the plan of a meeting in one file: see "The build" in web/README.md.
+// Bundles the modules that load and save a meeting's plan into one chunk: see "The build" in web/README.md.
 import "./item";
 import "../meeting/plan/officer-fields";
 import "../meeting/plan/form/plan-changes";

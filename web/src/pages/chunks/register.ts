@@ -1,4 +1,4 @@
-// Keeps the modules that load people and space for a meeting's officers in one file: see "The build" in web/README.md.
+// Bundles the modules that load people and space for officers into one chunk: see "The build" in web/README.md.
 import "../meeting/agenda/with-space-facts";
 import "../meeting/register/officer-input";
 import "../meeting/register/person-picker";

@@ -1,2 +1,2 @@
-// Keeps the modules that word and show the numbers of a verdict in one file: see "The build" in web/README.md.
+// Bundles the modules that format a verdict's numbers into one chunk: see "The build" in web/README.md.
 import "../proposal/audit/statement-view";

@@ -1,2 +1,2 @@
-// Keeps the modules that show the text of a meeting's item in one file: see "The build" in web/README.md.
+// Bundles the modules that show an agenda item's text into one chunk: see "The build" in web/README.md.
 import "../meeting/core/subject/subject-view";

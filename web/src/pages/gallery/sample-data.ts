@@ -44,7 +44,7 @@ export const MARKDOWN = `From June to August the north quay lies **empty until n
 A link that is not safe loses its address: [press me](javascript:alert(1)). <b>HTML stays text.</b>
 `;
 
-/** Neither file is there: this is also how a picture looks that was removed. */
+/** Neither file exists, so this also shows how a removed picture looks. */
 export const FILES = `![The north quay at noon](/images/${"a".repeat(32)}-1200x500-8fb0c4)
 
 [plan.pdf](/files/${"b".repeat(32)} "1234567 bytes")`;

@@ -9,7 +9,7 @@ import { GuestHome } from "./guest-home";
 const text = messages<typeof import("../../i18n/home.en.json")>("home");
 const MemberHome = lazy(() => import("./member-home"), [], <Skeleton rows={6} lines={3} />, "at-once");
 
-// A member's part loads while the session and the votes are fetched. `lazy` reports a failure.
+// Preload the members' page while the session and votes are fetched. `lazy` reports a failure later.
 if (account.value) {
   import("./member-home").catch(() => {});
 }

@@ -26,7 +26,7 @@ export default function LatestResult({ spaces: [space, ...others], singleOrganis
   if (!space) {
     return singleOrganisation ? null : <Example />;
   }
-  // A meeting may have repeated its vote.
+  // Skip the votes of meetings, because a meeting may have repeated the vote.
   const votes = accepted.data?.items.filter(({ system, meeting }) => system === "basic" && !meeting) ?? [];
   const fallback = <LatestResult spaces={others} singleOrganisation={singleOrganisation} />;
   return (
@@ -42,7 +42,7 @@ interface Props {
   fallback: JSX.Element;
 }
 
-/** Skips results whose numbers are secret, and those with so few ballots that they may be trials. */
+/** Shows the first result that is not sealed and has enough ballots not to be a test vote. */
 function FirstResult({ space, votes: [vote, ...older], fallback }: Props) {
   const { data, problem } = useGet(vote ? "/api/v1/proposals/{id}/result" : null, { path: { id: vote?.id ?? "" } });
   if (!vote || problem) {

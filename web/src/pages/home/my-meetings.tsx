@@ -9,7 +9,7 @@ const text = messages<typeof import("../../i18n/meeting.en.json")>("meeting");
 
 type Meeting = Schemas["MeetingSummary"];
 
-/** The meetings to which the user is called. One card stands for all votes of a meeting. */
+/** Lists the meetings to which the user is invited. A meeting gets one card, not one for each vote. */
 export default function MyMeetings({ meetings }: { meetings: readonly Meeting[] }) {
   return (
     <Section title={text("meetings")}>

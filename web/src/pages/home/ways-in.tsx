@@ -10,10 +10,10 @@ const WAYS = [
   ["token", "wallet"],
 ] as const;
 
-/** Leads through signing up to a new space, whose first steps follow the purpose. */
+/** The URL of the sign-up page, which then leads to creating a space for `purpose`. */
 export const startHref = (purpose: string) => `/register?next=${encodeURIComponent(`/spaces/new?for=${purpose}`)}`;
 
-/** The three things that a guest can start. */
+/** Three cards with which a guest starts a vote, a meeting or a token space. */
 export function WaysIn() {
   const hasNoChain = useGet("/api/v1/chains").data?.items.length === 0;
   return (

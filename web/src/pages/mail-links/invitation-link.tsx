@@ -103,7 +103,10 @@ export function InvitationLink({ link, token }: LinkProps) {
   );
 }
 
-/** While a membership cannot move to the reader's account, the refusal has the member's personal links. */
+/**
+ * On `takeover-waits` (the membership cannot move to this account yet), opens the member's personal link from the
+ * error. Rethrows other errors.
+ */
 function goOnByLink(cause: unknown): Promise<void> {
   const links =
     cause instanceof Problem && cause.code === "takeover-waits" ? (cause.extensions["links"] as string[]) : [];
@@ -125,7 +128,7 @@ interface NewAccountProps extends LinkProps {
 function NewAccountForm({ link, token, onSubmit, onFail, onJoined }: NewAccountProps) {
   const needsPassword = link.signInFields?.includes("password");
   const join = async ({ displayName = "", password = "" }) => {
-    // The form stays while the new account is signed in.
+    // Tell the page to keep showing this form while the new account signs in.
     onSubmit();
     await signInByLink({
       token,

@@ -21,7 +21,7 @@ export function JoinedPage({ link, handle }: { link: Schemas["Link"]; handle: st
   const isSignedIn = user?.handle === handle;
   useEffect(() => {
     const proposal = mailedProposalPath();
-    // The proposal's page offers the sign-in, and the link in that mail returns there.
+    // The proposal's page offers sign-in, and a mailed sign-in link returns to that page.
     if (proposal && user === null) {
       toast(text("joined", { space: link.words["space"] ?? "" }));
       void navigate(proposal, { replace: true });

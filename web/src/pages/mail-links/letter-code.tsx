@@ -10,7 +10,7 @@ import { forgetLinkToken, useLinkToken } from "./use-link-token";
 
 const text = messages<typeof import("../../i18n/link.en.json")>("link");
 
-/** The page where the code of a letter is typed. The letter's QR code fills it in and sends it. */
+/** The page for entering the code from a postal letter. The letter's QR code fills in and submits the form. */
 export default function LetterCodePage() {
   const scanned = useLinkToken();
   const root = useRef<HTMLDivElement>(null);

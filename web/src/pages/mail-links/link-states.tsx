@@ -1,4 +1,4 @@
-// What the pages of mailed links share: the states "loading" and "used or expired", and the links to go on.
+// Shared parts of the pages for mailed links: the "loading" and "used or expired" states, and next steps.
 import { account } from "../../api/account/session";
 import { Problem } from "../../api/problem";
 import type { Schemas } from "../../api/types";
@@ -11,7 +11,7 @@ import { useStore } from "../../store";
 
 const text = messages<typeof import("../../i18n/link.en.json")>("link");
 
-/** What the page of each kind of link gets. */
+/** The props of the page for each kind of link. */
 export interface LinkProps {
   link: Schemas["Link"];
   token: string;

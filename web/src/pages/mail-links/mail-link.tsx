@@ -35,7 +35,7 @@ function ResolvedLink({ token }: { token: string }) {
   known.current ??= data;
   const link = known.current;
   useMailLanguage(link?.words["locale"]);
-  // An invitation works once, but its reader still wants the proposal that the mail is about.
+  // An invitation link works only once. After that, redirect to the proposal that the mail is about.
   const next = link === null && problem instanceof Problem && problem.code === "link-closed" && mailedProposalPath();
   useEffect(() => void (next && navigate(next, { replace: true })), [next]);
   if (link === null) {

@@ -1,4 +1,4 @@
-// Opens the personal link to a meeting before its page is shown. The tab keeps the link, so a reload loses nothing.
+// Redeems a personal meeting link before showing the page. The tab stores the token, so a reload still works.
 import type { ComponentChildren } from "preact";
 import { Fragment } from "preact";
 import { useEffect, useLayoutEffect, useState } from "preact/hooks";
@@ -17,7 +17,7 @@ const RETRY_MILLIS = 3_000;
 
 interface Props {
   meetingId: string;
-  /** `link` is null if the session counts: there is no link, or its holder is signed in. */
+  /** `link` is null if the normal session applies: there is no link, or its owner is signed in. */
   children(link: Schemas["MeetingAccess"] | null): ComponentChildren;
 }
 
@@ -50,7 +50,7 @@ function OpenedLink({ meetingId, token, children }: Props & { token: string }) {
   return <Fragment key={String(wanted === null)}>{children(wanted && opened.grant)}</Fragment>;
 }
 
-/** Tries until the server answers. After that, only a refusal is a problem: the page handles a lost network. */
+/** Retries until the server answers. Later it reports only refusals, because the page handles network errors. */
 function useOpenedLink(meetingId: string, token: string) {
   const [opened, setOpened] = useState<OpenedMeetingLink | null>(null);
   const [problem, setProblem] = useState<Error | null>(null);
@@ -88,7 +88,7 @@ function isRefusal(cause: unknown): boolean {
   return cause instanceof Problem && cause.status < 500 && !cause.isTransient;
 }
 
-/** It does not go on by itself: another person may be signed in on this phone. */
+/** Says that the link has ended. It does not redirect, because another person may be signed in on this device. */
 function EndedLink() {
   return (
     <Page title={text("meeting.ended")} lead={text("meeting.ended.lead")} narrow>

@@ -10,8 +10,8 @@ import { beginsWith, keepSheet, readSheet } from "../../trustee/sheet";
 const text = messages<typeof import("../../i18n/secret.en.json")>("secret");
 
 /**
- * The page behind the QR code of a recovery sheet. It sends nothing. Anyone can make such a link, so it keeps the sheet
- * only for someone who has its code on paper.
+ * The page that a recovery sheet's QR code opens. It sends nothing to the server. Anyone can forge such a link, so the
+ * sheet is stored only after the user types the start of the printed code.
  */
 export default function TrusteeLinkPage() {
   const [sheet] = useState(() => readSheet(location.href));

@@ -17,7 +17,7 @@ interface Props {
   onReject(): void;
 }
 
-/** Joins with the account that was registered with the invited address. Its password proves that it is the reader's. */
+/** Joins with an unconfirmed account that has the invited e-mail address. The password proves ownership. */
 export function UnconfirmedAccount({ address, handle, onJoin, onReject }: Props) {
   const isSignedIn = useStore(account)?.handle === handle;
   const [step, setStep] = useState<SecondStep | null>(null);

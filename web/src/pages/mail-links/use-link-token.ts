@@ -26,7 +26,7 @@ export function forgetLinkToken(): void {
   dispatchEvent(new Event("hashchange"));
 }
 
-/** The link to a meeting also opens its minutes. */
+/** A meeting and its minutes share one key, so that the same link opens both. */
 const storageKey = () => `link${location.pathname.replace(/\/minutes$/, "")}`;
 
 function takeToken(): string {

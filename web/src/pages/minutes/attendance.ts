@@ -1,4 +1,4 @@
-// Words who could vote, who did, and who was represented.
+// Builds the attendance section of the minutes: who could vote, who voted, and who was represented.
 import type { Schemas } from "../../api/types";
 import type { ResultDocument } from "../../count/model";
 import { language } from "../../i18n/language";
@@ -10,7 +10,7 @@ import type { Participant } from "./participants";
 
 const text = messages<typeof import("../../i18n/minutes.en.json")>("minutes");
 
-/** More people are named in running text, which needs a fraction of the pages. */
+/** Above this number, people are listed in running text, which takes far fewer pages than a table. */
 const MAX_ROWS = 30;
 
 const nameOf = (name: string | null) => name ?? text("closed-account");

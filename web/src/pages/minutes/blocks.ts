@@ -7,13 +7,13 @@ export type Table = string[][];
 /** Long texts are split, after a sentence or a word if possible: a block takes 2,000 UTF-16 units, a cell 1,000. */
 const BLOCK_PART = /\u00a0{0,24}\S(?:.{0,980}$|.{500,980}[.·](?=\s)|.{0,980}(?=\s))|\S{1,999}/gmu;
 const CELL_PART = /\S.{0,498}(?=\s|$)|\S{1,499}/gu;
-/** Beside the first. */
+/** The maximum number of columns in a table, not counting the first. */
 const MAX_COLUMNS = 6;
 
 /** A table with more rows may run over the end of a page. */
 export const MAX_ROWS_ON_A_PAGE = 14;
 
-/** One block for each line. */
+/** Turns each line into a block, or into several if it is too long. */
 export function paragraphs(text: string, type: Block["type"] = "PARAGRAPH"): Block[] {
   return (text.match(BLOCK_PART) ?? []).map((part) => ({ type, text: part.trimEnd() }));
 }
@@ -36,7 +36,7 @@ export function tables(table: Table): Block[] {
   }));
 }
 
-/** A long cell continues in further rows. */
+/** Splits cells that are too long across additional rows. */
 export function fitted(table: Table): Table {
   return table.flatMap((row) => {
     const cells = row.map((cell) => cell.match(CELL_PART) ?? [""]);
@@ -50,7 +50,7 @@ export function fitted(table: Table): Table {
 const MAX_TEXTS = 8000;
 const MAX_CHARACTERS = 300_000;
 
-/** Splits blocks into as few documents as the API takes. */
+/** Splits blocks into as few documents as the API's limits allow. */
 export function volumes(blocks: readonly Block[]): Block[][] {
   const all: Block[][] = [[]];
   let [texts, characters] = [0, 0];

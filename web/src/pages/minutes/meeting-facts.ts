@@ -1,4 +1,4 @@
-// Words how a vote of a meeting was held, and what rests on the word of its tellers.
+// Describes how a meeting's vote was held, and which numbers only its tellers vouch for.
 import type { Schemas } from "../../api/types";
 import { messages } from "../../i18n/messages";
 import { formatList } from "../../i18n/numbers";
@@ -7,18 +7,18 @@ import type { Table } from "./blocks";
 
 const text = messages<typeof import("../../i18n/minutes.en.json")>("minutes");
 
-/** The people whom `meetingFacts` names. */
+/** The ids of the people whom `meetingFacts` names. */
 export function namedIn({ meeting }: Schemas["Proposal"], { paper }: Schemas["ResultView"]): string[] {
   return [...(meeting?.excluded ?? []), ...(paper ? [paper.enteredBy, paper.confirmedBy, ...paper.setAside] : [])];
 }
 
-/** Online, on paper or by show of hands. */
+/** The labels of the voting methods that were used: online, on paper or by show of hands. */
 export function waysOf({ meeting }: Schemas["Proposal"], { paper, result: { cast } }: Schemas["ResultView"]): string[] {
   const isOnline = paper ? Number(cast.ballots) > paper.ballots : !meeting?.heldAt;
   return [...(isOnline ? [text("way.online")] : []), ...(paper ? [text(`way.${paper.way}`)] : [])];
 }
 
-/** No rows for an ordinary vote. The totals of a ballot box are left out, since those of few voters give choices away. */
+/** The table rows; none outside a meeting. Omits a ballot box's totals, which could reveal choices if few voted. */
 export function meetingFacts(
   proposal: Schemas["Proposal"],
   view: Schemas["ResultView"],

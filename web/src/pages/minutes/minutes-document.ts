@@ -1,4 +1,4 @@
-// Words the minutes of decided votes in the reader's language, with the sentences that the pages have.
+// Builds the minutes of decided votes in the reader's language, reusing the wording of the pages.
 
 import type { Schemas } from "../../api/types";
 import { type Checkpoint, formatFingerprint } from "../../audit/log/note";
@@ -30,19 +30,19 @@ const steps = messages<typeof import("../../i18n/proposal.en.json")>("proposal")
 export interface DecidedVote {
   proposal: Schemas["Proposal"];
   result: Schemas["ResultView"];
-  /** Those of a secret vote; none if the server alone held the key. */
+  /** The trustees of a secret vote; empty if only the server held the key. */
   trustees?: readonly { name: string; hasOpened: boolean }[];
   /** Null if there are too many to name. */
   participants?: readonly Participant[] | null;
-  /** The block whose balances were the weights of a token's holders. */
+  /** In a token vote, the chain's block whose balances set the weights. */
   block?: { number: number | string; hash: string } | null | undefined;
   /** The names of tellers and excluded members, by id. */
   names?: ReadonlyMap<string, string>;
-  /** From the archive of its meeting, once that is finished; null if the archive fails its check. */
+  /** The verifier's statement from the finished meeting's archive; null if the archive fails verification. */
   statement?: Statement | null | undefined;
 }
 
-/** What the platform does not know. A missing value becomes a line to write on. */
+/** Details that the user enters. A missing value is printed as a blank line to fill in by hand. */
 export interface Meeting {
   place?: string;
   chair?: string;
@@ -52,22 +52,22 @@ export interface Meeting {
 export interface MinutesContext extends Meeting {
   spaceName: string;
   zone: string;
-  /** The address of the platform. */
+  /** The platform's base URL. */
   origin: string;
   checkpoint: Checkpoint;
-  /** The fingerprint of the key that has signed it. */
+  /** The fingerprint of the key that signed the checkpoint. */
   logKey: string | null;
   now: Date;
-  /** Given from outside, so that the parser of Markdown stays a chunk of its own. */
+  /** Injected, so that the Markdown parser stays in its own chunk. */
   textBlocks(markdown: string): Block[];
   diffTexts(before: string, after: string): DiffPiece[];
-  /** On whose word a result rests. Also given from outside, because it shares its chunks with the verifier. */
+  /** Builds the section on who must be trusted for a result. Injected, because it shares chunks with the verifier. */
   trust(vote: DecidedVote): Block[];
 }
 
 export function minutesDocument(votes: readonly DecidedVote[], context: MinutesContext): Schemas["PdfDocument"] {
   const { place = "", chair = "", secretary = "" } = context;
-  // With the totals of a secret vote, weights and proxies can give ballots away, also those listed for another vote.
+  // Weights and proxies, even those of another vote, can reveal secret ballots when combined with the totals.
   const namesOnly = votes.some(isSecretAndWeighted);
   const numbers = formatList(votes.map(({ proposal }) => formatNumber(proposal.number)));
   return {
@@ -124,7 +124,7 @@ function question({ proposal }: DecidedVote, context: MinutesContext): Block[] {
   return [{ type: "SECTION", text: text("question", { number, title }) }, ...wording(proposal, context)];
 }
 
-/** A text with its candidates. */
+/** The blocks for a proposal's text and, in an election, its candidates' profiles. */
 function wording(
   { body, choices, rules }: Pick<Schemas["Proposal"], "body" | "choices" | "rules">,
   { textBlocks }: MinutesContext,
@@ -152,7 +152,7 @@ function outcome({ proposal, result: { result, decidedBy } }: DecidedVote): Bloc
   const model = modelOfResult(result, proposal.rules ?? {}, proposal);
   const { headline, why } = summarizeResult(result, decidedBy, model);
   const numbers = resultTables(result, model).flatMap(tables);
-  // In an election, each candidate has or lacks the majority. A majority of no votes says nothing.
+  // Omit the majority for elections (it applies per candidate), for sealed results, and if no votes were cast.
   const thresholds = model.thresholds.filter(
     (one) =>
       isAsked(one) &&

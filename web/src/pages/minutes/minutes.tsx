@@ -25,7 +25,7 @@ const FIELDS = [
 const MAX_VOTES = 50;
 const UNDECIDED: readonly Schemas["ProposalState"][] = ["SIGNING", "PENDING", "ACTIVE", "TALLYING", "CANCELED"];
 
-/** The page on which people choose decided votes of a space for one file. */
+/** The page that exports the minutes of selected decided votes as one file. */
 export default function MinutesPage({ params: { slug = "" } }: PageProps) {
   const space = useGet("/api/v1/spaces/{idOrSlug}", { path: { idOrSlug: slug } });
   const back = (

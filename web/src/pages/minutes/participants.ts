@@ -1,4 +1,4 @@
-// Who voted, and who was represented. It reads only what the reader may see, and keeps no choice of a ballot.
+// Loads who voted and who was represented. It uses only data visible to the reader, and drops the choices.
 import { api } from "../../api/client";
 import type { Schemas } from "../../api/types";
 
@@ -9,15 +9,15 @@ const NAMES_PER_REQUEST = 50;
 export interface Participant {
   /** Null if the account is closed. */
   name: string | null;
-  /** The person's own weight, as far as it was cast. */
+  /** The part of the person's own weight that was cast. */
   weight: bigint;
-  /** The names of the proxies who cast it; none for a person who voted. */
+  /** The names of the proxies who cast that weight; empty if the person voted. */
   proxies: (string | null)[];
 }
 
 type Ballot = Pick<Schemas["PublicBallot"], "voterId" | "weight">;
 
-/** Null if there are too many. `names` is filled, and can be shared by several votes. */
+/** Returns null if there are too many voters. Adds to the cache `names`, which several votes can share. */
 export async function loadParticipants(
   id: string,
   voters: number,
@@ -68,7 +68,7 @@ export function participantsOf(
   return [...voted.values(), ...represented.values()];
 }
 
-/** Unlike the lookups of pages, it fails with its request: minutes must not lose a name. */
+/** Adds missing names to `names`. Unlike the pages' lookups it throws on failure: minutes must not omit a name. */
 export async function loadNames(ids: readonly string[], names: Map<string, string>): Promise<void> {
   const missing = [...new Set(ids)].filter((id) => !names.has(id));
   while (missing.length > 0) {

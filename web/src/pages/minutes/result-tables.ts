@@ -1,4 +1,4 @@
-// The numbers of a result as tables. The first row of each is its head.
+// Builds tables from the numbers of a result. The first row of each table is its header.
 import { noneOption, type ResultDocument } from "../../count/model";
 import { Ratio } from "../../count/ratio";
 import { messages } from "../../i18n/messages";
@@ -12,7 +12,7 @@ import type { Table } from "./blocks";
 const text = messages<typeof import("../../i18n/result.en.json")>("result");
 const own = messages<typeof import("../../i18n/minutes.en.json")>("minutes");
 
-/** The duels of more options would fill pages. Their scores are still shown. */
+/** With more options, the table of pairwise comparisons would fill pages, so only the scores are shown. */
 const MAX_DUEL_OPTIONS = 20;
 
 export function resultTables(result: ResultDocument, model: TallyViewModel): Table[] {

@@ -1,4 +1,4 @@
-// Loads what the minutes of some votes say, and saves them as one file.
+// Loads the data for the minutes of several votes, and saves the minutes as one file.
 
 import { api } from "../../api/client";
 import type { Schemas } from "../../api/types";
@@ -67,7 +67,7 @@ async function loadVote(id: string, names: Map<string, string>, withParticipants
   };
 }
 
-/** Load it after the votes, so that its checkpoint is not older than they are. */
+/** Call this after loading the votes, so that the log checkpoint covers them. */
 export async function contextOf(spaceName: string, zone: string | null | undefined): Promise<MinutesContext> {
   const checkpoint = await fetchCheckpoint();
   const [{ textBlocks, diffTexts }, { trust }] = await Promise.all([import("./text-blocks"), import("./trust")]);

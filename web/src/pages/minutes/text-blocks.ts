@@ -1,4 +1,4 @@
-// The Markdown of a proposal as blocks: headings, paragraphs, tables and pictures. Files are named.
+// Converts a proposal's Markdown to PDF blocks: headings, paragraphs, tables and pictures. Files appear by name.
 import { lexer, type MarkedToken, type Token } from "marked";
 import { fileKeyOf } from "../../components/file/file-key";
 import { decodeEntities } from "../../components/text/markdown";
@@ -15,7 +15,7 @@ export function textBlocks(markdown: string): Block[] {
   return blocksOf(lexer(markdown, { gfm: true }));
 }
 
-/** Compares the words of two texts. Both get a last line break, so that a new last line is a whole one. */
+/** Compares two texts word by word. Both get a trailing line break, so that an added last line is complete. */
 export function diffTexts(before: string, after: string): DiffPiece[] {
   return diffWords(`${stripMarkdown(before)}\n`, `${stripMarkdown(after)}\n`);
 }
@@ -55,7 +55,7 @@ function prefixed(prefix: string, block: Block): Block[] {
     : [...paragraphs(prefix), block];
 }
 
-/** A picture parts the text around it. */
+/** Converts inline tokens to paragraphs, starting a new one after each picture. */
 function inline(tokens: readonly Token[]): Block[] {
   const blocks: Block[] = [];
   let words = "";

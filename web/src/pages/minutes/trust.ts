@@ -1,4 +1,4 @@
-// Says in the minutes what the verdict says: the margin of a vote, and on whose word its weight rests.
+// Builds the verdict section of the minutes: a vote's margin, and who must be trusted for its weight.
 import "../chunks/statement";
 import { statementOf } from "../../audit/statement/statement";
 import { messages } from "../../i18n/messages";

@@ -54,7 +54,7 @@ function AccountList({ query }: Pick<PageProps, "query">) {
 /** Reads a search as an id, an e-mail address, a wallet's address or a handle. */
 export function toAccountFilter(typed: string): { id?: string; email?: string; wallet?: string; handle?: string } {
   const name = typed.trim().replace(/^@|^[\w-]+:(?=0x)/, "");
-  // Handles have at most 32 characters.
+  // This cannot be a handle, because handles have at most 32 characters.
   if (/^0x.{40}$/.test(name)) {
     return { wallet: name };
   }

@@ -5,7 +5,7 @@ import { messages } from "../../i18n/messages";
 
 const text = messages<typeof import("../../i18n/operator.en.json")>("operator");
 
-/** Folds the rare actions of a row. They are not in a menu, because closing it would hide their dialogs. */
+/** A button that reveals a row's rarely used actions. A menu would hide their dialogs when it closes. */
 export function RowActions({ name, children }: { name: string; children: ComponentChildren }) {
   const [isOpen, setOpen] = useState(false);
   return (

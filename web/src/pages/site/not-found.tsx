@@ -6,7 +6,7 @@ import { useStore } from "../../store";
 
 const text = messages<typeof import("../../i18n/not-found.en.json")>("not-found");
 
-/** The 404 page. It offers guests to sign in, because the address may be private. */
+/** The 404 page. It offers guests to sign in, because the URL may belong to a private page. */
 export default function NotFoundPage() {
   const isGuest = useStore(account) === null;
   return (

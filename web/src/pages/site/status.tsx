@@ -44,7 +44,7 @@ export default function StatusPage() {
 }
 
 function Service({ name, status = "DOWN" }: { name: (typeof SERVICES)[number]; status: HealthStatus | undefined }) {
-  // Mail is sent later by itself.
+  // Show "waiting" instead of "down", because queued mail is sent when the service is back.
   const isWaiting = status === "DOWN" && name === "notification";
   return (
     <li class="card stack">

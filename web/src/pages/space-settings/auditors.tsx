@@ -14,7 +14,7 @@ const text = messages<typeof import("../../i18n/auditor.en.json")>("auditor");
 
 const DAY = 86_400_000;
 
-/** The page on which admins make an auditor's link for a period, and end any link of the space. */
+/** The page on which admins create an auditor's link for a period, and revoke the space's auditor links. */
 export default function AuditorsPage({ params: { slug = "" } }: PageProps) {
   return (
     <SpaceSettingsLayout slug={slug} part="auditors" isList>

@@ -16,7 +16,7 @@ import { TrusteeGroup } from "./trustees/trustee-group";
 
 const text = messages<typeof import("../../i18n/secret.en.json")>("secret");
 
-/** The page on which admins name the trustees of a space, and these make their key. */
+/** The page on which admins appoint a space's trustees, and the trustees generate their key. */
 export default function TrusteesPage({ params: { slug = "" } }: PageProps) {
   return (
     <SpaceSettingsLayout slug={slug} part="trustees">

@@ -32,7 +32,7 @@ function WeightImport({ managed }: { managed: ManagedSpace }) {
     clear();
     return loadPreview(file ?? typed, async (content, { corrections = [], ...reading }) => {
       const body = { file: content, corrections };
-      // All changes are needed to send them, and to put the old weights back.
+      // Request all rows, because the page needs every change to apply and to undo it.
       const query = { ...reading, addressless: true, rows: MAX_ROWS };
       return (await api.post("/api/v1/spaces/{idOrSlug}/weights/preview", { path, query, body })).data;
     });

@@ -33,7 +33,7 @@ export function CalendarDialog({ space, onClose }: { space: Schemas["Space"]; on
   );
 }
 
-/** Some calendar apps fetch `webcal:` by plain http, so a secret address is offered for copying first. */
+/** Some calendar apps fetch `webcal:` over plain HTTP, so a secret URL is offered for copying first. */
 function Subscription({ path, isSecret }: { path: string; isSecret: boolean }) {
   const link = (
     <a class={isSecret ? "button" : "button primary"} href={`webcal://${location.host}${path}`}>

@@ -24,7 +24,7 @@ export function SpaceDescription({ children }: { children: string }) {
   );
 }
 
-/** The first words, not cut inside of one where the script has spaces. */
+/** The start of the text, cut at a word boundary if the script uses spaces. */
 export function excerpt(whole: string): string {
   const start = whole.slice(0, EXCERPT_LENGTH).replace(/\s+/g, " ");
   const lastSpace = start.lastIndexOf(" ");

@@ -103,14 +103,14 @@ function tabs({ space, member, kind }: SpaceContext, current: SpaceTab) {
   }));
 }
 
-/** An invitation that waits for an answer. Members and guests have none. */
+/** Loads the user's pending invitation to the space. Members and guests have none. */
 function useInvitation(slug: string, isAsked: boolean) {
   const { data, problem, reload } = useGet(isAsked ? "/api/v1/users/me/invitations" : null);
   const invitation = (isAsked && data?.items.find(({ space }) => hasIdOrSlug(space, slug))) || null;
   return { invitation, isKnown: !isAsked || data !== null || problem !== null, reload };
 }
 
-/** The value, or the last one while there is none. */
+/** Returns `value` or, while it is null and `isKept` is set, the previous value. */
 function useLastValue<T>(value: T | null, isKept: boolean): T | null {
   const last = useRef<T | null>(null);
   last.current = value ?? (isKept ? last.current : null);

@@ -23,7 +23,7 @@ const text = messages<typeof import("../../i18n/space.en.json")>("space");
 export function ProposalList({ context, query }: { context: SpaceContext; query: URLSearchParams }) {
   const [filters, filter] = useUrlFilters(query, ["q", "state", "label"]);
   const { q, label } = filters;
-  // Bookmarks can have a state of the API.
+  // Bookmarked URLs may contain an API state instead of a stage, so accept both.
   const state =
     STAGES.find(
       (one) => one === filters.state || one.toLowerCase() === shownState(filters.state as ApiState, "basic"),

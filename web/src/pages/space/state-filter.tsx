@@ -7,7 +7,7 @@ import { messages } from "../../i18n/messages";
 const text = messages<typeof import("../../i18n/space.en.json")>("space");
 const common = messages<typeof import("../../i18n/common.en.json")>("common");
 
-/** Others than the author see no drafts. */
+/** The stages to filter by. Drafts are not among them, because only their authors see them. */
 export const STAGES = [
   "OPEN",
   "UPCOMING",

@@ -13,7 +13,7 @@ interface Props {
   joining: Schemas["Joining"];
 }
 
-/** They follow the suggested values until the user picks a visibility. */
+/** The visibility and joining fields. They follow the suggested values until the user picks a visibility. */
 export function AccessFields({ visibility: suggested, joining }: Props) {
   const [own, setOwn] = useState<Schemas["Visibility"] | null>(null);
   const visibility = own ?? suggested;
@@ -50,7 +50,7 @@ export function AccessFields({ visibility: suggested, joining }: Props) {
   );
 }
 
-/** Whether joining gives a vote. */
+/** The field that sets whether new members start with weight 1 or 0. */
 export function StartingWeightField({ isZero }: { isZero: boolean }) {
   return (
     <ChoiceGroup

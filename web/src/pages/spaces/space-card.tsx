@@ -16,7 +16,7 @@ interface Props {
   children?: ComponentChildren;
 }
 
-/** A space in a list, with the facts that tell it from a copy: web address, token, size and age. */
+/** A space in a list, with the facts that distinguish it from an imitation: URL, token, size and age. */
 export function SpaceCard({ space, children }: Props) {
   const { id, slug, name, token, members } = space;
   return (

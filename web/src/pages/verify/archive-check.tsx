@@ -1,4 +1,4 @@
-// Checks an archive, and shows the vote or meeting that is in it. The page that works offline uses this too.
+// Verifies an archive and shows its vote or meeting. The offline verifier page also uses this component.
 
 import "../chunks/verdict";
 import type { ComponentChildren } from "preact";
@@ -37,7 +37,7 @@ export interface ArchiveCheckProps {
   loadNames?: ((voteId: string) => Promise<Names>) | undefined;
   /** Whether it is one of many checks on a page, and shows only its verdict and its results. */
   isPart?: boolean;
-  /** Gets null if the archive could not be checked. */
+  /** Called with the outcome, or with null if the archive could not be checked. */
   onChecked?(checked: CheckedArchive | null): void;
   /** Shown after an archive that has passed, and left out of the report. */
   children?: ComponentChildren;
@@ -144,7 +144,7 @@ function Findings({
   );
 }
 
-/** A typing mistake is the likeliest cause, so it comes before any doubt about the result. */
+/** Reports a fingerprint mismatch. It mentions a typo first, because that is the likeliest cause. */
 function OtherKey() {
   return (
     <Notice tone="danger">

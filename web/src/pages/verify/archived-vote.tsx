@@ -11,7 +11,7 @@ import { VoteRules } from "../../rules/vote-rules";
 
 const text = messages<typeof import("../../i18n/check.en.json")>("check");
 
-/** The vote that an archive has. Its text is shown as it was written, because its files are not in the archive. */
+/** Shows the vote in an archive. Its text is not rendered as Markdown, because the archive lacks its files. */
 export default function ArchivedVote({
   vote: { body, rules, result },
   scale,

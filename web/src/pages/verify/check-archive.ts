@@ -4,7 +4,7 @@ import type { ArchiveSource } from "../../audit/verify/files/archive";
 import type { ShownVote } from "../../audit/verify/records";
 import type { Signed, Verification } from "../../audit/verify/verify-vote";
 
-/** Whether the log of this platform is the one to ask about the archive. */
+/** Decides whether to check the archive against this platform's public log. */
 export type IsOfLog = (verified: Verification<Signed>, id: string) => boolean | Promise<boolean>;
 
 export type CheckedArchive =
@@ -37,7 +37,7 @@ export async function checkArchive(
 export const isSound = ({ read, findings }: Verification<Signed>): boolean =>
   read !== null && findings.wrong.size === 0;
 
-/** For an archive that this platform has sent: it must be the one that was asked for. */
+/** For archives downloaded from this platform: records a finding unless it is the one that was requested. */
 export const expecting =
   (id: string, isMeeting: boolean): IsOfLog =>
   ({ findings, read }, archived) =>

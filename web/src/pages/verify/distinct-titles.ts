@@ -1,6 +1,6 @@
 import { formatNumber } from "../../i18n/numbers";
 
-/** A repeated vote has the title of the first, so each later one gets its number in brackets. */
+/** Makes titles unique by adding "(2)", "(3)" and so on, because a repeated vote keeps its title. */
 export function distinctTitles(titles: readonly string[]): string[] {
   return titles.map((title, i) => {
     const earlier = titles.slice(0, i).filter((one) => one === title).length;

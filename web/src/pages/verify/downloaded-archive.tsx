@@ -27,7 +27,7 @@ interface Props extends Pick<ArchiveCheckProps, "spaceNameOf" | "loadNames"> {
   children?(archive: File): ComponentChildren;
 }
 
-/** Downloads an archive of this platform, checks it, and offers it. */
+/** Downloads an archive from this platform, verifies it, and offers to save it. */
 export function DownloadedArchive({ id, isMeeting, download, missing, children, ...more }: Props) {
   const loaded = useLoaded(download, id);
   const [checked, setChecked] = useState<CheckedArchive | null>(null);

@@ -8,7 +8,7 @@ import { distinctTitles } from "./distinct-titles";
 
 const text = messages<typeof import("../../i18n/verdict.en.json")>("verdict");
 
-/** The notice as the log has it, and the outcomes that rest on the word of the platform or of the officers. */
+/** Shows a meeting's logged notice, and which outcomes depend on trusting the platform or the officers. */
 export default function MeetingSummary({ notice, votes, canceled, corrections }: VerifiedMeeting) {
   const statements = votes.flatMap(({ statement }) => statement ?? []);
   const titles = distinctTitles(statements.map(({ title }) => title));

@@ -11,7 +11,7 @@ const text = messages<typeof import("../../i18n/check.en.json")>("check");
 
 const MeetingSummary = lazy(() => import("./meeting-summary"), ["verdict"], null, "at-once");
 
-/** The one verdict on a meeting, and the items that have no result. */
+/** The overall verdict on a meeting, and the items that have no result. */
 export function MeetingVerdict({ findings, read, anchor }: Verification<VerifiedMeeting>) {
   if (read === null || findings.wrong.size > 0) {
     return <Discrepancies verdict={text("failed")} findings={findings} />;

@@ -8,7 +8,7 @@ import { PickedArchive } from "./picked-archive";
 
 const text = messages<typeof import("../../i18n/check.en.json")>("check");
 
-/** Leads on a reader who has followed the QR code of minutes, and may not see the vote or the meeting `id`. */
+/** Offers sign-in or an archive check to a user who scanned the minutes' QR code but may not see `id`. */
 export default function NoAccess({ id, why }: { id: string; why: string }) {
   const me = useStore(account);
   return (

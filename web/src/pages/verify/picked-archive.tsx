@@ -13,7 +13,7 @@ import { VerifierDownloads } from "./verifier-downloads";
 
 const text = messages<typeof import("../../i18n/check.en.json")>("check");
 
-/** Checks an archive from the disk. `expected` is the vote or meeting that the page's address names. */
+/** Verifies an archive from the disk. `expected` is the id of the vote or meeting in the page's URL. */
 export function PickedArchive({ expected }: { expected?: string }) {
   const [source, setSource] = useState<ArchiveSource | null>(null);
   const [checked, setChecked] = useState<CheckedArchive | null>(null);
@@ -36,7 +36,7 @@ export function PickedArchive({ expected }: { expected?: string }) {
   );
 }
 
-/** The archive of another platform is not compared with this log. */
+/** Whether the archive comes from this platform. Other archives are not compared with its log. */
 async function isOwn({ read }: Verification<Signed>): Promise<boolean> {
   return (await fetchKeys()).some((key) => key.startsWith(`${read?.checkpoint.origin}+`));
 }

@@ -14,7 +14,7 @@ const text = messages<typeof import("../../i18n/check.en.json")>("check");
 
 const AuditorLink = lazy(() => import("../proposal/audit/links/auditor-link"), ["auditor"], null, "at-once");
 
-/** The page that checks an archive from the disk, without an account, or that of the meeting in its address. */
+/** The page that verifies an archive from the disk, without an account, or the archive of `?meeting=`. */
 export default function VerifyPage({ query }: PageProps) {
   const id = query.get("meeting");
   return id ? (

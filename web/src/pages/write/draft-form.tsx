@@ -95,7 +95,7 @@ export default function DraftForm({ space, member, settings, saved, source, corr
 
   const store = async (moreRules = {}) => {
     const { id } = await save(moreRules).catch(rethrowTranslated);
-    // A reload leads to the draft, not to an empty form.
+    // Update the URL, so that a reload opens the draft instead of an empty form.
     history.replaceState(history.state, "", `/write/${id}${corrects ? `?correct=${corrects}` : ""}`);
     return id;
   };

@@ -1,7 +1,7 @@
 import { lazy } from "../../components/loading/lazy";
 import { Skeleton } from "../../components/loading/skeleton";
 
-/** The form of a draft, loaded with its messages once it is known that the user can write. */
+/** The draft form. It is loaded lazily with its messages, once the user is known to be allowed to write. */
 export const DraftPanel = lazy(
   () => import("./draft-form"),
   ["editor", "roles", "rules"],

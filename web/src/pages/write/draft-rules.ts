@@ -25,12 +25,12 @@ export function hasOptions(system: string): boolean {
   return system !== "basic" && system !== "optimistic";
 }
 
-/** Whether a system needs only totals. */
+/** Whether a system can be counted from totals alone, which secret ballots require. */
 export function canBeSecret(system: string): boolean {
   return ["basic", "optimistic", "single-choice", "approval", "budget", "score"].includes(system);
 }
 
-/** The draft's own rules with or without secrecy. What does not go with it is switched off. */
+/** Turns secrecy on or off in the draft's own rules, and removes the rules that conflict with it. */
 export function withSecrecy({ secret, ...own }: Rules, isSecret: boolean, settings: Schemas["SpaceSettings"]): Rules {
   if (!isSecret) {
     const { visibility: _, leastBallots: __, ...open } = own;
@@ -47,7 +47,7 @@ export function withSecrecy({ secret, ...own }: Rules, isSecret: boolean, settin
   };
 }
 
-/** The draft's own rules with or without "the chair ends it", which replaces every other rule on the end. */
+/** Turns "the chair ends the vote" on or off in the draft's own rules. It replaces all other ending rules. */
 export function withChair({ ending: _, ...own }: Rules, isOn: boolean, settings: Schemas["SpaceSettings"]): Rules {
   if (isOn) {
     return { ...own, ending: { chair: true } };
@@ -55,7 +55,7 @@ export function withChair({ ending: _, ...own }: Rules, isOn: boolean, settings:
   return effectiveRules(own, settings).ending?.chair ? { ...own, ending: {} } : own;
 }
 
-/** The draft's own rules over the defaults of the space. */
+/** The space's default rules, overridden by the draft's own. */
 export function effectiveRules(own: Schemas["Rules"], { defaultRules }: Schemas["SpaceSettings"]): Rules {
   return { ...((defaultRules ?? {}) as Rules), ...own };
 }

@@ -42,7 +42,7 @@ export function NewProposal({ member, canChange, query }: Props) {
           if (hasCap && mine.data === null && mine.problem === null) {
             return <Skeleton rows={2} lines={3} />;
           }
-          // The original of a correction is withdrawn first.
+          // Count the original as canceled, because it is withdrawn before its correction is published.
           const others = mine.data?.items.map((one) =>
             one.id === corrects ? { ...one, state: "CANCELED" as const } : one,
           );

@@ -11,7 +11,7 @@ import { OptionFields } from "./vote/option-fields";
 
 const text = messages<typeof import("../../i18n/write.en.json")>("write");
 
-/** The title, options and text of a draft. A vote with options folds its text while it has none. */
+/** The title, options and text of a draft. For a vote with options, an empty text field starts collapsed. */
 export function TextFields({ values, change }: DraftFieldsProps) {
   const [isFolded] = useState(hasOptions(values.system) && values.body === "");
   const body = <BodyField values={values} change={change} />;

@@ -23,7 +23,7 @@ export function CodeForm({ action, isRight, onSheet }: Props) {
   const id = useId();
   const describeError = useDescribeError();
   const [fileError, setFileError] = useState<string | null>(null);
-  // The QR code opens another tab, which leads back here.
+  // Remember this page, so that the tab that the sheet's QR code opens can link back to it.
   useEffect(() => keep("asked-at", location.pathname + location.hash), []);
   const take = async (typed: string) => {
     const sheet = readSheet(typed);

@@ -81,7 +81,7 @@ function Sentence({ of, isOver }: { of: Notification; isOver: boolean }) {
   );
 }
 
-/** "1250.5" in the user's format. */
+/** Formats a decimal string, such as "1250.5", for the user's locale. */
 function formatDecimal(amount: string): string {
   const [whole, fraction = ""] = amount.split(".");
   return formatAmount(whole + fraction, { weightDecimals: fraction.length });

@@ -22,7 +22,7 @@ export default function NotificationSettingsPage() {
 
 function PreferencesLoader() {
   const { etag, ...loaded } = useGet("/api/v1/notifications/preferences");
-  // An unsubscribe link may have changed them in another tab.
+  // Reload, because an unsubscribe link may have changed the preferences in another tab.
   useOnPageReturn(loaded.reload);
   return (
     <Await of={loaded} fallback={<Skeleton rows={6} />}>

@@ -15,7 +15,7 @@ export function preferenceOf({ items }: Preferences, kind: NotificationKind, spa
   return { app, mail, isOwn: own !== undefined };
 }
 
-/** The preferences with one of them changed; null as `chosen` removes it. */
+/** Returns a copy with one preference replaced, or removed if `chosen` is null. */
 export function withPreference(
   { items, summaryHour }: Preferences,
   kind: NotificationKind,
@@ -46,7 +46,7 @@ export function usePreferences(read: Preferences, tag: string | null, onFailure:
 
   const save = async (next: Preferences) => {
     if (next !== newest.current) {
-      // A newer change includes this one.
+      // Skip this save: a newer queued change includes it.
       return;
     }
     try {

@@ -16,7 +16,7 @@ import { ProgramTokens } from "./program-tokens";
 
 const text = messages<typeof import("../../../i18n/settings.en.json")>("settings");
 
-/** The settings page that lists the user's sessions and tokens for programs. */
+/** The settings page that lists the user's sessions and API tokens. */
 export default function DevicesPage() {
   return (
     <AccountSettingsLayout part="devices">

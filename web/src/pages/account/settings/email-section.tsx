@@ -17,7 +17,7 @@ import { messages } from "../../../i18n/messages";
 
 const text = messages<typeof import("../../../i18n/settings.en.json")>("settings");
 
-/** What the server writes for accounts without an address. */
+/** The suffix of the placeholder that the server gives accounts without an e-mail address. */
 const NO_ADDRESS_SUFFIX = "@no-address.invalid";
 
 export function EmailSection() {
@@ -29,7 +29,7 @@ export function EmailSection() {
       await api.post("/api/v1/users/me/email/confirmation");
       toast(text("address.sent"));
     } finally {
-      // It may have been confirmed elsewhere.
+      // Reload, because the address may have been confirmed elsewhere.
       me.reload();
     }
   };

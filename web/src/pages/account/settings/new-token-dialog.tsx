@@ -15,7 +15,7 @@ const SCOPES: readonly Schemas["TokenScope"][] = ["READ", "VOTE", "MANAGE"];
 const DAYS = [7, 30, 90, 365];
 const DEFAULT_DAYS = 90;
 
-/** The dialog that creates a token for a program, and shows it once. */
+/** The dialog that creates an API token and shows it once. */
 export function NewTokenDialog({ onCreated, onClose }: { onCreated(): void; onClose(): void }) {
   const [token, setToken] = useState<string | null>(null);
   const send = async ({ name = "", scope = "", days = "", currentPassword = "" }) => {

@@ -64,7 +64,7 @@ function ProfileForm({ me, etag, onChange }: Props) {
       version.current = changed.etag;
       updateAccount(changed.data);
     } catch (problem) {
-      // Changed elsewhere: the next press sends it with the newest version.
+      // The profile was changed elsewhere. Reload it, so that the next submit has the current ETag.
       if (problem instanceof Problem && problem.code === "precondition-failed") {
         onChange();
       }
@@ -73,7 +73,7 @@ function ProfileForm({ me, etag, onChange }: Props) {
     onChange();
   };
   const send = async ({ displayName = "", locale = "", timeZone = "", statement = "" }) => {
-    // The form has only the language. The region of the account stays unless that changes.
+    // The form has no region, so keep the account's full locale unless the language changes.
     const tag = me.locale?.startsWith(`${locale}-`) ? me.locale : locale;
     await change({
       displayName: displayName.trim() || (me.wallet?.address ?? ""),

@@ -15,7 +15,7 @@ import { NewTokenDialog } from "./new-token-dialog";
 
 const text = messages<typeof import("../../../i18n/settings.en.json")>("settings");
 
-/** The section that lists, creates and revokes the user's tokens for programs. */
+/** The section that lists, creates and revokes the user's API tokens. */
 export function ProgramTokens() {
   const tokens = useList("/api/v1/users/me/tokens");
   const [isAdding, setAdding] = useState(false);

@@ -33,7 +33,7 @@ export default function SignInMethodsPage() {
   );
 }
 
-/** Adding or removing a passkey changes what the sign-in asks for. */
+/** Passkeys count as second factors, so a change to them reloads the second-factor section. */
 function SecondFactors({ user }: { user: Account }) {
   const factors = useGet("/api/v1/auth/second-factors");
   return (

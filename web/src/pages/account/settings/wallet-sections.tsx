@@ -1,4 +1,4 @@
-// The sign-in settings of a wallet's account: the wallet, and the optional address for notifications.
+// The sign-in settings of a wallet account: the wallet, and an optional e-mail address for notifications.
 import { useState } from "preact/hooks";
 import { api } from "../../../api/client";
 import { Problem } from "../../../api/problem";
@@ -112,7 +112,7 @@ async function withRecentSignature(
       throw problem;
     }
     const connected = await connect();
-    // Another address would sign in to its own account, and the action would change that one.
+    // A different wallet address would sign in to another account, and the action would change that account.
     if (connected.address !== address) {
       disconnect();
       throw new WalletError("wallet-other-address");

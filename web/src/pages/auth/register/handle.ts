@@ -9,7 +9,7 @@ export function isValidHandle(written: string): boolean {
   return PATTERN.test(written.trim().toLowerCase());
 }
 
-/** "ada-okafor" of Ada Okafor; empty for scripts of which no handle can be made. */
+/** Turns "Ada Okafor" into "ada-okafor". Returns "" if the name yields no valid handle. */
 export function handleFromName(name: string): string {
   const slug = slugify(name)
     .slice(0, MAX_LENGTH)

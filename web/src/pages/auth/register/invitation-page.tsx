@@ -19,7 +19,7 @@ interface Props {
   create: RunRegistration;
 }
 
-/** What an invitation offers, and a way to take it for people with and without an account. */
+/** Shows the invitation with a join button, or with the sign-up form for guests. */
 export function InvitationPage({ offer: { space, message, invitedBy }, token, user, create }: Props) {
   const inviter = invitedBy ?? "";
   return (
@@ -65,7 +65,7 @@ function JoinButton({ space, token, name }: { space: Schemas["OfferedSpace"]; to
   );
 }
 
-/** Joins the space of an open link. */
+/** Joins a space with the token of an open invitation link. */
 export async function joinByToken(token: string): Promise<void> {
   await api.post("/api/v1/invitation-links/{token}", { path: { token } });
 }

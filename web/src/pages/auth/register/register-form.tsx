@@ -13,9 +13,9 @@ import { handleFromName, isValidHandle } from "./handle";
 const text = messages<typeof import("../../../i18n/register.en.json")>("register");
 
 export interface Registered {
-  /** Where the mail with the link was sent to. */
+  /** The e-mail address to which the confirmation link was sent. */
   address: string;
-  /** Whether the address belongs to the account only once it is confirmed. */
+  /** Whether another account also has this address, so that the new account gets it only after confirming. */
   isClaimed: boolean;
 }
 
@@ -41,7 +41,7 @@ export function RegisterForm({ create }: { create: RunRegistration }) {
         throw problem;
       }
     }
-    // Another account holds the address without having confirmed it. Until this one does, only the handle is its own.
+    // Another account has this e-mail address, unconfirmed. Until the user confirms it, sign in by handle.
     await signIn(body.handle, password);
     return { address: body.email, isClaimed: true };
   };

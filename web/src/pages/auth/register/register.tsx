@@ -27,7 +27,7 @@ export default function RegisterPage({ query }: PageProps) {
   const next = safeNextPage(query);
   const signedIn = useStore(account);
   const reading = useGet(token === "" ? null : "/api/v1/invitation-links/{token}", { path: { token } });
-  // It is reloaded for the new account; keep showing the first response.
+  // Signing in reloads the invitation; keep the last response meanwhile.
   const offer = useRef(reading.data);
   offer.current = reading.data ?? offer.current;
   const [registered, setRegistered] = useState<Registered | null>(null);
@@ -84,7 +84,7 @@ export default function RegisterPage({ query }: PageProps) {
   );
 }
 
-/** For an invitation that has ended, offers to register without it. */
+/** Offers sign-up without the invitation if it no longer exists. Other errors get a retry button. */
 function ClosedInvitation({ problem, reload }: { problem: Error; reload(): void }) {
   if (!(problem instanceof Problem) || problem.code !== "not-found") {
     return <ErrorNotice problem={problem} reload={reload} />;

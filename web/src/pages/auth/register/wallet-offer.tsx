@@ -1,7 +1,7 @@
 import { useSignInOffers } from "../../../shell/sign-in/use-sign-in-offers";
 import { WalletButtons } from "../../../shell/sign-in/wallet-buttons";
 
-/** Offers a wallet in place of the form. Its first sign-in creates the account. */
+/** Offers sign-up with a wallet instead of the form. The first sign-in creates the account. */
 export default function WalletOffer() {
   const offers = useSignInOffers();
   return offers?.oidc?.wallets ? (

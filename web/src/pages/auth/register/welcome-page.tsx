@@ -18,7 +18,7 @@ interface Props {
   /** Null without an invitation. */
   offer: Schemas["OwnInvitation"] | null;
   token: string;
-  /** The page that they came from; null if there is none. */
+  /** The page to return to; null if there is none. */
   next: string | null;
 }
 
@@ -57,7 +57,7 @@ export function WelcomePage({ registered, offer, token, next }: Props) {
   );
 }
 
-/** The mail's link opens another tab, so reload when the user returns. */
+/** Asks to confirm the e-mail address. The link opens in another tab, so this reloads when the user returns. */
 function Confirmation({ address, isClaimed }: Registered) {
   const { data, reload } = useGet("/api/v1/users/me");
   useOnPageReturn(reload);

@@ -80,7 +80,7 @@ export function DelegatePicker({ slug, scope, chosen, onChange }: Props) {
   );
 }
 
-/** The search results, or the top delegates, whose names are not loaded yet. Undefined while loading. */
+/** The search results or, without a query, the top delegates (with null names). Undefined while loading. */
 function useCandidates(
   slug: string,
   scope: DelegationScope,

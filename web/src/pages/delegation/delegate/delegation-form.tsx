@@ -30,7 +30,7 @@ export function DelegationForm({ slug, spaceId, sets, scope: first, people }: Pr
   const replaces = !isSameScope(scope, first) && sets.some((set) => isSameScope(set.scope, scope));
   const send = async ({ until = "", topic = "" }) => {
     const delegates = toValidShares(chosen);
-    // The whole last day counts.
+    // The delegation lasts until the end of the chosen day.
     const expiresAt = until && new Date(`${until}T23:59:59`).toISOString();
     const wanted = scope.kind === "TOPIC" ? { ...scope, topic: topic.trim() } : scope;
     const body = { scope: wanted, delegates, ...(expiresAt && { expiresAt }) };

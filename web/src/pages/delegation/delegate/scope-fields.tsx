@@ -17,7 +17,7 @@ export function ScopeFields({ spaceId, scope, onChange }: Props) {
   const newest = useGet("/api/v1/proposals", { query: { spaceId, limit: 100 } });
   const proposals = newest.data?.items ?? [];
   const topics = [...new Set(proposals.flatMap(({ labels }) => labels))].sort();
-  // A delegation counts for votes that begin later.
+  // A delegation applies only to votes that have not started yet.
   const coming = proposals.filter(
     ({ id, state }) => state === "PENDING" || state === "SIGNING" || id === scope.proposalId,
   );

@@ -18,7 +18,7 @@ export function addDelegate(chosen: readonly DelegateShare[], id: string): Deleg
   return ids.map((one, i) => ({ id: one, percent: Math.floor(100 / ids.length) + (i < 100 % ids.length ? 1 : 0) }));
 }
 
-/** If one delegate is left, they get the whole vote. */
+/** Removes a delegate. If only one is left, that one gets the whole vote. */
 export function removeDelegate(chosen: readonly DelegateShare[], id: string): DelegateShare[] {
   const rest = chosen.filter((one) => one.id !== id);
   return rest.length === 1 ? rest.map((one) => ({ ...one, percent: 100 })) : rest;

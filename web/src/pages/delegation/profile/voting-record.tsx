@@ -14,7 +14,7 @@ const text = messages<typeof import("../../../i18n/voting-record.en.json")>("vot
 interface Props {
   space: Schemas["Space"];
   userId: string;
-  /** Stands between the delegations and the ballots. */
+  /** Rendered between the received delegations and the ballots. */
   children: ComponentChildren;
 }
 

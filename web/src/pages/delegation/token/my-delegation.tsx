@@ -17,11 +17,11 @@ interface Props {
   delegation: Delegation;
 }
 
-/** Says who votes for the connected wallet and when a change takes effect, and takes a delegation back. */
+/** Shows the connected wallet's delegate and when a change takes effect, with a button to revoke. */
 export function MyDelegation({ space, token, delegation }: Props) {
   const { holder, current: to, readAt, skipped, sent, refresh, delegate } = delegation;
   const status = useRef<HTMLDivElement>(null);
-  // The pressed button can be far below.
+  // Move the focus to the status, because the pressed button may be far below it.
   useEffect(() => void ((sent?.hash || skipped) && status.current?.focus()), [sent?.hash, skipped]);
   return (
     <div class="card stack">

@@ -97,7 +97,7 @@ export default function TokenDelegates({ space, token }: Props) {
   );
 }
 
-/** A pasted address in lower case. Throws the error of its field before a mistake costs a fee. */
+/** Validates a wallet address before a mistake costs a fee. Returns it in lower case, or throws a field error. */
 async function checked(address: string, { space, token }: Props): Promise<string> {
   const refusal = (rule: "address.form" | "address.typo" | "address.no-vote") =>
     Object.assign(new Error(rule), { fields: [{ field: "address", rule, message: text(rule) }] });
@@ -113,7 +113,7 @@ async function checked(address: string, { space, token }: Props): Promise<string
     await api
       .get("/api/v1/spaces/{idOrSlug}/holders/{address}", { path: { idOrSlug: space.id, address } })
       .catch((problem: DisplayError) => {
-        // A conflict says that the address is valid, and the holders are not found yet.
+        // A conflict means that the address is valid, but the scan for token holders has not finished.
         if (problem.code !== "state-conflict") {
           const isTypo = problem.code === "malformed-request" && problem.fields?.[0]?.rule !== "address-chain";
           throw isTypo ? refusal("address.typo") : problem;

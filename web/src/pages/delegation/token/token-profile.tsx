@@ -18,7 +18,7 @@ interface Props {
   space: Schemas["Space"];
   token: Token;
   address: string;
-  /** Gets the id of the address's account; null until it is known. */
+  /** Called with the id of the wallet address's account, or with null until that has loaded. */
   onFound(userId: string | null): void;
 }
 
@@ -27,7 +27,7 @@ export default function TokenProfile({ space, token, address: typed, onFound }: 
   const holder = useGet("/api/v1/spaces/{idOrSlug}/holders/{address}", {
     path: { idOrSlug: space.id, address: typed },
   });
-  // The delegate is the one in the page's address, whatever the platform answers.
+  // Always delegate to the wallet address in the URL, never to one from the server's response.
   const address = typed.toLowerCase();
   const id = holder.data?.userId ?? null;
   useEffect(() => onFound(id), [id, onFound]);

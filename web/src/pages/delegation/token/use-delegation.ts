@@ -1,4 +1,4 @@
-// Sends the delegation of the connected wallet, and follows it until the chain has it.
+// Sends a delegation transaction from the connected wallet, and polls until it takes effect on the chain.
 
 import { useCallback, useEffect, useState } from "preact/hooks";
 import { useGet } from "../../../api/queries";
@@ -24,17 +24,17 @@ interface Sent {
 export interface Delegation {
   /** The address of the connected wallet. */
   holder: string | null;
-  /** Its delegate or else its own address; null while that is not known. */
+  /** The wallet's delegate, or its own address if it has none. Null until loaded. */
   current: string | null;
-  /** The time of the daily reading, which stands in for a wallet that is on another chain. */
+  /** The block time of the server's daily snapshot, if that is used because the wallet is on another chain. */
   readAt: string | null;
-  /** Counts the requests that needed no transaction. */
+  /** Counts the `delegate` calls that needed no transaction, because the delegate was already set. */
   skipped: number;
-  /** Selects the token's chain, and reads the newest block. */
+  /** Switches the wallet to the token's chain, and reads the current delegate from it. */
   refresh(): Promise<void>;
-  /** The last transaction that it has sent from this page. */
+  /** The last transaction that the wallet has sent from this page. */
   sent: (Sent & { state: "waiting" | "done" | "failed" }) | null;
-  /** Takes a lower-case address. Without one, the holder takes the delegation back. */
+  /** Delegates to a lower-case wallet address. Without an address, revokes the delegation. */
   delegate(to?: string): Promise<void>;
 }
 
@@ -61,7 +61,7 @@ export function useDelegation(token: Token, spaceId: string): Delegation {
     path: { idOrSlug: spaceId, address: holder ?? "" },
   }).data;
   const current = newest ?? (daily && (daily.delegate ?? holder));
-  // Success is read from the token: a Safe, or a transaction that was sped up, never has a receipt under this hash.
+  // Detect success from the token contract: a Safe or a sped-up transaction never gets a receipt for this hash.
   const sent: Delegation["sent"] =
     last?.from === holder
       ? { ...last, state: newest === last.to ? "done" : seen?.failed === last ? "failed" : "waiting" }

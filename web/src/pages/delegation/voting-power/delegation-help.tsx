@@ -49,7 +49,7 @@ export function MembersOnlyNotice() {
   );
 }
 
-/** Leads on to the delegates of a token space, which has no proxies. */
+/** Redirects to the list of delegates. Token spaces use it instead of the pages for member delegation. */
 export function ToDelegates({ slug }: { slug: string }) {
   useEffect(() => void navigate(`/s/${slug}/delegates`, { replace: true }), [slug]);
   return null;

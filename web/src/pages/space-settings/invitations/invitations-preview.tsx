@@ -80,7 +80,7 @@ export function InvitationsPreview({ list, space, onSubmit, onInvited }: Props) 
   );
 }
 
-/** What the form gives to everyone is not repeated in each row, except for a role. */
+/** A row's remarks. Values that the form sets for everyone are omitted, except for the role. */
 function details(
   { role, language = "", message, addressless, person, changes, userId }: Row,
   { preview }: PreviewedList,

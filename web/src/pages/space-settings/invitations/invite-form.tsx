@@ -34,7 +34,7 @@ export function InviteForm({ managed, onSent }: { managed: ManagedSpace; onSent(
   };
   const check = ({ role = "MEMBER", weight = "", message = "", locale = "" }: FormValues) =>
     loadPreview(file ?? typed, async (content, { corrections = [], ...query }) => {
-      // The preview may have changed the decimals.
+      // Reload the space, because answering the preview may have changed its weight decimals.
       const scale = weight === "" ? managed.space : (await api.get("/api/v1/spaces/{idOrSlug}", { path })).data;
       const offer = {
         role: role as Role,
@@ -62,7 +62,7 @@ export function InviteForm({ managed, onSent }: { managed: ManagedSpace; onSent(
     setResult((await api.post("/api/v1/spaces/{idOrSlug}/invitation-lists", { path, query, body })).data);
     clear();
     setFile(null);
-    // Keep a list with invalid rows, so that it can be corrected. Sending it again repeats nothing.
+    // Keep a list with invalid rows, so that it can be corrected. Resending it creates no duplicates.
     if (file === null && !query.skipInvalid) {
       setTyped("");
       forgetDraft();
@@ -102,7 +102,7 @@ export function InviteForm({ managed, onSent }: { managed: ManagedSpace; onSent(
   );
 }
 
-/** Leaves out counts of zero. */
+/** Describes the outcome of an import, omitting counts of zero. */
 function summary({
   invited,
   added = 0,

@@ -1,4 +1,4 @@
-// The last step of a list import: people and total weight before and after, and who is added, changed or loses.
+// The last step of a list import: totals before and after, and who is added, changed, or loses weight or role.
 import { useState } from "preact/hooks";
 import { account } from "../../../api/account/session";
 import type { Schemas } from "../../../api/types";
@@ -18,7 +18,7 @@ export type FormatWeight = (weight: string) => string;
 
 interface Props {
   preview: ListPreview;
-  /** Whom the list counts. */
+  /** The label of the row that counts people. */
   people: string;
   /** Undefined where a list cannot give weights. */
   format: FormatWeight | undefined;
@@ -81,7 +81,7 @@ interface PeopleProps {
   format: FormatWeight | undefined;
 }
 
-/** Losses and a few changes are shown at once. New people are in the table above too. */
+/** A collapsible list, open for losses and for up to five changes. New people are also in the table above. */
 function People({ kind, rows, format = String }: PeopleProps) {
   const [shown, setShown] = useState(PAGE_SIZE);
   return rows.length === 0 ? null : (

@@ -1,4 +1,4 @@
-// The preview that all list imports share: questions, the button that sends, and the table of rows.
+// The preview that all list imports share: questions, the table of rows, and the submit button.
 import type { ComponentChildren } from "preact";
 import { useEffect, useRef } from "preact/hooks";
 import { Notice } from "../../../components/page/notice";
@@ -16,10 +16,10 @@ interface Props extends RowTableProps {
   slug: string;
   meanings: readonly ColumnMeaning[];
   summary: string;
-  /** Whom the totals count. */
+  /** The label of the row that counts people in the totals. */
   people: string;
   format: FormatWeight | undefined;
-  /** The button that sends. It is shown when every question has an answer. */
+  /** The submit button. It is shown once every question has an answer. */
   send: ComponentChildren;
 }
 

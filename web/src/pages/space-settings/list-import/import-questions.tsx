@@ -11,7 +11,7 @@ import type { PreviewedList } from "./use-import-preview";
 
 const text = messages<typeof import("../../../i18n/tables.en.json")>("tables");
 
-/** These questions quote their row. */
+/** Matches the ids of questions that quote a single row. */
 const ONE_ROW = /^(total|title|person)-/;
 
 interface Props {
@@ -19,7 +19,7 @@ interface Props {
   list: PreviewedList;
 }
 
-/** The page of invitations asks the question about roles itself. */
+/** Omits the question about roles, which the invitations page asks itself. */
 export function ImportQuestions({ list, slug }: { list: PreviewedList; slug: string }) {
   const all = list.questions.filter(({ parameter }) => parameter !== "confirmRoles");
   const groups = all.filter(({ parameter }) => parameter === "group");
@@ -50,13 +50,13 @@ export function ImportQuestions({ list, slug }: { list: PreviewedList; slug: str
 function QuestionSelect({ of, list }: Props) {
   const { parameter, cell, answers } = of;
   const subject = subjectOf(of);
-  // The columns can also be changed below the questions.
+  // Read the column from the preview, because the column mapping below can also change it.
   const column = list.preview.columns.find(({ meaning }) => meaning === subject)?.number ?? 0;
   const chosen =
     parameter === "column" && !list.isLoading
       ? `${column}:${subject}`
       : (answerTo(of, list.reading) ?? of.chosen ?? "");
-  // Many code pages read a word in the same way, and the first of them is the most common.
+  // Many encodings decode the sample alike. Keep only the first, which is the most common.
   const distinct = answers.filter(
     (one, i) => parameter !== "encoding" || answers.findIndex(({ shows }) => shows === one.shows) === i,
   );
@@ -123,7 +123,7 @@ function GroupCheckbox({ of, list }: Props) {
 
 function labelOf(parameter: string, { value, shows }: Schemas["ListAnswer"], { preview }: PreviewedList): string {
   if (parameter === "decimalMark") {
-    // Grouped digits would look like the number that is in doubt.
+    // Do not group the digits: the result would look like the ambiguous number itself.
     return text(shows.includes(".") ? "mark.fraction" : "mark.whole", {
       number: shows.includes(".") ? decimal(shows) : shows,
     });
@@ -141,7 +141,7 @@ function labelOf(parameter: string, { value, shows }: Schemas["ListAnswer"], { p
   return parameter === "rounded" ? decimal(shows) : shows;
 }
 
-/** A number such as 12.5 in the language of the page. */
+/** Formats a decimal string, such as "12.5", for the page's language. */
 function decimal(number: string): string {
   const [whole = "", fraction = ""] = number.split(".");
   return formatWeight(whole + fraction, { weightDecimals: fraction.length });

@@ -19,7 +19,7 @@ interface Props {
 export function ListField({ name, label, hint, typed, onType, file, onFile }: Props) {
   const choose = (input: HTMLInputElement) => {
     onFile(input.files?.[0] ?? file);
-    // The same file can be chosen again after it was changed.
+    // Reset the input, so that the user can choose the same file again after editing it.
     input.value = "";
   };
   return (

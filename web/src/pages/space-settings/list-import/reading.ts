@@ -18,7 +18,10 @@ export interface Reading {
 
 export const FIRST_READING: Reading = { guess: true };
 
-/** Another sheet has other rows. Other columns have other numbers, and any change may add roles. */
+/**
+ * Applies an answer. A new sheet resets all answers, a new weight column resets those about numbers, and any other
+ * change resets the confirmation of roles.
+ */
 export function merge(before: Reading, change: Reading): Reading {
   if (change.sheet !== undefined) {
     return { ...FIRST_READING, ...change };
@@ -33,7 +36,7 @@ export function merge(before: Reading, change: Reading): Reading {
   };
 }
 
-/** The meaning of a column, the id of a group of rows, or else the parameter. */
+/** Identifies a question: by its column meaning, by the id of its group of rows, or else by its parameter. */
 export function subjectOf({ parameter, answers }: Question): string {
   const [group = "", meaning = ""] = answers[0]?.value.split(":") ?? [];
   return parameter === "column" ? meaning : parameter === "group" ? group : parameter;
@@ -52,7 +55,7 @@ export function answerTo({ parameter, answers }: Question, reading: Reading): st
   return given.reverse().find((value) => answers.some((one) => one.value === value));
 }
 
-/** The server does not repeat a question that is answered. Each stays where it was on the page. */
+/** Merges the open questions with the answered ones, which the server omits. Each keeps its position. */
 export function keepAnswered(before: Question[], open: Question[], reading: Reading): Question[] {
   const staying = before.filter(
     (one) => answerTo(one, reading) !== undefined || open.some((other) => subjectOf(other) === subjectOf(one)),

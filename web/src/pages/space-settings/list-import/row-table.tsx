@@ -15,9 +15,9 @@ type LeftOutRow = Schemas["LeftOutRow"];
 
 export interface RowTableProps {
   list: PreviewedList;
-  /** Without it, the table has no column of weights. */
+  /** Formats a weight. If undefined, the table has no weight column. */
   weight: ((weight: string) => string) | undefined;
-  /** What else a row gives, such as a role. */
+  /** Returns further details of a row, such as its role. */
   details?(row: UsedRow): string;
   /** Renders a button for a row that is left out. */
   action?(row: LeftOutRow): ComponentChildren;
@@ -126,7 +126,7 @@ const textOf = (row: UsedRow | LeftOutRow) => ("rule" in row ? row.text : `${row
 
 const reasonOf = ({ rule, message }: LeftOutRow) => text.find(`rule.${rule}`) ?? message;
 
-/** Leaving the field corrects the cell too, so that nothing typed is lost when the list is sent. */
+/** Edits an invalid cell. It also submits on blur, so that no correction is lost when the list is sent. */
 function CellForm({ row, cell, list }: { row: LeftOutRow; cell: Schemas["ListCell"]; list: PreviewedList }) {
   const id = useId();
   const [typed, setTyped] = useState(cell.text);

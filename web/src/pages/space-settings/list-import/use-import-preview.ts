@@ -15,11 +15,11 @@ export interface PreviewedList {
   preview: ListPreview;
   /** The open questions and the answered ones, so that an answer can be changed. */
   questions: Question[];
-  /** Whether the preview of a newer answer is on its way. */
+  /** Whether the preview for a newer answer is still loading. */
   isLoading?: boolean;
-  /** Why the last answer was not taken. */
+  /** The error that made the last answer fail. */
   problem?: DisplayError;
-  /** Adds to the reading and loads the preview again. */
+  /** Adds the answer to `reading` and reloads the preview. */
   answer(change: Reading): Promise<void>;
 }
 
@@ -29,7 +29,7 @@ type FetchPreview = (file: string, reading: Reading) => Promise<ListPreview>;
 export function useImportPreview(field: string) {
   const [list, setList] = useState<PreviewedList | null>(null);
   const latest = useRef(0);
-  // The answers outlast `clear`, as long as the list is the same.
+  // The answers survive `clear`, until a different list is loaded.
   const kept = useRef({ file: "", reading: FIRST_READING, questions: [] as Question[] });
   const load = async (fetchPreview: FetchPreview) => {
     const request = ++latest.current;

@@ -1,4 +1,4 @@
-// Buttons and dialogs that add and correct a member without an address of their own.
+// Buttons and dialogs that add and edit a member who has no e-mail address of their own.
 import type { ComponentChildren } from "preact";
 import { api } from "../../../api/client";
 import { forget, useGet } from "../../../api/queries";
@@ -32,7 +32,7 @@ export function AddAddresslessButton({ space, onAdded }: { space: Schemas["Space
     const path = { idOrSlug: space.slug };
     const { data } = await api.post("/api/v1/spaces/{idOrSlug}/addressless-members", { path, body, key: keyOf(body) });
     await saveDetails({ ...path, personId: data.userId }, values);
-    // The same input is another person from now on.
+    // Reset the idempotency key, so that the same input adds another person next time.
     keyOf(null);
     toast(text("done.admitted", { name }));
     onAdded();
@@ -67,7 +67,7 @@ export function EditAddresslessButton({ member, space, onChanged }: EditProps) {
     }
     const weight = requireWeight("weight", typed, space);
     const isNew = email && email !== emailBefore;
-    // The new address comes last, so that its invitation has the corrected name.
+    // A new e-mail address is saved after the name, so that its invitation has the corrected name.
     const sharedAddress = email ? emailBefore || values["sharedBefore"] : values["sharedAddress"];
     await api.put(DETAILS, { path, body: { name, ...(sharedAddress && { sharedAddress }) } });
     if (isNew) {

@@ -14,11 +14,11 @@ const DETAILS = "/api/v1/spaces/{idOrSlug}/register/{personId}";
 
 interface Path {
   idOrSlug: string;
-  /** Of a member or an invitation. */
+  /** The id of a member or of an invitation. */
   personId: string;
 }
 
-/** Sends only what was changed in the form, so that it overwrites no other admin's change of the rest. */
+/** Sends only the changed fields, so that it does not overwrite another admin's edits to the others. */
 export async function saveDetails(path: Path, values: FormValues): Promise<void> {
   const changed = ["number", "postalAddress"].filter(
     (name) => (values[name] ?? "") !== (values[`${name}Before`] ?? ""),

@@ -20,7 +20,7 @@ interface Quorum {
 /** The quorums that the form offers as a share in percent. */
 export const PERCENT_QUORUMS = ["PRESENT_OR_REPRESENTED", "TURNOUT", "CAST"] as const;
 
-/** What the form shows for a quorum: a share in percent, none, or one that it leaves as it is. */
+/** The form's view of a quorum: a percentage, `NONE`, or `OTHER` for one that the form cannot edit. */
 export interface QuorumChoice {
   kind: (typeof PERCENT_QUORUMS)[number] | "NONE" | "OTHER";
   percent: string;

@@ -78,7 +78,7 @@ export function CountField({ name, label, value, min = 1, max = 10_000, isOption
   );
 }
 
-/** The lowest role that may do something. */
+/** Selects the lowest role that has a permission. */
 export function MinRoleSelect({ name, label, value }: { name: string; label: string; value: Role }) {
   return (
     <Select name={name} label={label}>

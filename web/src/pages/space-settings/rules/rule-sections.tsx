@@ -39,7 +39,7 @@ export function VotingSection({ settings, chosen }: Props) {
   const quorum = quorumChoiceOf(settings);
   const hasPercent = PERCENT_QUORUMS.some((kind) => kind === quorumChoiceOf(chosen).kind);
   const kinds = ([...PERCENT_QUORUMS, "NONE", "OTHER"] as const).filter(
-    // One holder can have any number of wallets, so a token space counts weight.
+    // One token holder can have many wallets, so token spaces offer only quorums by weight.
     (kind) => quorum.kind === kind || (settings.token ? kind === "CAST" || kind === "NONE" : kind !== "OTHER"),
   );
   const depth = delegationDepthOf(settings);
@@ -112,7 +112,7 @@ export function VotingSection({ settings, chosen }: Props) {
   );
 }
 
-/** Who may propose, and how much. */
+/** The fields for who may propose, the limits per author, and the required sign-offs. */
 export function ProposingSection({ settings: { proposing, signOffs }, chosen, scale }: Props) {
   return (
     <FoldedFields title={text("group.proposals")}>

@@ -31,7 +31,7 @@ interface Props {
 /** The form for a space's rules, with a live preview of the sentences that members will read. */
 export function RulesForm({ space, settings, onSave }: Props) {
   const [chosen, setChosen] = useState(settings);
-  /** The form's fields of weights, with their saved values. */
+  /** Returns the form's weight fields as [name, saved value]. */
   const weightsIn = (values: FormData) =>
     Object.entries({
       "settings.proposing.threshold": settings.proposing.threshold,

@@ -10,7 +10,7 @@ import { RuleSelect } from "./rule-inputs";
 
 const text = messages<typeof import("../../../i18n/token-space.en.json")>("token-space");
 
-/** Each balance takes a request, so only those of the last addresses are shown. */
+/** Each balance needs a request, so balances are shown only for this many addresses at the end of the list. */
 const MAX_BALANCES = 20;
 
 interface Props {

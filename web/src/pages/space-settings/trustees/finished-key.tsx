@@ -13,16 +13,16 @@ const text = messages<typeof import("../../../i18n/secret.en.json")>("secret");
 interface Props {
   spaceName: string;
   code: string;
-  /** The group as the platform shows it now. */
+  /** The trustee group as the server reports it now. */
   shownAs: Pick<Place, "size" | "threshold" | "certificates">;
 }
 
-/** After the ceremony: the characters that this device has signed, to compare with the others, and the whole sheet. */
+/** After the key ceremony: shows the fingerprint that this device signed, for comparison, and the recovery sheet. */
 export function FinishedKey({ spaceName, code, shownAs: { size, threshold, certificates } }: Props) {
   const { group, logKey } = new TrusteeMemory(code);
   const [shown, setShown] = useState(group);
   useEffect(() => void groupFingerprint(certificates.map((one) => JSON.parse(one))).then(setShown), [certificates]);
-  // The characters stand for the certificates, and each of these names the size and the threshold.
+  // The fingerprint covers only the certificates, so check the size and threshold against those.
   const isSameSize =
     certificates.length === size &&
     certificates.every((one) => JSON.parse(JSON.parse(one).message).context.threshold === threshold);

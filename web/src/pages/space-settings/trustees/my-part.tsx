@@ -23,7 +23,7 @@ interface Props {
   reload(): void;
 }
 
-/** A trustee's own part: the recovery sheet first, then each round by itself while the page is open. */
+/** A trustee's part in the key ceremony: saves the recovery sheet, then runs each round while the page is open. */
 export default function MyPart({ space, group, userId, reload }: Props) {
   const { id, round, trustees, threshold, certificates, polynomials } = group;
   const index = trustees.findIndex((one) => one.userId === userId) + 1;
@@ -89,7 +89,7 @@ export default function MyPart({ space, group, userId, reload }: Props) {
   );
 }
 
-/** The code of a seat: the one that this device has used for it, or that of a sheet which fits its certificate. */
+/** The trustee's recovery code: the one that this device used for the seat, or a stored one that matches. */
 function useCode(
   place: Place,
   seat: string,
@@ -97,7 +97,7 @@ function useCode(
   userId: string,
 ): [string | undefined, (code: string) => void] {
   const hasCertificates = place.certificates.length > 0;
-  // A code that has signed no list yet serves again when a trustee is replaced.
+  // Reuse a code that has not yet signed a group, as when a replaced trustee restarts the ceremony.
   const unused = kept(`begun/${inSpace}`)
     .slice(0, 1)
     .find((one) => !hasCertificates && new TrusteeMemory(one).group === undefined);

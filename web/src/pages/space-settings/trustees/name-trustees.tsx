@@ -20,12 +20,12 @@ interface Person {
 
 interface Props {
   spaceId: string;
-  /** A group in which one trustee is replaced. The others keep their seats. */
+  /** Set when one trustee of a group is replaced. The others keep their seats. */
   replacing?: { userIds: readonly string[]; replaced: string; threshold: number };
   onNamed(): void;
 }
 
-/** The form by which an admin names trustees. */
+/** The form in which an admin appoints trustees. */
 export function NameTrustees({ spaceId, replacing, onNamed }: Props) {
   const [q, setQ] = useState("");
   const [chosen, setChosen] = useState<readonly Person[]>([]);

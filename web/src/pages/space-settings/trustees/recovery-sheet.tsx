@@ -10,15 +10,15 @@ const text = messages<typeof import("../../../i18n/secret.en.json")>("secret");
 
 interface Props {
   spaceName: string;
-  /** Names the code on this device. */
+  /** Identifies the code in this device's storage. */
   seat: string;
   onSheet(sheet: Sheet): Promise<unknown>;
 }
 
-/** Makes a trustee's code, shows it to be kept, and has it typed back. */
+/** Generates a trustee's recovery code, shows it for safekeeping, and asks the trustee to type it back. */
 export function RecoverySheet({ spaceName, seat, onSheet }: Props) {
   const [code] = useState(() => {
-    // The same again if the phone reloads the page while the sheet is being saved.
+    // Store the code, because a phone may reload the page while the sheet is being saved.
     const [made = newCode()] = kept(`new/${seat}`);
     keep(`new/${seat}`, made);
     return made;

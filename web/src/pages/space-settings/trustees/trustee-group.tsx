@@ -27,7 +27,7 @@ interface Props {
   reload(): void;
 }
 
-/** Trustees who were named together, during their ceremony or after it. */
+/** A group of trustees who were appointed together, during or after their key ceremony. */
 export function TrusteeGroup({ canDismiss, ...props }: Props) {
   const { space, group, userId, reload } = props;
   const { round, trustees, threshold } = group;

@@ -2,7 +2,7 @@ import type { Schemas } from "../../../api/types";
 
 export type Format = Schemas["Webhook"]["format"];
 
-/** The format that an address asks for. Discord's addresses that end in `/slack` or `/github` take other bodies. */
+/** Guesses the format from the URL. Discord URLs that end in `/slack` or `/github` expect other formats. */
 export function proposedFormat(url: string): Format {
   if (/^https:\/\/(\w+\.)?discord(app)?\.com\/api\/(v\d+\/)?webhooks\/\d+\/[\w-]+\/?(\?|$)/i.test(url.trim())) {
     return "DISCORD";

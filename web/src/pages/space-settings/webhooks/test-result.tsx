@@ -10,7 +10,7 @@ interface Props {
   onFailed(): void;
 }
 
-/** Follows the test message of a chat that was just saved. */
+/** Shows and polls the delivery of the test message that is sent when a chat webhook is saved. */
 export function TestResult({ path, onFailed }: Props) {
   const { data, reload } = useGet("/api/v1/spaces/{spaceId}/webhooks/{webhookId}/deliveries", { path });
   const test = data?.items.find(({ event }) => event === "webhook.test.v1");

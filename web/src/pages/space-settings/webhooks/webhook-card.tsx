@@ -40,7 +40,7 @@ export function WebhookCard({ webhook: loaded, isNew }: { webhook: Schemas["Webh
       () => {},
     );
   const remove = async () => {
-    // The page has only the masked address of a chat, so it cannot add it again.
+    // The page knows only the masked URL of a chat webhook, so it cannot offer undo. Ask first.
     if (
       isChat &&
       !(await confirm({

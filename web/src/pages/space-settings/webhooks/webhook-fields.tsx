@@ -29,7 +29,7 @@ const DEFAULT_EVENTS = ["proposal.published.v1", "proposal.concluded.v1"];
 
 export const FORMAT_NAMES: Record<Format, string> = { JSON: "JSON", DISCORD: "Discord", SLACK: "Slack" };
 
-/** The name of an event; its type where this app is older than the platform. */
+/** The label of an event, or its raw type if this app does not know it yet. */
 export const eventName = (event: string) => text.find(event) ?? event;
 
 export function WebhookFields({ webhook }: { webhook?: Schemas["Webhook"] }) {

@@ -12,7 +12,7 @@ import type { PreviewedList } from "../list-import/use-import-preview";
 const text = messages<typeof import("../../../i18n/manage-weights.en.json")>("manage-weights");
 
 const MEANINGS: readonly ColumnMeaning[] = ["IGNORED", "EMAIL", "HANDLE", "USER_ID", "WEIGHT"];
-/** Members without an address are found by name. */
+/** Name and number columns identify members who have no e-mail address. */
 const NAMES: readonly ColumnMeaning[] = ["NAME", "FIRST_NAME", "LAST_NAME", "MEMBER_NUMBER"];
 
 interface Props {
@@ -25,7 +25,7 @@ export function WeightsPreview({ list, space }: Props) {
   const { rows, weightDecimals } = list.preview;
   const [isSet, setSet] = useState<boolean | null>(null);
   const format = (weight: string) => formatWeight(weight, { ...space, weightDecimals });
-  // As amounts, which stay right if the decimals of the space change meanwhile.
+  // Sends decimal amounts, which stay correct even if the space's weight decimals change meanwhile.
   const send = async (which: "weight" | "weightBefore") => {
     const lines = rows.map((row) => `${row.userId},${amountOf(row[which] ?? "", weightDecimals)}\n`);
     await api.post("/api/v1/spaces/{idOrSlug}/weights", {

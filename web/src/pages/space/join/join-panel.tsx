@@ -34,7 +34,7 @@ export function JoinPanel({ space, kind, onChange }: SpaceContext & { onChange()
       toast(text(kind.texts.joined, { space: space.name }));
       onChange();
     } catch (problem) {
-      // People who were removed from an open space come back by asking.
+      // A person who was removed from an open space must send a join request to return.
       if (problem instanceof Problem && problem.code === "joining-by-request") {
         setAsking(true);
       } else {

@@ -43,7 +43,7 @@ interface Props {
   onAgain(): void;
 }
 
-/** Asking again is harmless, and helps if the request was refused. */
+/** Shows the pending request. It offers to ask again, which is harmless and helps after a refusal. */
 export function PendingJoinRequest({ space, at, onWithdraw, onAgain }: Props) {
   const withdraw = async () => {
     await api.delete("/api/v1/spaces/{idOrSlug}/join-requests/me", { path: { idOrSlug: space.id } });

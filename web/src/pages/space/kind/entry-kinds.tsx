@@ -1,4 +1,4 @@
-// Chooses how the list of a space shows each vote. It is apart from the space's kind, which every tab loads.
+// Builds the entries and cards of a space's list. It is separate from `SpaceKind`, which every tab loads.
 import type { Schemas } from "../../../api/types";
 import { lazy } from "../../../components/loading/lazy";
 import { VoteCard } from "../../../connected/vote-card";
@@ -12,7 +12,7 @@ type Vote = Schemas["ProposalSummary"];
 export type Entry = (Position & { vote: Vote }) | MeetingEntry;
 
 export function entriesOf(votes: readonly Vote[], meetings: Schemas["MeetingSummary"][], now: number): Entry[] {
-  // A vote that has closed between the requests for two pages is on both.
+  // Remove duplicates: a vote that closes between two page requests appears on both pages.
   const singles = new Map(votes.filter(({ meeting }) => !meeting).map((vote) => [vote.id, vote]));
   const ofVotes = [...singles.values()].map((vote) => ({ ...positionOf(vote), vote }));
   return [...meetingEntries(votes, meetings, now), ...ofVotes].sort(bySectionAndDate);

@@ -29,7 +29,7 @@ export function ordinarySpace({ space, member }: LoadedSpace): SpaceKind {
         <a href={`/s/${space.slug}/vote/give`}>{text("give")}</a>
       </li>
     ),
-    // A member's own meetings come with the page, so this query needs no request.
+    // A member's own meetings are preloaded with the page, so this query needs no extra request.
     meetingsQuery: member ? { mine: true } : { spaceId: space.id },
     listsWeights: true,
   };

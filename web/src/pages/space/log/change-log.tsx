@@ -22,7 +22,7 @@ interface Props {
   more: ComponentChildren;
 }
 
-/** Who changed which weight, role or rule of a space. `?show=mine` lists the changes of the reader's own. */
+/** The log of changes to a space's weights, roles and rules. `?show=mine` shows only those affecting the user. */
 export function ChangeLog({ space, query, more }: Props) {
   const me = useStore(account);
   const [{ show }, filter] = useUrlFilters(query, ["show"]);

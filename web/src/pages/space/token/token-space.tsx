@@ -12,7 +12,7 @@ const TokenCard = lazy(
 );
 const LargestHolders = lazy(() => import("./largest-holders"), ["token-holders"], <Skeleton />, "at-once");
 
-/** A space whose weights are the balances of an ERC-20 token. People follow it, and need not do so to vote. */
+/** A space whose weights are ERC-20 token balances. People can follow it, but can vote without following. */
 export function tokenSpace({ space, member, settings }: LoadedSpace, token: Schemas["SpaceToken"]): SpaceKind {
   return {
     texts: { join: "follow", joined: "followed", leave: "unfollow", leaveHint: "leave.token" },

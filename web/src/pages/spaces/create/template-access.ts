@@ -6,7 +6,7 @@ const PUBLIC_TEMPLATES: readonly string[] = [
   "NEIGHBOURHOOD_BUDGET",
 ] satisfies Schemas["SpaceTemplate"][];
 
-/** What the form suggests. The API makes every space public unless it is told otherwise. */
+/** The visibility that the form preselects. The API's own default is public. */
 export function suggestedVisibility(template = ""): Schemas["Visibility"] {
   return PUBLIC_TEMPLATES.includes(template) ? "PUBLIC" : "PRIVATE";
 }

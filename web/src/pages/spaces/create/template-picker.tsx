@@ -51,7 +51,7 @@ export function TemplatePicker({ first, onChoose }: Props) {
               value={template ? [template.id] : []}
               options={items.map(({ id, name }) => ({
                 value: id,
-                // A template that is newer than this page has its English name.
+                // Fall back to the server's English name for templates that this app does not know.
                 label: text.find(`template.${id}`) ?? name,
               }))}
             />

@@ -17,7 +17,7 @@ import { isAddress } from "../../../i18n/names";
 
 const text = messages<typeof import("../../../i18n/token-space.en.json")>("token-space");
 
-/** The fields for the token of a new space. A complete address is looked up at once. */
+/** The fields for a new space's ERC-20 token. The contract is looked up as soon as its address is complete. */
 export default function TokenFields({ draft }: { draft: FormValues }) {
   const chains = useGet("/api/v1/chains");
   const [chosen, setChosen] = useState(draft["token.chainId"]);

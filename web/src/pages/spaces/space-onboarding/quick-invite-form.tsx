@@ -10,7 +10,7 @@ import { messages } from "../../../i18n/messages";
 
 const text = messages<typeof import("../../../i18n/space-onboarding.en.json")>("space-onboarding");
 
-/** A form that invites one person at a time, by address or handle. The settings of the space import lists. */
+/** Invites one person at a time, by e-mail address or handle. Lists are imported in the space's settings. */
 export function QuickInviteForm({ space }: { space: Schemas["Space"] }) {
   const [invited, setInvited] = useState<string[]>([]);
   const root = useRef<HTMLDivElement>(null);
@@ -22,7 +22,7 @@ export function QuickInviteForm({ space }: { space: Schemas["Space"] }) {
     setInvited([...invited.filter((one) => one !== name), name]);
     const field = root.current?.querySelector("input");
     if (field) {
-      // Ready for the next person.
+      // Clear the field for the next person.
       field.value = "";
       field.focus();
     }

@@ -47,7 +47,7 @@ function Steps({ space }: { space: Schemas["Space"] }) {
     return <Skeleton rows={6} lines={3} />;
   }
   const holdsMeetings = !space.token && canManage(member?.role);
-  // The start page passes on what the founder came for.
+  // Highlight the button for the purpose that the founder chose on the start page.
   const buttonFor = (purpose: string) => (location.search === `?for=${purpose}` ? "button primary" : "button");
   return (
     <ol class="steps below">

@@ -1,9 +1,9 @@
-// The requests of an auditor's link.
+// The API requests that an auditor's link authorizes.
 import { api } from "../../../api/client";
 import type { Schemas } from "../../../api/types";
 import type { Names } from "../../../audit/register/people-file";
 
-/** A link that works: its secret, and what it covers. */
+/** A valid auditor's link: its secret and its scope. */
 export type Audit = Schemas["Audit"] & { auditorLink: string };
 
 /** A vote or a meeting that has an archive. */

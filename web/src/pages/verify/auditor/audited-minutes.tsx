@@ -1,4 +1,4 @@
-// Shows the blocks of minutes as a page, since typesetting a PDF needs an account.
+// Renders the minutes as HTML, because generating a PDF requires an account.
 import "../../chunks/verdict";
 import { useRef } from "preact/hooks";
 import { Await } from "../../../components/loading/await";

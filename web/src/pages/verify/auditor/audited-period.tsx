@@ -20,10 +20,10 @@ const checkText = messages<typeof import("../../../i18n/check.en.json")>("check"
 
 const ArchivedReceipt = lazy(() => import("../people/archived-receipt"), ["ballot"], null, "at-once");
 
-/** Lists the votes and meetings of a link, and checks one after the other. */
+/** Lists the votes and meetings that an auditor's link covers, and verifies them one by one. */
 export default function AuditedPeriod({ audit }: { audit: Audit }) {
   const report = useRef<HTMLDivElement>(null);
-  // Whether each archive has passed; null until the reader begins.
+  // Whether each archive has passed; null until the user starts the check.
   const [passed, setPassed] = useState<ReadonlyMap<string, boolean> | null>(null);
   const items = itemsOf(audit);
   const archived = items.filter(({ canceled }) => !canceled);
@@ -110,7 +110,7 @@ async function archiveOf(audit: Audit, voteId: string): Promise<SoundArchive | "
   if (typeof checked === "string" || !isSound(checked.verified)) {
     return "failed";
   }
-  // Without names, the verdict has the voter's id.
+  // If the names fail to load, the verdict shows the voter's id instead.
   return {
     source,
 

@@ -1,4 +1,4 @@
-// Gives the members' minutes their facts from an auditor's link and from the archive that was checked.
+// Builds the same minutes that members get, with data from an auditor's link and the verified archive.
 import { api } from "../../../api/client";
 import type { Schemas } from "../../../api/types";
 import { fetchCheckpoint, fetchLogKey } from "../../../audit/log/public-log";

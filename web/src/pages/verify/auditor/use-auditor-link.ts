@@ -1,7 +1,7 @@
 import { useEffect, useState } from "preact/hooks";
 import { tabStorage } from "../../../storage";
 
-/** The secret of the link; empty if the address lacks it. It stays in the address, so that a bookmark works. */
+/** The secret from the URL's fragment, or "" if there is none. It stays in the URL, so that bookmarks work. */
 export function useAuditorLink(): string {
   const [secret, setSecret] = useState(readSecret);
   useEffect(() => {
@@ -12,7 +12,7 @@ export function useAuditorLink(): string {
   return secret;
 }
 
-/** A link to a place on the page replaces the fragment, so the tab keeps the secret too. */
+/** In-page links replace the fragment, so the secret is also kept in the tab's storage. */
 function readSecret(): string {
   const { pathname, search, hash } = location;
   const key = `link${pathname}`;

@@ -10,7 +10,7 @@ import type { Audit } from "./audit-api";
 
 const text = messages<typeof import("../../../i18n/auditor.en.json")>("auditor");
 
-/** Who changed which weight in the period of a link. */
+/** Lists the weight changes in the period that an auditor's link covers. */
 export function WeightChanges({ audit: { auditorLink, period, space } }: { audit: Audit }) {
   const changes = useList("/api/v1/auditor-link/weight-changes", { auditorLink });
   return (

@@ -23,7 +23,7 @@ interface Props {
   source: ArchiveSource;
   isAnchored: boolean;
   loadNames: ((voteId: string) => Promise<Names>) | undefined;
-  /** Tells whether the voters differ from the register that the reader has chosen. */
+  /** Called with whether the voters differ from the register that the user has chosen. */
   onCompared(differs: boolean): void;
 }
 

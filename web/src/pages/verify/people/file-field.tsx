@@ -10,7 +10,7 @@ interface Props<T> {
   label: string;
   hint: string;
   read(file: File): Promise<T>;
-  /** Gets null first, so that nothing of the file before stays on the page. */
+  /** Called with null before each read, so that the page drops the previous file's content. */
   onRead(content: T | null, fileName: string): void;
 }
 
@@ -29,7 +29,7 @@ export function FileField<T>({ label, hint, read, onRead }: Props<T>) {
         onRead(content, file.name);
       }
     } catch (failure) {
-      // The same file can be chosen again once it is corrected.
+      // Reset the input, so that the user can choose the same file again after correcting it.
       input.value = "";
       setError(
         failure instanceof RegisterError

@@ -11,7 +11,7 @@ import { showAmount, VoterName } from "./voter-list";
 
 const text = messages<typeof import("../../../i18n/auditor.en.json")>("auditor");
 
-/** The command lists all of them. */
+/** The page shows at most this many differences. The command-line verifier lists all of them. */
 const MOST_SHOWN = 500;
 
 interface Props {

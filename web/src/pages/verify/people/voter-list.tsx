@@ -13,7 +13,7 @@ const text = messages<typeof import("../../../i18n/auditor.en.json")>("auditor")
 
 const PAGE = 25;
 
-/** An amount of `audit/register` in the reader's format. */
+/** Formats a decimal amount from `audit/register` for the user's locale. */
 export function showAmount(amount: string, { weightUnit }: Roll): string {
   return formatWeight(amount.replace(".", ""), { weightDecimals: amount.split(".")[1]?.length, weightUnit });
 }

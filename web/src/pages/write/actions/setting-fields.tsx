@@ -12,7 +12,7 @@ import { DAY } from "../time/duration";
 const text = messages<typeof import("../../../i18n/write.en.json")>("write");
 const actions = messages<typeof import("../../../i18n/actions.en.json")>("actions");
 
-/** The settings that groups vote on most, by their paths. */
+/** The paths of the settings that are voted on most often. */
 export const SETTING_PATHS = [
   "proposing.role",
   "proposing.threshold",
@@ -25,7 +25,7 @@ const WEIGHTS = ["proposing.threshold", "token.minimum"];
 
 interface Props {
   setting: string;
-  /** The space. */
+  /** The space, for its weight scale and its token. */
   scale: WeightScale & { token?: object };
   onSetting(setting: string): void;
 }

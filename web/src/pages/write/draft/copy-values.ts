@@ -8,7 +8,7 @@ import type { DraftValues } from "./draft-values";
 import { emptyValues, valuesOf } from "./draft-values";
 import { rescaled } from "./rescaled";
 
-/** A new draft from a published proposal. A correction keeps its dates and voters; a copy gets today's. */
+/** Copies a published proposal to a draft. A correction keeps its dates and voter rules; a copy gets new ones. */
 export function copyValues(
   source: Schemas["Proposal"],
   settings: Schemas["SpaceSettings"],
@@ -25,7 +25,7 @@ export function copyValues(
     actions: rescaled(all.actions, source, scale),
   };
   const defaults = withDefaultRules(source.system as System, effectiveRules(null, settings));
-  // The form of an election would fill these two with defaults of its own.
+  // Always copy `approval` and `ties` for an election, or the form would apply its own defaults.
   const usual = values.system === "election" ? { ...defaults, approval: null, ties: null } : defaults;
   const renewed = [
     "edition",
@@ -37,7 +37,7 @@ export function copyValues(
     ([name, rule]) =>
       !renewed.includes(name) && canonicalJson(rule) !== canonicalJson(Reflect.get(usual, name) ?? null),
   );
-  // They leave out what is switched off, which the form would otherwise propose anew.
+  // Published rules omit options that are off. Set those to false, or the form would suggest them again.
   const rules = {
     ...(isCorrection && {
       inviteesEligible: !!source.rules?.inviteesEligible,
@@ -49,7 +49,7 @@ export function copyValues(
   return { ...values, rules, start, length, end };
 }
 
-/** A single vote has no paper and no attendance, so it counts those who take part. */
+/** Adapts a meeting's rules to a standalone vote: no paper ballots, and participation instead of attendance. */
 function outsideMeeting({ paper: _, ending: __, delegation: ___, quorum, approval, ...rest }: Rules): Rules {
   const byBallots = <T>(base: T) => (base === "PRESENT_WEIGHT" ? "CAST" : base);
   return {

@@ -6,7 +6,7 @@ import { navigate } from "../../../shell/router";
 
 const text = messages<typeof import("../../../i18n/write.en.json")>("write");
 
-/** Deletes a draft after a question. */
+/** Deletes a draft after asking for confirmation. */
 export function DiscardButton({ onDiscard }: { onDiscard(): Promise<void> }) {
   const discard = async () => {
     if (await confirm({ title: text("discard.title"), action: text("discard"), isDangerous: true })) {

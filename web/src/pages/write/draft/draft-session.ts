@@ -9,7 +9,7 @@ type Saved = Pick<ApiResponse<Schemas["Proposal"]>, "data" | "etag">;
 
 /** The server's copy of a draft. The first save creates it; later ones go one at a time, each with the last ETag. */
 export class DraftSession {
-  /** An autosave must not replace what is being published. */
+  /** Suspends autosave, which must not overwrite the version that is being published. */
   isPublishing = false;
   private readonly spaceId: string;
   private readonly keyOf: (content: unknown) => string;
@@ -29,7 +29,7 @@ export class DraftSession {
     return this.saved?.data ?? null;
   }
 
-  /** Fails if the draft was changed elsewhere in the meantime. */
+  /** Creates or updates the draft. Fails if it was changed elsewhere in the meantime. */
   save(content: DraftContent): Promise<Schemas["Proposal"]> {
     const done = this.last.then(async () => {
       if (this.saved === null) {

@@ -21,7 +21,7 @@ const text = messages<typeof import("../../../i18n/write.en.json")>("write");
 type Settings = Schemas["SpaceSettings"];
 export type DraftContent = Omit<Schemas["DraftRequest"], "spaceId">;
 
-/** All that a single vote and an item of a meeting share. */
+/** The values that a standalone vote and a meeting's agenda item share. */
 export interface MotionValues extends VoteValues {
   title: string;
   /** Without the candidates' profiles. */
@@ -31,7 +31,7 @@ export interface MotionValues extends VoteValues {
 }
 
 export interface MotionFieldsProps {
-  /** The beginning of the fields' names, in a form that has several votes. */
+  /** The prefix of the field names, for forms that have several votes. */
   path?: string;
   values: MotionValues;
   settings: Settings;
@@ -39,7 +39,7 @@ export interface MotionFieldsProps {
 }
 
 export interface DraftValues extends MotionValues, Times {
-  /** As people type them: "garden, money". */
+  /** Comma-separated, as typed: "garden, money". */
   labels: string;
   actions: Schemas["Action"][];
   timelock: Schemas["TimelockWish"];
@@ -98,7 +98,7 @@ export function valuesOf(proposal: Schemas["Proposal"], settings: Settings): Dra
   };
 }
 
-/** The values for another kind of vote. An election starts secret, and with a title. */
+/** Switches the values to another kind of vote. An election defaults to secret and gets a default title. */
 export function withKind<T extends MotionValues>(values: T, system: Kind, settings: Settings): T {
   const elects = system === "election";
   const next = { ...values, system };
@@ -132,7 +132,7 @@ export function motionOf(values: MotionValues, settings: Settings) {
   };
 }
 
-/** The request for valid values. */
+/** Builds the request body from values that have passed validation. */
 export function contentOf(values: DraftValues, settings: Settings): DraftContent {
   const { labels, actions, timelock } = values;
   return {
@@ -158,7 +158,7 @@ export function validateDraft(values: DraftValues, settings: Settings) {
   ].filter((error) => error !== null);
 }
 
-/** "Garden, money" as a list. Commas of all languages separate. */
+/** Splits "Garden, money" into at most ten lower-case labels. It also accepts Arabic and CJK commas. */
 export function parseLabels(typed: string): string[] {
   const labels = typed.split(/[,،、;]/).map((label) => label.trim().toLowerCase());
   return [...new Set(labels.filter((label) => label !== ""))].slice(0, 10);

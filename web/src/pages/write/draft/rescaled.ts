@@ -1,6 +1,6 @@
 import { unitWeight, type WeightScale } from "../../../i18n/weights";
 
-/** Converts the weights in rules or actions, if the space has changed its decimals since. */
+/** Converts the weights in rules or actions from one scale to another, after a space changes its decimals. */
 export function rescaled<T>(value: T, from: WeightScale, to: WeightScale): T {
   return JSON.parse(JSON.stringify(value), function (name, one) {
     const countsPeople = ["TURNOUT", "PRESENT_OR_REPRESENTED", "PRESENT"].includes(this.base);

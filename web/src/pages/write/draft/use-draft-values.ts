@@ -1,4 +1,4 @@
-// Keeps the input of a draft: on the device at each pause, and once it is on the server, there too.
+// Autosaves a draft: to the device when typing pauses, and to the server too after the first manual save.
 import { useEffect, useRef, useState } from "preact/hooks";
 import type { Schemas } from "../../../api/types";
 import { readDraft, removeDraft, writeDraftDebounced } from "../../../components/form/drafts";
@@ -8,10 +8,10 @@ import type { DraftSession } from "./draft-session";
 import type { DraftValues } from "./draft-values";
 import { contentOf, validateDraft } from "./draft-values";
 
-/** Each save on the server creates a version, so not too often. */
+/** The interval is long, because each save on the server creates a version. */
 const AUTOSAVE_INTERVAL = 60_000;
 
-/** `name` stores the input on the device until the draft has an id. */
+/** `name` is the key under which the device stores the input until the draft has an id. */
 export function useDraftValues(
   session: DraftSession,
   name: string,

@@ -8,7 +8,7 @@ interface Props {
   /** Why publishing was refused. */
   refusal: string | null;
   lacksTrustees: boolean;
-  /** Set for a secret vote by public balances. */
+  /** Set for a secret token vote, where public balances can reveal ballots. */
   onHideCount: (() => void) | null;
   /** Set if different weights would give secret ballots away. */
   onOneVote: (() => void) | null;

@@ -10,7 +10,7 @@ export interface ElectorateRules {
   leastBallots?: string;
 }
 
-/** The defaults for these voters. A vote that starts later can get others, and must keep their ballots secret too. */
+/** Suggests rules for this electorate. A later start may bring other voters, whose ballots must stay secret too. */
 export function proposeRules(
   set: Rules,
   size: Schemas["ElectorateSize"] | null,
@@ -21,7 +21,7 @@ export function proposeRules(
   const voters = (size?.voters ?? LEAST_BALLOTS) + (inviteesEligible ? invitees : 0);
   const expected = (startsLater || set.token) && voters <= 1 ? LEAST_BALLOTS : voters;
   const leastBallots = set.leastBallots ?? String(Math.max(1, Math.min(LEAST_BALLOTS, expected)));
-  // A holder can split a balance among any number of addresses.
+  // Never for token votes, because a holder can split a balance among any number of wallets.
   const oneMemberOneVote =
     !set.token && (set.oneMemberOneVote ?? (!!set.secret && (startsLater || size?.weightsDiffer === true)));
   return { voters, rules: { inviteesEligible, oneMemberOneVote, ...(set.secret && { leastBallots }) } };

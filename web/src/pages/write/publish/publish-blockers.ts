@@ -27,7 +27,7 @@ export function publishBlocker(
   if (!isAtLeast(role, proposing.role)) {
     return text("not.role", { roles: formatRolesFrom(proposing.role) });
   }
-  // Only the server knows the balance of a holder.
+  // Skip this for token spaces, because only the server knows the user's balance.
   if (!space.token && BigInt(weight) < BigInt(threshold)) {
     return text("not.weight", { least: formatWeight(threshold, space), weight: formatWeight(weight, space) });
   }
@@ -62,7 +62,7 @@ export function describePublishError(
       return text("not.space-limit", { count: Number(extensions["most"]) });
     case "token-not-ready":
     case "token-rules-unfit":
-      // Only the server's own sentence names the cause.
+      // The cause appears only in the server's English detail text.
       return `${extensions["detail"]}`.includes("still being found")
         ? text("not.holders")
         : `${describeError(problem as Error)} ${extensions["detail"]}`;

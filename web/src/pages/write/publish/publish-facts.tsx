@@ -19,7 +19,7 @@ interface Props {
   signatures: number;
 }
 
-/** Says before publishing how many can vote and who sees their ballots. All rules unfold above it. */
+/** Summarizes who can vote and who sees the ballots before publishing. A disclosure above lists all rules. */
 export function PublishFacts({ space, system, rules, size, voters, trustees, signatures }: Props) {
   const weightless = size ? size.members - size.voters + size.invitees - size.inviteesWithWeight : 0;
   const who = [

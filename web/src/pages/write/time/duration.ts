@@ -19,7 +19,7 @@ export function durationOptions(settings: Settings): number[] {
   return [...new Set([defaultDuration(settings), 3 * DAY, 7 * DAY, 14 * DAY])].sort((a, b) => a - b);
 }
 
-/** The end of a vote that begins at `start`. Longer ones end on the full hour: people remember that. */
+/** The end of a vote that begins at `start`. From one day up, it is rounded up to a memorable full hour. */
 export function endAfter(seconds: number, start: Date): Date {
   const end = start.getTime() + seconds * 1000;
   return new Date(seconds < DAY ? end : Math.ceil(end / HOUR) * HOUR);

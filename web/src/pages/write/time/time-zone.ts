@@ -13,11 +13,11 @@ export function toZonedInput(at: Date, zone: string): string {
   return `${of("year").padStart(4, "0")}-${of("month")}-${of("day")}T${of("hour")}:${of("minute")}`;
 }
 
-/** The instant of a local time in `zone`. If clocks go back and it occurs twice, the first. */
+/** Parses a local time in `zone`. If it occurs twice because clocks go back, returns the first instant. */
 export function fromZonedInput(text: string, zone: string): Date {
   const shown = Date.parse(`${text}:00Z`);
   const offset = (at: number) => Date.parse(`${toZonedInput(new Date(at), zone)}:00Z`) - at;
-  // The offset of a day before and after: only one of them leads back to what the clock shows.
+  // Try the UTC offsets of a day earlier and a day later, and keep those that give this local time.
   const guesses = [shown - offset(shown - 86_400_000), shown - offset(shown + 86_400_000)];
   const right = guesses.filter((guess) => toZonedInput(new Date(guess), zone) === text);
   return new Date(right.length > 0 ? Math.min(...right) : Math.max(...guesses));

@@ -15,7 +15,7 @@ const ProfileFields = lazy(() => import("./profile-fields"), ["files"], null, "a
 const NO_PROFILE: Profile = { photo: null, statement: "" };
 
 interface Props {
-  /** The beginning of the fields' names. */
+  /** The prefix of the field names. */
   path?: string;
   system: Kind;
   value: OptionValues;
@@ -25,7 +25,7 @@ interface Props {
 export function OptionFields({ path = "", system, value, onChange }: Props) {
   const { choices, costs, profiles } = value;
   const isElection = system === "election";
-  // An upload ends later, when other fields may have changed.
+  // A photo upload finishes later, so it must read the latest values instead of those it started with.
   const latest = useRef(value);
   latest.current = value;
   const setProfile = (at: number, changed: Partial<Profile>) => {

@@ -18,7 +18,7 @@ const MAX_SEATS = 500;
 export interface OptionValues {
   choices: readonly string[];
   profiles: readonly (Profile | undefined)[];
-  /** What each costs, in a vote on a budget. */
+  /** The cost of each option, in a budget vote. */
   costs: readonly string[];
   budget: string;
   seats: string;

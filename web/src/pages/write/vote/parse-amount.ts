@@ -1,6 +1,6 @@
 /**
- * The whole number that people mean by "10,000", "10.000", "10 000" or "١٠٠٠٠"; null for all else. "10.50" is no whole
- * number, and must not become a thousand and fifty.
+ * Parses a whole number such as "10,000", "10.000", "10 000" or "١٠٠٠٠". Returns null for anything else, so that
+ * "10.50" does not become 1050.
  */
 export function parseAmount(typed: string): string | null {
   const plain = typed.trim().replace(/[٠-٩]/g, (digit) => String(digit.charCodeAt(0) - 0x660));

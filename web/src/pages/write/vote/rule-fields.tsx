@@ -22,7 +22,7 @@ interface Props {
   settings: Schemas["SpaceSettings"];
   scale: WeightScale;
   path: string;
-  /** The rules that are decided elsewhere. */
+  /** The rules whose fields are hidden, because they are set elsewhere. */
   without: readonly RuleName[];
   onChange(own: Rules): void;
 }
@@ -67,7 +67,7 @@ function RuleSelect({ name, path, scale, own, defaultValue, options, onChange }:
   const current = own === undefined ? "" : canonicalJson(own);
   const all = options.map(([value, label]) => [canonicalJson(value), label] as const);
   const [, what] = all.find(([value]) => value === canonicalJson(defaultValue ?? null)) ?? [];
-  // Drafts can come from programs, which know more rules than this page offers.
+  // A draft created through the API can have a value that this page does not offer.
   const isKnown = current === "" || all.some(([value]) => value === current);
   const isUnnamed = current === "" ? what === undefined : !isKnown;
   return (
@@ -110,7 +110,7 @@ function fieldsOf(system: string, hasToken: boolean): [RuleName, Options][] {
       quorum(base, percent),
       text(label, { share: formatShare(String(percent), "100") }),
     ]);
-  // A number of addresses says nothing about a number of people.
+  // Token spaces get no quorum by headcount, because one person can have many wallets.
   const shares = [
     ...(hasToken ? [] : sharesOf("PRESENT_OR_REPRESENTED", "quorum.members")),
     ...sharesOf("CAST", "quorum.share"),

@@ -22,7 +22,7 @@ export interface VoteSettingsProps extends MotionFieldsProps {
   size: Schemas["ElectorateSize"] | null;
   voters: number;
   scale: WeightScale;
-  /** The rules that are decided elsewhere. */
+  /** The rules whose fields are hidden, because they are set elsewhere. */
   without?: readonly RuleName[];
   /** Further checkboxes. */
   children?: ComponentChildren;

@@ -56,7 +56,7 @@ export function voteValuesOf({
   };
 }
 
-/** Without "No", a single vote would elect a candidate who has no rival. */
+/** Whether the ballot offers "No". Uncontested elections do by default, or one vote would elect a candidate. */
 export function offersNo(values: VoteValues): boolean {
   const standing = filledRows(values).choices.length;
   return values.system === "election" && (values.offersNo ?? (standing > 0 && standing <= Number(values.seats)));
@@ -70,7 +70,7 @@ export function choicesOf(values: VoteValues): string[] {
 }
 
 export function validateVote(values: VoteValues): (FieldProblem | null)[] {
-  // Each of the points 0 to 10 is an answer.
+  // In a score vote, each option uses 11 answers, one for each score from 0 to 10.
   const most = Math.floor(MAX_SECRET_ANSWERS / (values.system === "score" ? 11 : 1));
   const isTooLarge = isSecret(values) && choicesOf(values).length > most;
   return hasOptions(values.system)
