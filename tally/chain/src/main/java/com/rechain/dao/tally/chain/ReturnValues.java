@@ -20,7 +20,7 @@ public final class ReturnValues {
     /** The proxies of early Vyper always return this many bytes. */
     private static final int FORWARDER_BYTES = 4096;
 
-    /** They write the value over the call, so the last bytes of its argument remain. */
+    /** These proxies overwrite the call data in place, so its last bytes remain. */
     private static final int FORWARDED_CALL_BYTES = 4 + Abi.WORD;
 
     private ReturnValues() {}

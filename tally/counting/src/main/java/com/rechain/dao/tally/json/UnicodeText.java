@@ -1,6 +1,6 @@
 package com.rechain.dao.tally.json;
 
-/** Tells whether text can be written as UTF-8 without loss. */
+/** Checks whether text can be written as UTF-8 without loss. */
 public final class UnicodeText {
 
     private UnicodeText() {}

@@ -13,8 +13,7 @@ import java.util.UUID;
 import java.util.stream.Collectors;
 
 /**
- * Tells who was in a meeting, and who held whose proxy, at any instant.
- *
+ * Records who was in a meeting, and who held whose proxy, at any instant.
  * @param lines in the order in which they were entered
  */
 public record Journal(List<JournalLine> lines) {
@@ -27,7 +26,7 @@ public record Journal(List<JournalLine> lines) {
         return lines.size();
     }
 
-    /** The journal as it was when it had so many lines. */
+    /** The journal as it was when it had {@code size} lines. */
     public Journal first(int size) {
         return new Journal(lines.subList(0, size));
     }
@@ -49,7 +48,7 @@ public record Journal(List<JournalLine> lines) {
         return in;
     }
 
-    /** From each giver to the holder. Checking in ends one's own proxy. */
+    /** Maps each giver to the proxy holder. Checking in ends the giver's proxy. */
     public Map<UUID, UUID> proxiesAt(Instant instant) {
         Map<UUID, UUID> proxies = new HashMap<>();
         for (JournalLine line : until(instant)) {

@@ -38,7 +38,7 @@ public record JournalFile(List<Entry> entries) {
             return new Entry(line, null, false, null);
         }
 
-        /** The RFC 8785 text. That of an ordinary line has no further fields. */
+        /** The RFC 8785 text. An ordinary line has no extra fields. */
         public String canonical() {
             ObjectNode json = line.json();
             if (undoes != null) {
@@ -62,12 +62,12 @@ public record JournalFile(List<Entry> entries) {
         return entries.size();
     }
 
-    /** The file as it was when it had so many lines. */
+    /** The file as it was when it had {@code size} lines. */
     public JournalFile first(int size) {
         return new JournalFile(entries.subList(0, size));
     }
 
-    /** The lines that hold. */
+    /** The lines that have not been undone. */
     public Journal journal() {
         return journal(_ -> true);
     }

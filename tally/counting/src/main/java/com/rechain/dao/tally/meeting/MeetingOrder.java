@@ -105,7 +105,7 @@ public final class MeetingOrder {
         return unlessSitting();
     }
 
-    /** The votes of a postal meeting run on, because its correction leaves their terms alone. */
+    /** A postal meeting's votes keep running: a correction leaves their terms unchanged. */
     public Optional<Breach> corrected() {
         List<Vote> all = isPostal ? List.of() : List.copyOf(votes.values());
         return unlessSitting()

@@ -60,7 +60,7 @@ public sealed interface Eligibility permits Eligible, AdjustedEligibility {
 
     /** How many of the voters have cast one of these ballots. */
     default long present(Count cast) {
-        // A running tally reads the two numbers one after the other.
+        // A live tally reads the two numbers separately, so they can disagree.
         return Math.max(0, cast.ballots() - proxyBallots());
     }
 }

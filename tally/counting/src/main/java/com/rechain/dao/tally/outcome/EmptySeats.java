@@ -13,7 +13,7 @@ public record EmptySeats(Cause reason, int seats) {
 
     /** Why seats stay empty. */
     public enum Cause {
-        /** Candidates are level for them. */
+        /** Candidates are tied for these seats. */
         TIE,
         /** A second round is held for them. */
         SECOND_ROUND,

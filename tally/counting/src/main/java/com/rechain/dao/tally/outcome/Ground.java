@@ -7,14 +7,13 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * A rule that has kept options from winning. {@link DecidedBy} names one rule for a whole vote, but
- * several can meet in it. Like that, this is derived from the result, and is not part of it.
- *
+ * A rule that kept options from winning. {@link DecidedBy} names one rule for the whole vote, but
+ * several can apply. Both are derived from the result, and are not part of it.
  * @param options counted from 1
  */
 public record Ground(Rule rule, List<Integer> options) {
 
-    /** What has kept them from winning. */
+    /** The reason why the options did not win. */
     public enum Rule {
         /** They have withdrawn. */
         WITHDRAWAL,
@@ -26,11 +25,11 @@ public record Ground(Rule rule, List<Integer> options) {
         MAJORITY,
         /** They miss the threshold {@code minimumApproval}. */
         MINIMUM,
-        /** They go on to a second round, for want of a majority. */
+        /** They lack a majority, and go on to a second round. */
         SECOND_ROUND,
-        /** They are level, and the tie rule calls for a second vote. */
+        /** They are tied, and the tie rule calls for a second vote. */
         RUNOFF,
-        /** They are level, and the tie rule lets none of them win. */
+        /** They are tied, and the tie rule lets none of them win. */
         TIE
     }
 

@@ -82,7 +82,7 @@ public record Measures(
         return new Measures(best, rest, Rational.ZERO, Rational.ZERO, cast, eligible);
     }
 
-    /** Those present, as far as the ballots show them. */
+    /** The attendance, derived from the ballots alone. */
     Present byBallots() {
         return new Present(cast.ballots() + eligible.represented(), cast.weight());
     }

@@ -6,7 +6,7 @@ import com.rechain.dao.tally.rules.Rules;
 import java.util.Comparator;
 import java.util.List;
 
-/** Derives from the decision of an election who stands in its second round. */
+/** Determines the candidates of an election's second round. */
 public final class SecondRound {
     private SecondRound() {}
 
@@ -26,8 +26,9 @@ public final class SecondRound {
     }
 
     /**
-     * Two candidates for each open seat, and those who are level with them. None if they would not
-     * compete: a second round needs no majority, so it would elect those who were just refused.
+     * Picks two candidates per open seat, plus any tied with them. Empty if they would run
+     * unopposed: a second round needs no majority, so it would elect candidates who were just
+     * rejected.
      */
     private static List<Integer> bestOf(
             List<Integer> tooFew, long open, Rules rules, List<Rational> scores) {

@@ -31,7 +31,7 @@ record Shortfalls(Rules rules, JsonNode result) {
                 ground(Rule.MINIMUM, voted, one -> isMissed(bars(one).minimum())));
     }
 
-    /** None if all seats are taken, since the votes of others have then kept them out. */
+    /** Empty if all seats are filled: the losers were then outvoted by other candidates. */
     private List<Integer> tooFew() {
         JsonNode election = result.path("election");
         boolean hasRoom =

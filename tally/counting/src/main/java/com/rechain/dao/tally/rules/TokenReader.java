@@ -14,7 +14,7 @@ final class TokenReader {
     private static final String ADDRESS_EXPECTED =
             "An address is expected: 0x and 40 hexadecimal digits in lower case.";
 
-    /** Wallets keep the id in a number of JavaScript. */
+    /** Wallets store the chain id as a JavaScript number. */
     private static final long MOST_CHAIN_ID = (1L << 53) - 1;
 
     private static final long MOST_LEAD_SECONDS = Duration.ofDays(366).toSeconds();

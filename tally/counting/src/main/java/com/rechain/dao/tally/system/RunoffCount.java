@@ -71,8 +71,7 @@ final class RunoffCount {
     }
 
     /**
-     * The winner of this round, or the options that share the lead for good; empty if another round
-     * is needed.
+     * The winner of this round, or the options in a final tie; empty if another round is needed.
      */
     private List<Integer> leaders(SortedMap<Integer, BigInteger> standing) {
         BigInteger continuing = sum(standing);

@@ -92,7 +92,7 @@ final class SeatsCount {
         };
     }
 
-    /** Counts one round and tells whether it was the last. */
+    /** Counts one round, and returns whether it was the last. */
     private boolean round(Rational quota) {
         SortedMap<Integer, Rational> standing = standing();
         SortedMap<Integer, Rational> shown = new TreeMap<>(held);

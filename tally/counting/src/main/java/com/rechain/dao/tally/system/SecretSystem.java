@@ -10,7 +10,7 @@ import com.rechain.dao.tally.outcome.Eligible;
 import com.rechain.dao.tally.rules.Method;
 import com.rechain.dao.tally.rules.Rules;
 
-/** A {@link SummedSystem} that also takes proxies and withdrawals. All of this library do. */
+/** A {@link SummedSystem} that also handles proxies and withdrawals, as all in this library do. */
 public interface SecretSystem extends SummedSystem {
     Decision decide(Sums sums, Rules rules, Eligibility eligible);
 

@@ -104,7 +104,7 @@ final class TieBreaker {
         return pick;
     }
 
-    /** The option that is served first, where that is an advantage. */
+    /** The option that goes first when going first is an advantage. */
     Pick keeper(List<Integer> level) {
         List<Integer> left = new ArrayList<>(level);
         TieBreak by = rules.tieBreak();

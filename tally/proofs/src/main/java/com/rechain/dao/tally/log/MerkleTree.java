@@ -31,7 +31,7 @@ public final class MerkleTree {
         return Sha256.of(NODE, left, right);
     }
 
-    /** A proof with other lengths could move the border between the two halves of a node. */
+    /** Hashes of other lengths could shift the boundary between a node's two halves. */
     static boolean isHash(byte[] bytes) {
         return bytes.length == HASH_LENGTH;
     }

@@ -29,7 +29,7 @@ public record Tile(int level, long index, int width) {
         return new Tile(level, index, (int) Math.min(FULL, count - index * FULL));
     }
 
-    /** Reads what follows {@code tile/} in an address. A tile has only one spelling. */
+    /** Parses the part of a URL after {@code tile/}. Only the canonical path is accepted. */
     public static Optional<Tile> parse(String path) {
         Matcher parts = PATH.matcher(path);
         if (!parts.matches()) {

@@ -10,7 +10,7 @@ public final class TiledTree implements Subtrees {
     private final long size;
     private final Function<Tile, List<byte[]>> tiles;
 
-    /** Proofs go from left to right, so the last tile of each level is the one to keep. */
+    /** Caches the last tile of each level, because proofs go from left to right. */
     private final Map<Integer, Loaded> last = new HashMap<>();
 
     /**

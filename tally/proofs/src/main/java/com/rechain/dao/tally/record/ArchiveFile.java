@@ -25,7 +25,7 @@ public enum ArchiveFile {
     REPLACED("replaced.jsonl"),
     /** See {@link ArchivePage}. */
     PAGE("README.html"),
-    /** Marks the archive of a meeting. Only that has this and the following files. */
+    /** Marks a meeting's archive. Only meetings have this file and the following ones. */
     MEETING("meeting.json"),
     JOURNAL("journal.jsonl"),
     NOTES("notes.json");
@@ -33,12 +33,14 @@ public enum ArchiveFile {
     /** The field {@code format} of {@link #VOTE}. */
     public static final int FORMAT = 1;
 
-    /** The same for a result that was never decrypted, which verifiers of format 1 would refuse. */
+    /**
+     * The format of a result that was never decrypted, which verifiers of format 1 would refuse.
+     */
     public static final int SEALED_FORMAT = 2;
 
     /**
-     * The same for a vote in which a candidate or a proxy is not eligible, which older verifiers
-     * would count.
+     * The format of a vote with an ineligible candidate or proxy, which older verifiers would
+     * count.
      */
     public static final int INELIGIBLE_FORMAT = 3;
 

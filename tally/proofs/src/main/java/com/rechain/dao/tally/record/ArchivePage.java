@@ -18,8 +18,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * The page of an archive for people: the question, the result, and how to check it. Verifiers
- * compare it byte for byte, so its template never changes; another one needs another file name.
+ * The human-readable page of an archive: the question, the result, and how to check it. Verifiers
+ * compare it byte for byte, so its template never changes; a new template needs a new file name.
  */
 public final class ArchivePage {
     private static final Pattern SLOT = Pattern.compile("(?<=<!--\\[-->)(?=<!--]-->)");

@@ -5,8 +5,7 @@ import java.util.HexFormat;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Stands for a wallet's signature in a receipt.
- *
+ * Represents a wallet's signature in a receipt.
  * @param hash the SHA-256 of the signature's bytes, in hexadecimal
  * @param block the block at which a contract accepted the signature; null if a key has signed
  */

@@ -23,7 +23,7 @@ public record EligibleVoter(
         return canonical(null);
     }
 
-    /** The RFC 8785 text with the lower-case address of a holder; null for a member. */
+    /** The RFC 8785 text with a token holder's lower-case wallet address; null for a member. */
     public String canonical(@Nullable String address) {
         return (address == null ? "{" : "{\"address\":\"" + address + "\",")
                 + "\"ownWeight\":\""

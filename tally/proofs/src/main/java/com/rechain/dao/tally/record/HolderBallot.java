@@ -34,7 +34,7 @@ public final class HolderBallot {
                 : insert(label.canonical(), "\"kind\":", holderId);
     }
 
-    /** The holder whom a canonical receipt names; null if it is of a voter's own ballot. */
+    /** The proxy holder named in a canonical receipt; null for a voter's own ballot. */
     public static @Nullable UUID holderIn(String receipt) {
         int start = receipt.indexOf(START) + START.length();
         return start < START.length()
@@ -42,9 +42,7 @@ public final class HolderBallot {
                 : UUID.fromString(receipt.substring(start, start + ID_LENGTH));
     }
 
-    /**
-     * Only a hash and a time stand before the next field, so its first match is the field itself.
-     */
+    /** Only a hash and a time precede {@code nextField}, so the first match is the right one. */
     private static String insert(String canonical, String nextField, UUID holderId) {
         int at = canonical.indexOf(nextField);
         return canonical.substring(0, at) + START + holderId + "\"," + canonical.substring(at);

@@ -66,7 +66,7 @@ final class ElectionTerms {
         return ballots.hasEqualRanks() && format != FileFormat.BLT ? "schulze" : "ranked-choice";
     }
 
-    /** Where the customs of these formats differ from the defaults of a vote file. */
+    /** The settings in which these formats' conventions differ from a vote file's defaults. */
     private static ObjectNode method(String system, BallotSummary ballots) {
         ObjectNode method = JsonNodeFactory.instance.objectNode();
         return switch (system) {

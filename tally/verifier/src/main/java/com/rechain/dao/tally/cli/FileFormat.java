@@ -18,7 +18,7 @@ enum FileFormat {
 
     private static final int FIRST_CHARACTERS = 1 << 18;
 
-    /** The format by the options, else by the content, else by the name: a pipe has none. */
+    /** Detects the format from the options, then the content, then the name (a pipe has none). */
     static FileFormat of(VoteFile.Source source, Options options)
             throws IOException, BadFileException {
         Optional<String> asked = options.oneOf("--format", "blt", "abif", "preflib");

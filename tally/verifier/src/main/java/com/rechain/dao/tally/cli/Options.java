@@ -70,7 +70,7 @@ record Options(String file, Map<String, String> values) {
         return Optional.ofNullable(values.get(name));
     }
 
-    /** The value of an option in small letters, which must be one of {@code allowed}. */
+    /** The lower-case value of an option, which must be one of {@code allowed}. */
     Optional<String> oneOf(String name, String... allowed) throws BadFileException {
         Optional<String> value = text(name).map(given -> given.toLowerCase(Locale.ROOT));
         if (value.isPresent() && !List.of(allowed).contains(value.get())) {

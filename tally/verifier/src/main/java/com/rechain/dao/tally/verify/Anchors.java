@@ -10,7 +10,9 @@ import com.rechain.dao.tally.verify.check.VoteEntries;
 import java.util.List;
 import java.util.Optional;
 
-/** Compares the checkpoint of an archive with what its reader knows from elsewhere. */
+/**
+ * Compares an archive's checkpoint with the keys, checkpoint and receipts that the user supplies.
+ */
 final class Anchors {
     private final VerifyOptions options;
     private final CheckpointCheck head;
@@ -32,10 +34,9 @@ final class Anchors {
     }
 
     /**
-     * Compares with the reader's own checkpoint. A file cannot answer for a later one, or for one
-     * that it was not downloaded for: that is left to the search of the log.
-     *
-     * @return the checkpoint that the search must compare
+     * Compares the archive with the user's own checkpoint. The archive has no proof for a later
+     * checkpoint, or for one that it was not downloaded for; the log search compares those.
+     * @return the checkpoint that the log search must compare
      */
     Optional<Checkpoint> checkOwnCheckpoint(boolean isDownloaded, boolean isSearched)
             throws CannotVerifyException {
@@ -75,7 +76,8 @@ final class Anchors {
     }
 
     /**
-     * Anyone can continue a log under another key, so the checkpoint must have the key or the vote.
+     * Anyone can continue a log under another key, so the user's checkpoint must have the same
+     * signer or already cover the vote.
      */
     private boolean isOfOwnCheckpoint(VoteEntries entries) {
         SignedNote note = options.earlier();

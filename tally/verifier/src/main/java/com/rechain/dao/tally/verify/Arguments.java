@@ -8,7 +8,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/** The words of a command line, by their options. */
+/** The arguments of a command line, grouped by option. */
 final class Arguments {
     private final Map<String, List<String>> given = new HashMap<>();
 

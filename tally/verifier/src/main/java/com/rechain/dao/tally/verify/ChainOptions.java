@@ -58,7 +58,7 @@ record ChainOptions(List<URI> nodes, boolean scans, Optional<String> token) {
         }
     }
 
-    /** An operator can hold a flawless vote on a token of its own. */
+    /** An operator could run a valid vote on its own ERC-20 token, so check which one it is. */
     private void checkToken(Optional<String> shown, Findings findings) {
         if (token.isPresent()) {
             String actual = shown.orElse("no token");

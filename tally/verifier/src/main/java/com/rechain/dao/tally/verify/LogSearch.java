@@ -99,7 +99,7 @@ final class LogSearch {
         findings.note("All %,d entries of the public log were searched.", size);
     }
 
-    /** A copy of the log has checkpoint and tiles, and may lack the keys. */
+    /** A mirror of the log has the checkpoint and tiles, but may lack the keys. */
     private void checkKeys(SignedNote live, List<NoteKey> archived) throws InterruptedException {
         List<NoteKey> published;
         try {

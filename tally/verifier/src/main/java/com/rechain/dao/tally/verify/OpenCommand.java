@@ -16,8 +16,9 @@ import java.util.Optional;
 import java.util.UUID;
 
 /**
- * {@code ./dao secret open}: a trustee decrypts once, for a vote of the own group that has ended,
- * in the log whose key the trustee knows.
+ * {@code ./dao secret open}: sends a trustee's partial decryption. The vote must have ended, belong
+ * to the trustee's group, be logged under the known key, and not have been opened with other
+ * totals.
  */
 final class OpenCommand {
     private static final Duration CLOCK_ERROR = Duration.ofMinutes(1);
@@ -25,7 +26,7 @@ final class OpenCommand {
     /** The 14 days in which trustees open a result, and one for a wrong clock. */
     private static final Duration OPEN_WITHIN = Duration.ofDays(15);
 
-    /** The time that a vote can wait for its sheet before that. */
+    /** The extra time that a vote can wait for its paper ballots. */
     private static final Duration PAPER_WITHIN = Duration.ofDays(14);
 
     private final VerifyOptions options;

@@ -23,7 +23,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** Calls a platform for the commands. */
+/** The HTTP client through which the commands call a platform. */
 final class PlatformClient {
     private static final Pattern SITE = Pattern.compile("https?://[^/?#\\s]+");
     private static final Pattern ID =
@@ -59,7 +59,7 @@ final class PlatformClient {
         return SITE.matcher(text).lookingAt();
     }
 
-    /** The platform on which {@code address} is. */
+    /** A client for the platform that hosts this URL. */
     static PlatformClient of(String address) throws CannotVerifyException {
         Matcher site = SITE.matcher(address);
         if (!site.lookingAt()) {
@@ -70,7 +70,7 @@ final class PlatformClient {
         return new PlatformClient(site.group(), link.find() ? link.group(1) : null);
     }
 
-    /** The id in the address of a proposal's page, or of its resource in the API. */
+    /** The proposal id in the URL of its page or of its API resource. */
     static UUID proposalIn(String address) throws CannotVerifyException {
         Matcher id = ID.matcher(address);
         if (!id.find()) {
@@ -124,7 +124,7 @@ final class PlatformClient {
                 .toList();
     }
 
-    /** Reads JSON with the auditor's link; nothing if the address is no such link. */
+    /** Reads JSON through the auditor's link; an empty object if the URL is no such link. */
     JsonNode readAudit(String below) throws CannotVerifyException, InterruptedException {
         if (auditLink == null) {
             return JsonNodeFactory.instance.objectNode();
@@ -149,10 +149,7 @@ final class PlatformClient {
         }
     }
 
-    /**
-     * Reads JSON below a proposal; with {@code sent}, it puts that first. Repeating it does no
-     * harm.
-     */
+    /** Calls a path below a proposal: GET, or PUT if {@code sent} is not null. Safe to retry. */
     JsonNode call(UUID proposalId, String below, String token, @Nullable JsonNode sent)
             throws CannotVerifyException, InterruptedException {
         String path = "/api/v1/proposals/" + proposalId + below;

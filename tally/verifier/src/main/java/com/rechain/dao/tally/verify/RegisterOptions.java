@@ -46,7 +46,7 @@ record RegisterOptions(String source, @Nullable RegisterCheck wanted) {
         }
     }
 
-    /** Call it after all checks of the archive. One that has failed has no voters to rely on. */
+    /** Call this after all other checks. Skips an archive that has discrepancies. */
     void check(Archive archive, Findings findings)
             throws CannotVerifyException, InterruptedException {
         if (wanted == null) {

@@ -54,7 +54,7 @@ public final class SecretMain {
                     state.resolve("rechain-dao/trustee"), Clock.systemUTC(), Device::askAtTerminal);
         }
 
-        /** A program has no one to ask, and limits itself with {@code --ballots}. */
+        /** Without a terminal the answer is yes; scripts use {@code --ballots} instead. */
         private static boolean askAtTerminal(String question) {
             Console console = System.console();
             return console == null

@@ -12,8 +12,9 @@ import java.util.Optional;
 import java.util.UUID;
 
 /**
- * A trustee's group, the key of the log, and the totals that were opened. Each fact is a letter and
- * hexadecimal digits, as on the recovery sheet, and the later of two counts. No fact is secret.
+ * Stores a trustee's group, the log's key, and the totals already opened. Each fact is a letter and
+ * hexadecimal digits, as on the recovery sheet; a later fact overrides an earlier one. No fact is
+ * secret.
  */
 final class TrusteeMemory {
     private final Path file;

@@ -130,7 +130,7 @@ record VerifyOptions(
                                 text + " is no verifier key, which has the form name+id+key."));
     }
 
-    /** Also as Windows saves it: with a byte order mark, in UTF-16, or with its line ends. */
+    /** Reads a text file, also with a byte order mark, in UTF-16, or with Windows line ends. */
     static String text(String file) throws CannotVerifyException {
         try (InputStream in = Files.newInputStream(Path.of(file))) {
             byte[] bytes = in.readNBytes(MAX_FILE);

@@ -102,7 +102,7 @@ final class VoteCommand {
         return receipt.toString();
     }
 
-    /** A vote for or against counts its options by position, and voters choose by word. */
+    /** These systems count options by position, but voters choose by label. */
     private static void checkSides(Rules rules, List<String> choices) {
         boolean hasSides =
                 rules.system() == SystemName.BASIC || rules.system() == SystemName.OPTIMISTIC;
@@ -141,7 +141,7 @@ final class VoteCommand {
                 () -> findings.progress("The server alone holds the key."));
     }
 
-    /** An election has only the numbers of the options. */
+    /** The encrypted election has only option numbers, so check the text against the log. */
     private void checkWording(JsonNode proposal, Rules rules, String published)
             throws CannotVerifyException, InterruptedException {
         JsonNode record = Messages.parse(published.isEmpty() ? "{}" : published);

@@ -22,9 +22,9 @@ public final class Blocks {
     }
 
     /**
-     * Reads at the newest block. A node may name a block before it, or its neighbour behind the
-     * same address, has the state. Then this reads at the block before, if that was still the
-     * newest a minute ago.
+     * Reads at the newest block. A node, or another one behind the same URL, may not have that
+     * block's state yet. If so, and the block is at most a minute old, this reads at the previous
+     * block.
      */
     public static <T> T atNewest(Nodes nodes, Instant now, Function<Block, T> reader) {
         Block latest = latest(nodes);

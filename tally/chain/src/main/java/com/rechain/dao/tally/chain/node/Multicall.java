@@ -16,8 +16,8 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 
 /**
- * Runs many calls in one, through the contract Multicall3. This also tells a contract's failure,
- * which is an answer, from a node's failure, which is an exception.
+ * Batches calls through the Multicall3 contract. A contract's failure is returned as an answer, and
+ * a node's failure is thrown as an exception.
  */
 public final class Multicall {
 
@@ -83,7 +83,7 @@ public final class Multicall {
     /** Decodes a list of {@code (bool, bytes)}. */
     static List<Answer> answers(byte[] data, int expected) {
         if (data.length == 0) {
-            // Some clients answer so for a block that they have not run yet.
+            // Some clients return no data for a block that they have not executed yet.
             throw NodeException.lackingBlock("has no Multicall3 at that block");
         }
         AbiReader reader = new AbiReader(data);

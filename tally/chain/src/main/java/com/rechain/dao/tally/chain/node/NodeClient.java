@@ -37,8 +37,8 @@ final class NodeClient {
     static final int MOST_BYTES = 16 << 20;
 
     /**
-     * The result of a call that has used up its gas. Nodes report an error, but the fault is the
-     * contract's. No JSON text gives such a node.
+     * Sentinel result of a call that ran out of gas. Nodes report an error, but the contract is at
+     * fault. Parsed JSON never equals this value.
      */
     static final JsonNode OUT_OF_GAS = new POJONode("out of gas");
 
@@ -70,7 +70,7 @@ final class NodeClient {
         }
     }
 
-    /** The message of a failure continues a sentence that begins with the node. */
+    /** Failure messages have no subject: the caller prefixes the node's number. */
     <T> T read(Function<JsonNode, T> reader, String method, Object... params) {
         try {
             requireChain();

@@ -5,9 +5,7 @@ import com.rechain.dao.tally.chain.node.NodeException.Failure;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
-/**
- * Tells the cause of a node's error. Clients and providers share no codes, so their words decide.
- */
+/** Classifies a node's error by its message, because providers share no error codes. */
 final class NodeErrors {
 
     private static final Pattern QUOTA =

@@ -21,7 +21,7 @@ public final class Nodes implements AutoCloseable {
     private static final int RETRIES_AT_RATE_LIMIT = 2;
     private static final Duration CATCH_UP = Duration.ofMillis(200);
 
-    /** Hears of each call of a node, which is counted from 0. */
+    /** Is notified of each call to a node. Nodes are numbered from 0. */
     @FunctionalInterface
     public interface Observer {
         void called(String method, int node, boolean succeeded, Duration took);

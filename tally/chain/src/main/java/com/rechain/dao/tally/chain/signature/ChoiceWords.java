@@ -14,7 +14,7 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
-/** Writes a choice with the words of its options, for the voter to read in the wallet. */
+/** Writes a choice with its option labels, for the voter to read in the wallet. */
 public final class ChoiceWords {
 
     private ChoiceWords() {}

@@ -34,7 +34,7 @@ public final class Erc20 {
     private static final byte[] BALANCE_OF = Abi.selector("balanceOf(address)");
     private static final byte[] DELEGATES = Abi.selector("delegates(address)");
 
-    /** Stands for any holder. Some tokens refuse questions about the zero address. */
+    /** A placeholder holder, because some tokens reject calls for the zero address. */
     private static final Address SOME_HOLDER = Multicall.ADDRESS;
 
     private final Nodes nodes;
@@ -167,7 +167,7 @@ public final class Erc20 {
     private Holding holding(
             Block block, Address holder, Answer balance, @Nullable Answer delegates) {
         boolean isZero = holder.equals(Address.ZERO);
-        // This balance only completes the sum, which shows if a refusal has hidden one.
+        // If this call reverts, assume 0: the check against the supply reveals an error.
         BigInteger amount =
                 isZero && !balance.success()
                         ? BigInteger.ZERO
@@ -184,7 +184,7 @@ public final class Erc20 {
         return new Holding(holder, amount, delegate.equals(Address.ZERO) ? null : delegate);
     }
 
-    /** Multicall3 has answered, so the missing code is no sign of a node without that state. */
+    /** Multicall3 answered, so the node has this state and the token is really absent. */
     private boolean isUndeployed(Answer answer, Block block) {
         return answer.success() && answer.data().length == 0 && !hasCode(block.number());
     }

@@ -48,7 +48,7 @@ final class BallotBox {
         }
     }
 
-    /** Reads only whose ballots they are. */
+    /** Maps each credential to the hash of its last ballot, without checking proofs. */
     static Map<String, String> lastOf(EventReader events) throws IOException {
         Map<String, String> last = new HashMap<>();
         Set<String> seen = new HashSet<>();

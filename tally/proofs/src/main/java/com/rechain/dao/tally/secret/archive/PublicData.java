@@ -46,8 +46,8 @@ public record PublicData(
     }
 
     /**
-     * @param progress is told how many ballots are checked
-     * @throws BrokenException at the first thing that is wrong
+     * @param progress receives the number of ballots checked so far
+     * @throws BrokenException at the first error
      */
     public static PublicData check(Source source, LongConsumer progress) throws IOException {
         try (InputStream first = source.open();

@@ -57,7 +57,9 @@ public final class PublicDataWriter {
         event("Ballot", text);
     }
 
-    /** Returns the hash of the event, which covers all before it. */
+    /**
+     * Writes the encrypted tally, and returns its event's hash, which covers all earlier events.
+     */
     public String close(String tally, Count cast) {
         event("EndBallots", null);
         return event(

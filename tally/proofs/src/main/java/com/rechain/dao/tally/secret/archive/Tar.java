@@ -38,7 +38,7 @@ final class Tar {
         out.write(new byte[Math.floorMod(-content.length, BLOCK)]);
     }
 
-    /** Empty at the end. */
+    /** Reads the next file; empty at the end of the archive. */
     static Optional<File> read(InputStream in) throws IOException {
         String header = new String(in.readNBytes(BLOCK), US_ASCII);
         if (header.isEmpty() || header.charAt(0) == 0) {

@@ -1,6 +1,6 @@
 package com.rechain.dao.tally.secret.group;
 
-/** A message of the protocol does not have its form, or one of its proofs is false. */
+/** Thrown if a protocol message is malformed, or one of its proofs is invalid. */
 public final class BrokenException extends IllegalArgumentException {
     private static final long serialVersionUID = 1L;
 

@@ -26,7 +26,7 @@ public record Ciphertext(Point alpha, Point beta) {
         return Messages.object().put("alpha", alpha.toString()).put("beta", beta.toString());
     }
 
-    /** As proofs hash it. */
+    /** The text form that proofs hash. */
     @Override
     public String toString() {
         return alpha + "," + beta;

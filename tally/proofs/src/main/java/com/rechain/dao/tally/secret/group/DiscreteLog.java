@@ -4,11 +4,11 @@ import java.math.BigInteger;
 import java.util.concurrent.atomic.LongAdder;
 
 /**
- * Finds how many times the base point a point is, with Shanks' baby steps and giant steps. A baby
- * step also stands for its negative, so a giant step is twice as long as all baby steps.
+ * Finds the discrete logarithm of a point with Shanks' baby-step giant-step algorithm. A baby step
+ * also covers its negative, so a giant step is twice as long as all baby steps together.
  */
 public final class DiscreteLog {
-    /** The table takes 12 bytes for each. */
+    /** The table takes 12 bytes per baby step. */
     private static final int MOST_BABY_STEPS = 1 << 20;
 
     private static final int LARGEST_BATCH = 512;

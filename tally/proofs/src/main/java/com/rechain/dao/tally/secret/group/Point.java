@@ -23,10 +23,10 @@ public final class Point {
 
     private final EdwardsPoint point;
 
-    /** Writing it takes a division, so it is kept. */
+    /** Cached, because encoding a point takes a division. */
     private @Nullable String text;
 
-    /** Made at the first use. Threads may each make their own. */
+    /** Computed lazily. Racing threads may each compute their own. */
     private @Nullable Powers powers;
 
     private Point(EdwardsPoint point, @Nullable String text) {
@@ -34,9 +34,7 @@ public final class Point {
         this.text = text;
     }
 
-    /**
-     * The library also reads points of small order and second spellings, which are refused here.
-     */
+    /** Refuses small-order points and non-canonical encodings, which the library accepts. */
     public static Point parse(String text) {
         Point read = parseChecked(text);
         EdwardsPoint timesOrder =
@@ -76,12 +74,14 @@ public final class Point {
         return new Point(point.subtract(other.point), null);
     }
 
-    /** Takes the same time for every factor. */
+    /** Multiplies in constant time. */
     public Point times(BigInteger secret) {
         return new Point(point.multiply(scalar(secret)), null);
     }
 
-    /** Faster, most of all for a small factor, and its time tells the factor. */
+    /**
+     * Faster than {@link #times}, especially for small factors, but its timing leaks the factor.
+     */
     public Point timesPublic(BigInteger factor) {
         return factor.equals(BigInteger.ONE)
                 ? this

@@ -6,7 +6,7 @@ import java.util.List;
 
 /**
  * A point times 1, 16, 256 and so on. With these, a multiplication needs no doubling (Yao's
- * method), and checking a ballot multiplies each of its points three times. The time tells the
+ * method), and checking a ballot multiplies each of its points three times. The timing leaks the
  * factor, so this is never used for secrets.
  */
 final class Powers {

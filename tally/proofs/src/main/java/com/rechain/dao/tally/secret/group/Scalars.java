@@ -19,7 +19,7 @@ public final class Scalars {
 
     private Scalars() {}
 
-    /** From twice as many bits as it has, so that it has no bias. */
+    /** Reduces 512 random bits, twice the order's size, to avoid modulo bias. */
     public static BigInteger random() {
         return new BigInteger(512, RANDOM).mod(ORDER);
     }

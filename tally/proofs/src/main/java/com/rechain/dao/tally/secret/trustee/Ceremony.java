@@ -78,7 +78,7 @@ public record Ceremony(int threshold, List<Certificate> certificates) {
         return coefficients;
     }
 
-    /** By signing it, a trustee says who else is in the group. */
+    /** The text that a trustee signs to confirm the members of the group. */
     String agreement(List<Point> coefficients) {
         ObjectNode json =
                 Messages.object().set("certs", Messages.array(certificates, Certificate::toJson));

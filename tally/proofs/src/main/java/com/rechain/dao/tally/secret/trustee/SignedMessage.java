@@ -19,7 +19,7 @@ record SignedMessage(String message, Proof signature) {
                 Messages.text(json.path("message")), Proof.read(json.path("signature")));
     }
 
-    /** The message, if {@code key} has signed it. */
+    /** Returns the message, or throws unless {@code key} has signed it. */
     String from(Point key) {
         BrokenException.unless(
                 signature.isSignedBy(key, context(message)), "the signature of a trustee is false");

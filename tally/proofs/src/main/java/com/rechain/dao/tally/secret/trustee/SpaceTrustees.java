@@ -38,7 +38,7 @@ public record SpaceTrustees(int threshold, List<Point> keys, List<Certificate> c
                 : Optional.empty();
     }
 
-    /** The characters that its trustees read to each other. */
+    /** The group's fingerprint, which its trustees read aloud to each other. */
     public Fingerprint fingerprint() {
         return Certificate.fingerprint(certificates);
     }

@@ -17,8 +17,8 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * All who hold the key of an election. They are numbered from 1 over all groups; one who must take
- * part is a group of one.
+ * The trustees who hold an election's key, numbered from 1 across all groups. A mandatory trustee
+ * is a group of one.
  */
 public record Trustees(List<Group> groups) {
 
@@ -37,7 +37,7 @@ public record Trustees(List<Group> groups) {
                     .toList();
         }
 
-        /** Lagrange's factor of one of them. */
+        /** The Lagrange coefficient of one trustee. */
         BigInteger factor(int owner, List<Integer> all) {
             return all.stream()
                     .filter(other -> other != owner)

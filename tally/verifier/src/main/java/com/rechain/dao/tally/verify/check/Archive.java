@@ -138,7 +138,9 @@ public final class Archive {
         }
     }
 
-    /** Reads a JSON object, and adds a discrepancy unless it has this one of the {@link Forms}. */
+    /**
+     * Parses a JSON object, and adds a discrepancy unless it matches the named {@link Forms form}.
+     */
     public JsonNode json(String form, String text) {
         return Forms.read(form, text, findings);
     }

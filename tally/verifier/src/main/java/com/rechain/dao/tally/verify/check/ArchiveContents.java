@@ -111,7 +111,7 @@ final class ArchiveContents {
                 : List.of();
     }
 
-    /** Programs that unpack differ in which of two files they keep, so no name may come twice. */
+    /** Refuses duplicate names, because unzip tools differ in which file they keep. */
     private void add(String path, PublicData.Source source) {
         String name = key(path);
         if (NAMES.contains(name) || NESTED.matcher(name).matches()) {

@@ -115,7 +115,7 @@ public final class BallotsCheck {
                 records);
     }
 
-    /** All who have a ballot. */
+    /** The ids of all voters with a ballot. */
     public Set<UUID> voters() {
         return Collections.unmodifiableSet(revisions.keySet());
     }

@@ -27,7 +27,7 @@ record CastReceipt(ReceiptFields fields, @Nullable UUID holderId) {
         return fields.ballot();
     }
 
-    /** The hash that it names. */
+    /** The ballot hash that the receipt states. */
     String hash() {
         return fields.hash();
     }

@@ -41,7 +41,7 @@ public final class ElectorateCheck {
     /** The ids of the last leaves, which are those of the invitees. */
     private final Deque<UUID> lastLeaves = new ArrayDeque<>();
 
-    /** The delegates without own weight, if the log says that they are not among the voters. */
+    /** The delegates without own weight; empty if the log counts them as voters. */
     private final Set<UUID> proxies = new HashSet<>();
 
     private final int invitees;
@@ -143,7 +143,7 @@ public final class ElectorateCheck {
                                 .count());
     }
 
-    /** An electorate that was frozen without their number counts proxies as voters. */
+    /** Older electorates do not log the number of proxies, and count them as voters. */
     private void checkProxies(RecordCheck records) {
         JsonNode logged = records.field(VoteRecord.Kind.ELECTORATE, "proxies");
         if (!logged.isMissingNode() || (rules.token() != null && !proxies.isEmpty())) {

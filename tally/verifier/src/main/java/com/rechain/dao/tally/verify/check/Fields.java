@@ -50,7 +50,7 @@ public final class Fields {
         return weight;
     }
 
-    /** The number of a block, which has only one spelling. */
+    /** Reads a block number in canonical decimal form. */
     public static long block(JsonNode object, String name) {
         String digits = text(object, name);
         if (!digits.matches("0|[1-9][0-9]{0,17}")) {

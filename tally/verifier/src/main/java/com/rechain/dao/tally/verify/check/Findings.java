@@ -40,7 +40,7 @@ public final class Findings {
         out.println("       " + text(fact, values));
     }
 
-    /** Notes what the log has too little to prove, as a clause that begins with "that". */
+    /** Records a claim that the log cannot prove, as a clause that begins with "that". */
     public void cannotProve(String clause, Object... values) {
         limits.add(text(clause, values));
     }
@@ -66,7 +66,7 @@ public final class Findings {
         return discrepancies;
     }
 
-    /** Values come from the archive, which must not be able to write on the terminal. */
+    /** Replaces control characters, so that values from the archive cannot control the terminal. */
     private static String text(String format, Object... values) {
         return String.format(Locale.ROOT, format, values)
                 .replaceAll("[\\p{Cc}\\p{Zl}\\p{Zp}\\u202A-\\u202E\\u2066-\\u2069]", "?");

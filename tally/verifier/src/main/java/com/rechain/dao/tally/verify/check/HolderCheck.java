@@ -15,8 +15,8 @@ import java.util.Objects;
 import java.util.UUID;
 
 /**
- * Checks the ballots that proxy holders have cast for givers: each follows a whole flow, and stands
- * before every ballot of the giver's own.
+ * Checks the ballots that proxy holders cast for givers. The proxy holder must have the giver's
+ * whole weight, and must have voted before any ballot of the giver.
  */
 final class HolderCheck {
     private final ShownVote vote;
@@ -64,8 +64,8 @@ final class HolderCheck {
                                     .allMatch(label -> label.holderId().equals(flow.targetId())),
                     "Someone has cast the ballot of %s without holding that whole proxy in an open vote of a meeting.",
                     giverId);
-            // No revision comes twice, so the holder's are the first ones if none is beyond their
-            // number.
+            // Revisions are unique, so the proxy holder's n ballots came first if no revision
+            // exceeds n.
             findings.require(
                     cast.stream().allMatch(label -> label.revision() <= cast.size()),
                     "A proxy holder has replaced the own ballot of %s.",
@@ -80,7 +80,7 @@ final class HolderCheck {
         });
     }
 
-    /** Takes the receipt of a ballot that counts. */
+    /** Checks and records the receipt of a counted ballot. */
     void add(CastReceipt receipt) {
         RecordedBallot ballot = receipt.ballot();
         UUID voterId = ballot.voterId();
@@ -111,12 +111,12 @@ final class HolderCheck {
                 || ballot.revision() == labels.getOrDefault(ballot.voterId(), List.of()).size() + 1;
     }
 
-    /** For each giver whose counted ballot a holder has cast, that holder. */
+    /** Maps each giver to the proxy holder who cast the giver's counted ballot. */
     Map<UUID, UUID> castBy() {
         return Collections.unmodifiableMap(castBy);
     }
 
-    /** Such a ballot counts with its weight, and its giver as represented. */
+    /** Counts ballots cast by proxy holders as proxy ballots, and their givers as represented. */
     Eligibility addTo(Eligibility eligible) {
         if (castBy.isEmpty()) {
             return eligible;

@@ -14,7 +14,7 @@ final class HolderLabels {
 
     record Label(int revision, UUID holderId) {}
 
-    /** Takes any label. */
+    /** Records the label if a proxy holder cast its ballot, and ignores it otherwise. */
     void add(JsonNode label) {
         if (label.has(HolderBallot.FIELD)) {
             byGiver.computeIfAbsent(Fields.id(label, "voterId"), _ -> new ArrayList<>())

@@ -57,7 +57,7 @@ final class PaperCheck {
     }
 
     /**
-     * Takes each ballot, of paper or not, with its place among the entries and its final weight.
+     * Checks a ballot, on paper or not, against the sheet. {@code number} is its entry's number.
      */
     void add(RecordedBallot ballot, boolean isFirstOwn, int number, BigInteger weight) {
         UUID voterId = ballot.voterId();

@@ -37,7 +37,7 @@ public record ReceiptFields(
                     "voterId",
                     "weight");
 
-    /** The hash takes these without escapes. With quotes, a receipt could also be a record. */
+    /** These fields are hashed unescaped. With quotes in them, a receipt could pass as a record. */
     private static final Pattern HEX = Pattern.compile("[0-9a-f]*");
 
     public static ReceiptFields of(JsonNode receipt) {

@@ -89,7 +89,7 @@ public final class RecordCheck {
                 || vote.needsFormat2();
     }
 
-    /** Notes what only the first format leaves open. In a later vote, it is a discrepancy. */
+    /** Records a limit of the first log format. In a format 2 vote, it is a discrepancy. */
     void cannotProve(String clause, Object... values) {
         if (findings.require(!isFormat2(), "The archive does not show " + clause + ".", values)) {
             reliesOnFormat1 = true;
@@ -102,7 +102,7 @@ public final class RecordCheck {
     }
 
     /**
-     * For each giver whose counted ballot a proxy holder has cast, that holder. Empty until the
+     * Maps each giver to the proxy holder who cast the giver's counted ballot. Empty until the
      * ballots are checked.
      */
     public Map<UUID, UUID> castBy() {
@@ -124,7 +124,7 @@ public final class RecordCheck {
                 : all(kind).getFirst().fields().path(name);
     }
 
-    /** A weight as people read it. */
+    /** Formats a weight with the vote's decimals. */
     public String inVotes(BigInteger weight) {
         return new BigDecimal(weight, weightDecimals()).stripTrailingZeros().toPlainString();
     }

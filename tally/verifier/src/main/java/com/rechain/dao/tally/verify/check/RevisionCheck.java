@@ -18,7 +18,7 @@ final class RevisionCheck {
     private final VoteEntries entries;
     private final Findings findings;
 
-    // By the number of a ballot's entry.
+    // The voter of each labelled ballot, indexed by entry number.
     private final @Nullable UUID[] voters;
     private final int[] revisions;
     private final int[] unlabelledBefore;
@@ -97,7 +97,7 @@ final class RevisionCheck {
         }
     }
 
-    /** Takes the receipt of a replaced ballot. */
+    /** Marks a replaced ballot's entry as opened if this receipt matches its label. */
     void open(ReceiptFields receipt) {
         RecordedBallot ballot = receipt.ballot();
         int number = entries.numberOf(receipt.hash());

@@ -52,12 +52,12 @@ public record ShownVote(
         return !(rules().isSecret() && outcome.equals("TALLYING"));
     }
 
-    /** Whether its rules are younger than the log. */
+    /** Whether its rules use a feature newer than the log, so that it must be logged. */
     boolean needsLog() {
         return rules().isSecret() || needsFormat2();
     }
 
-    /** Whether its rules are younger than the labels of ballots. */
+    /** Whether its rules use a feature newer than ballot labels, so that it needs them. */
     boolean needsFormat2() {
         return rules().oneMemberOneVote()
                 || rules().provisions().leastBallots() > 1

@@ -8,7 +8,7 @@ import java.util.List;
 /** Checks that the words of the options, and the fields of the records, fit the kind of vote. */
 final class WordingCheck {
 
-    /** Voters choose and sign a word, and the count takes its position. */
+    /** Voters choose and sign a label, but the count uses its position. */
     private static final List<String> SIDES = List.of("For", "Against", "Abstain", "Veto");
 
     private WordingCheck() {}

@@ -21,7 +21,10 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Weighs the lines of the journal that officers have entered for other members, in one vote. */
+/**
+ * Calculates, for one vote, the weight affected by journal lines that officers entered for other
+ * members.
+ */
 final class DeskShares {
 
     private record Part(String label, Set<UUID> members, String caveat) {}
@@ -201,7 +204,7 @@ final class DeskShares {
         return known.journal(entry -> !entry.line().at().isAfter(vote.end()));
     }
 
-    /** Those who were in by a journal, or have cast a ballot themselves. */
+    /** The members who were checked in according to the journal, or voted themselves. */
     private Set<UUID> there(Journal journal) {
         Set<UUID> there = new HashSet<>(vote.senders());
         vote.ids(Kind.PAPER, "voters").forEach(there::remove);

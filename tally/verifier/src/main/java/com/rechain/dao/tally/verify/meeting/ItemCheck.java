@@ -78,7 +78,7 @@ final class ItemCheck {
         hasCanceled = false;
     }
 
-    /** The item's next vote then repeats this one. */
+    /** Records a canceled vote, so that the item's next vote counts as a repeat. */
     void canceled() {
         requireNoneAccepted();
         hasCanceled = true;

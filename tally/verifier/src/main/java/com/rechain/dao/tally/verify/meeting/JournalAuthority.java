@@ -84,13 +84,13 @@ record JournalAuthority(
         };
     }
 
-    /** No other officer takes back a member's own word. */
+    /** Only its author may undo a line that a member entered for themselves. */
     private boolean mayUndo(JournalLine undo, JournalLine earlier) {
         boolean isOwn = earlier.by().equals(earlier.memberId()) && earlier.confirmedBy() == null;
         return officers.include(undo.by()) && (!isOwn || undo.by().equals(earlier.by()));
     }
 
-    /** The log does not order the corrections of the form against the lines. */
+    /** Any version of the notice counts: the log does not order corrections against lines. */
     private boolean hasBeenOnline() {
         return notices.stream()
                 .map(notice -> Fields.text(notice, "form"))

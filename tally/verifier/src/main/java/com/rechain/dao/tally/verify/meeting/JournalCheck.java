@@ -29,7 +29,7 @@ import java.util.stream.Stream;
  */
 final class JournalCheck {
 
-    /** Instances differ in their clocks, and a line is stored a moment after its time. */
+    /** Allows for clock skew between instances, and for the delay in storing a line. */
     static final Duration CLOCK_ERROR = Duration.ofMinutes(1);
 
     private final JournalFile file;
@@ -110,7 +110,7 @@ final class JournalCheck {
                                 .add(new DeskShares(vote, atStart, atEnd)));
     }
 
-    /** The journal as a record knew it, which must have all that was entered until then. */
+    /** The journal prefix that a record used. It must include every line entered by then. */
     private JournalFile known(MeetingVote vote, Kind kind, Instant until) {
         int named = vote.records().field(kind, "journalLines").asInt(-1);
         int size = Math.clamp(named, 0, file.size());

@@ -75,7 +75,7 @@ public record MeetingVote(
         return Attendance.of(own, flows, Set.copyOf(ids(Kind.ATTENDED, "inPerson")));
     }
 
-    /** All who have cast a ballot: their own, or that of a giver. */
+    /** The people who cast a ballot, for themselves or for a giver. */
     Set<UUID> senders() {
         return voters.stream()
                 .map(id -> records.castBy().getOrDefault(id, id))

@@ -29,7 +29,7 @@ record Members(MeetingVote vote) {
         return all;
     }
 
-    /** Those of the people whose weight no ballot has cast. */
+    /** Filters the people to those whose weight was not cast. */
     Set<UUID> uncounted(Set<UUID> people) {
         Set<UUID> rest = new HashSet<>(people);
         rest.removeAll(withGivers(vote.voters()));

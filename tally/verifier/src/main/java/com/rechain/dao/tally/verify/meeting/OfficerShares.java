@@ -117,7 +117,7 @@ public final class OfficerShares {
         }
     }
 
-    /** As a postal vote does, whose absent members could have written. */
+    /** Whether the vote ran to its scheduled end, as a postal vote does. */
     private boolean hasRunOut() {
         return !vote.shown().frame().endsAt().isBefore(vote.shown().frame().scheduledEndsAt());
     }

@@ -80,7 +80,7 @@ final class OrderCheck {
         for (int i = 0; i < records.all().size(); i++) {
             check.add(records.all().get(i), records.positions().get(i), votes);
         }
-        // First with each vote ending at once, which tests the rules apart from the positions.
+        // First replay with each vote ending at once, to test the rules without log positions.
         Optional<Breach> breach = check.replay();
         if (breach.isPresent()) {
             findings.add("%s", words(breach.get()));

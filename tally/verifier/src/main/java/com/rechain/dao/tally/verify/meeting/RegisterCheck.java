@@ -66,7 +66,7 @@ final class RegisterCheck {
     }
 
     /**
-     * Compares the weight that one vote gives the excluded of another with what that has logged.
+     * Compares the weight that one vote gives another's excluded members with their logged weight.
      */
     private static int compare(MeetingVote one, MeetingVote excluding) {
         JsonNode logged = excluding.records().field(Kind.ELECTORATE, "excludedWeight");

@@ -21,7 +21,7 @@ record TermsCheck(JsonNode notice, Statements statements, Findings findings) {
     /** How long a vote in a live meeting lasts if the chair does not close it. */
     private static final Duration LONGEST = Duration.ofHours(2);
 
-    /** Members compare these with the notice that they got. */
+    /** Prints the terms, for members to compare with the notice that they received. */
     void describe(UUID meetingId) {
         findings.note("Meeting: %s (%s)", Fields.text(notice, "title"), meetingId);
         findings.note(
@@ -67,7 +67,7 @@ record TermsCheck(JsonNode notice, Statements statements, Findings findings) {
         if (vote.start().isAfter(Fields.instant(notice, "endsAt"))) {
             statements.add(vote.shown().id(), Remark.LATE);
         }
-        // Whatever end was scheduled, because the operator writes that too.
+        // Ignores the scheduled end, because the operator controls that too.
         if (vote.heldAt().isEmpty() && vote.end().isBefore(vote.start().plus(LONGEST))) {
             statements
                     .of(vote.shown().id())

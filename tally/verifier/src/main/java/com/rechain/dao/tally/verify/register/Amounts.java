@@ -51,7 +51,7 @@ final class Amounts {
         return withPoint.size() == rows.size() ? withPoint : withComma;
     }
 
-    /** With three decimals, a reader could take it for thousands. */
+    /** Pads three decimals to four, so that they are not read as thousands. */
     static String write(BigDecimal amount) {
         BigDecimal shortest = amount.stripTrailingZeros();
         return shortest.toPlainString() + (shortest.scale() == 3 ? "0" : "");

@@ -16,7 +16,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** Reads CSV as spreadsheets save it, and writes it so that they calculate nothing. */
+/** Reads CSV as spreadsheets save it, and writes CSV that is safe from formula injection. */
 final class Csv {
     static final String SEPARATORS = "\t;,|";
 

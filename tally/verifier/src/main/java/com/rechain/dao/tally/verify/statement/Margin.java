@@ -65,7 +65,7 @@ public record Margin(boolean isKnown, @Nullable BigInteger weight, @Nullable Big
         return new Margin(true, weight, members == null ? spare : members.min(spare));
     }
 
-    /** Whether the outcome could be another if this share were not as it is shown. */
+    /** Whether this share is large enough to change the outcome. */
     public boolean isReachedBy(Share share) {
         return !share.isNone()
                 && (!isKnown
@@ -157,7 +157,7 @@ public record Margin(boolean isKnown, @Nullable BigInteger weight, @Nullable Big
         return distance(bar, Fields.weight(bar, "measured"));
     }
 
-    /** A unit of weight moves the two sides by at most the denominator, until they are level. */
+    /** The weight needed to flip a threshold. Each unit moves it by at most the denominator. */
     private static BigInteger distance(JsonNode bar, BigInteger measured) {
         BigInteger denominator = Fields.weight(bar, "denominator");
         BigInteger lead =

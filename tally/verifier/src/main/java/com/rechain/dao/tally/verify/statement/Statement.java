@@ -119,7 +119,7 @@ public final class Statement {
         add("  " + label, members(share));
     }
 
-    /** Takes all that rests on tellers and desk together. */
+    /** Records whether the combined share of tellers and desk can change the outcome. */
     public void setOfficers(Share share) {
         officersDecide = margin.isReachedBy(share);
     }
@@ -146,7 +146,7 @@ public final class Statement {
         return remarks;
     }
 
-    /** The rules have such an amount without its decimals, unless they name a token. */
+    /** The rules state such an amount without its decimals, unless they name an ERC-20 token. */
     private boolean hasFixedAmount() {
         JsonNode rules = vote.rules().toJson();
         return !rules.has("token")

@@ -47,7 +47,7 @@ final class BalanceCheck {
     private BigInteger excluded = BigInteger.ZERO;
     private BigInteger belowMinimum = BigInteger.ZERO;
 
-    /** What rounding has taken from holders, also from those who are left with no weight. */
+    /** The total balance lost to rounding, including that of token holders left without weight. */
     private BigInteger rounded = BigInteger.ZERO;
 
     BalanceCheck(TokenVote vote, Nodes nodes, Backoff backoff, Findings findings) {

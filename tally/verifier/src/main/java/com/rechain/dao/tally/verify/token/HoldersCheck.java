@@ -16,7 +16,7 @@ import java.util.Map;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
-/** Checks that the leaves and flows of an electorate are such as its token's rule can give. */
+/** Checks that an electorate's leaves and flows are consistent with its token rule. */
 final class HoldersCheck {
 
     /** A leaf, with its own weight and the address to which that flows. */

@@ -147,7 +147,7 @@ final class SignatureCheck {
                 "The signature of %s is not the one on the receipt.",
                 voter);
         String reason = stored.path("reason").asText("");
-        // Half of a surrogate pair has the UTF-8 of another character.
+        // A lone surrogate would be encoded in UTF-8 as another character.
         findings.require(
                 UnicodeText.isWellFormed(reason), "The reason of %s is no valid Unicode.", voter);
         TypedBallot ballot =

@@ -56,8 +56,8 @@ public final class TokenVote {
     }
 
     /**
-     * Checks all that needs no node. Empty for a vote without a token, and after the discrepancy of
-     * a missing record.
+     * Runs the checks that need no node. Empty for a vote without a token, or if a record is
+     * missing, which is already a discrepancy.
      */
     public static Optional<TokenVote> check(
             Archive archive,
@@ -100,7 +100,7 @@ public final class TokenVote {
                         signatures.signings()));
     }
 
-    /** Says that the weight rests on signatures, and what those leave open. */
+    /** Adds the rows and caveats about wallet signatures and balances to the statement. */
     public void addTo(Statement statement, Archive archive, Findings findings) {
         this.statement = Optional.of(statement);
         statement.addWallets(ofContracts(archive));
@@ -153,7 +153,7 @@ public final class TokenVote {
                 Fields.instant(frozen, "blockTime"));
     }
 
-    /** Only the reader knows whether these are the rules of the community. */
+    /** Prints the token rule, because only the user can tell whether it is the agreed one. */
     private static void describe(TokenRule rule, Block block, Findings findings) {
         findings.note(
                 "The balances are those of block %d, from %s. The rules take them %,d s before the start.",
